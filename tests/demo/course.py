@@ -114,7 +114,7 @@ class Course:
 
     async def _is_taken_over(self, held: Head) -> bool:
         head = await self.store.ask(c.ReadHead(namespace=NAMESPACE, execution_id=held.execution_id))
-        return head.owner != held.owner
+        return head.token > held.token  # an expired lease is freed before the next worker claims the execution
 
     async def _read_refusals(self, held: Head) -> list[RefusalRow]:
         call = c.ReadOwnership(namespace=NAMESPACE, execution_id=held.execution_id)
