@@ -227,6 +227,24 @@ async def test_items_only_wait_for_batches_in_progress() -> None:
     assert [len(batch) for batch in writer.batches] == [1, 1, ITEMS_MAX, 1]
 
 
+async def test_item_that_arrives_while_all_batches_end_is_written() -> None:
+    """A caller may add its next item in the same turn of the event loop. No later item is needed to get it going."""
+    writer = Writer()
+    batches = Batches(writer.write)
+
+    async def add_twice() -> str | None:
+        await batches.add("a", "a", 1)
+        return await batches.add("c", "c", 1)
+
+    caller = asyncio.create_task(add_twice())
+    await add_all(batches, [])
+    await add_all(batches, ["b"])
+
+    writer.may_write.set()
+
+    assert await asyncio.wait_for(caller, 5) == "C"
+
+
 async def test_large_items_get_batches_of_their_own() -> None:
     """A batch has at most BYTES_MAX, unless a single item is larger."""
     writer = Writer()

@@ -45,10 +45,14 @@ class Batches(Generic[T, R]):
         entry: _Entry[T, R] = _Entry(item, size, asyncio.get_running_loop().create_future())
         self._waiting[key] = entry
         if len(self._lanes) < LANES:
-            lane = asyncio.create_task(self._write_waiting())
-            self._lanes.add(lane)
-            lane.add_done_callback(self._lanes.discard)
+            self._lanes.add(asyncio.create_task(self._run_lane()))
         return await entry.result
+
+    async def _run_lane(self) -> None:
+        try:
+            await self._write_waiting()
+        finally:  # not in a callback of the task: until that runs, new items would wait for a lane that has ended
+            self._lanes.discard(asyncio.current_task())
 
     async def _write_waiting(self) -> None:
         while self._waiting:
