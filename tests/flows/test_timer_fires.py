@@ -107,6 +107,20 @@ async def test_parking_again_deletes_the_timer_rows_of_earlier_parks(cluster: Cl
     assert row.key == replace(old.key, park_seq=parked.park_seq)
 
 
+async def test_a_park_without_timers_leaves_no_timer_rows_of_earlier_parks(cluster: Cluster) -> None:
+    """I33: timers skips the hint of such a park, so it must handle the one before, even if both arrive together."""
+    owner = await cluster.start_execution("sleeper")
+    await owner.park(on_message("go"), on_timer(30 * 86_400_000))
+    await cluster.deliver()
+    at: dict[str, Any] = {"namespace": owner.ref.namespace, "execution_id": owner.ref.execution_id}
+    await cluster.store.ask(Send(**at, chain=owner.chain, message_id="m", name="go"))
+
+    await (await cluster.claim("sleeper")).park(on_message("stop"))
+    await cluster.deliver()
+
+    assert await cluster.rows("sleeper") == ()
+
+
 @pytest.mark.parametrize("how", ["answered", "ended"])
 async def test_ending_an_execution_deletes_its_timer_rows_at_once(cluster: Cluster, how: str) -> None:
     """I33: there may be no next park."""

@@ -48,9 +48,7 @@ def build_service(
         routers=(router(timers),),
         background=(
             Heartbeats(store, "timers", owner, requires_store=True),
-            Consumer(
-                bus, (ExecutionParked,), TimerScheduler(store, timers).handle, group=group_of("timers"), coalesce=True
-            ),
+            Consumer(bus, (ExecutionParked,), TimerScheduler(store, timers).handle, group=group_of("timers")),
             firing,
             Sweep(store, leadership, "overdue", overdue.wake, grace_ms=GRACE_MS, every_ms=settings.sweep_ms),
         ),

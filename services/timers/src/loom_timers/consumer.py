@@ -22,8 +22,14 @@ class TimerScheduler:
         self._timers = timers
 
     async def handle(self, hint: Hint) -> None:
-        """Schedule a timer for each timer wait of the open park, and retire those of earlier parks and incarnations."""
+        """Schedule a timer for each timer wait of the open park, and retire those of earlier parks and incarnations.
+
+        A park without timers needs nothing. If an earlier park has left timers behind, it has a hint of its own, with
+        no `wait_kinds`. So hints must not be coalesced. If that one is lost, its timers are retired when they are due.
+        """
         assert isinstance(hint, ExecutionParked)
+        if hint.wait_kinds and "timer" not in hint.wait_kinds:
+            return
         park = await self._store.ask(
             ReadPark(namespace=hint.namespace, execution_id=hint.execution, incarnation=hint.incarnation)
         )
