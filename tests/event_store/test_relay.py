@@ -19,6 +19,7 @@ from loom_event_store.relay import (
     ATTEMPTS_MAX,
     BATCH,
     FULL_SCAN_S,
+    LATE_S,
     LEADER_TTL_MS,
     PUBLISH_S,
     STAND_BY_MS,
@@ -52,7 +53,7 @@ class Cursor(Relay):
     """A mutant that reads only ids above the greatest one seen, and never scans the whole outbox."""
 
     def _after(self) -> int:
-        return self._last_read_id
+        return self._passed_id
 
 
 @pytest.fixture
@@ -139,18 +140,27 @@ async def test_relay_publishes_again_if_it_dies_before_deleting_the_row(
     assert [hint.execution for hint in bus.published] == ["a", "a"]
 
 
-async def publishes_a_late_commit(store: StoreStub, bus: FaultyBus, clock: ManualClock, cls: type[Relay]) -> bool:
-    """Does the relay publish id 1 if it commits after id 2 was published?"""
+async def publishes_a_late_commit(
+    store: StoreStub,
+    bus: FaultyBus,
+    clock: ManualClock,
+    cls: type[Relay],
+    *,
+    late_s: float = 1,
+    within_s: float = FULL_SCAN_S,
+) -> bool:
+    """Does the relay publish id 1 in time if it commits `late_s` after id 2 was published?"""
     await start(store, "a", "b")
     hints = dict(await store.read_outbox(0, 10))
     outbox = LateCommits(hints)
     one = relay(store, bus, clock, outbox=outbox, cls=cls)
     outbox.commit(2)
     await one.step()
+    clock.advance(int(late_s * 1000))
+    await one.step()
     outbox.commit(1)
-    for _ in range(3):
-        clock.advance(int(FULL_SCAN_S * 1000))
-        await one.step()
+    clock.advance(int(within_s * 1000))
+    await one.step()
     return hints[1].hint in bus.published and not outbox.rows
 
 
@@ -159,6 +169,14 @@ async def test_relay_publishes_a_row_committed_after_a_greater_id(
 ) -> None:
     """I43, H43: the greatest id only tells where to look first."""
     assert await publishes_a_late_commit(store, bus, clock, Relay)
+
+
+@pytest.mark.parametrize(("late_s", "is_found"), [(LATE_S / 2, True), (LATE_S, False)])
+async def test_a_row_committed_a_little_late_does_not_wait_for_a_full_scan(
+    store: StoreStub, bus: FaultyBus, clock: ManualClock, late_s: float, is_found: bool
+) -> None:
+    """H43: under load, commits overtake each other all the time. The later row is the negative control."""
+    assert await publishes_a_late_commit(store, bus, clock, Relay, late_s=late_s, within_s=0) == is_found
 
 
 async def test_id_cursor_misses_late_commit(store: StoreStub, bus: FaultyBus, clock: ManualClock) -> None:
@@ -312,7 +330,7 @@ async def test_withheld_rows_do_not_block_later_rows(store: StoreStub, clock: Ma
     await step_through(one, clock)
 
     outbox.rows[max(hints)] = late
-    one._last_read_id = max(hints) + 1  # as if a greater id had been published before this one was committed
+    one._passed_id = max(hints) + 1  # as if a greater id had been published before this one was committed
     await step_through(one, clock)
 
     assert scripted.offered[-1] == "late"

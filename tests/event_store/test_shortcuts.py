@@ -16,6 +16,7 @@ from loom.wire.paths import PATHS, Path
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.app import create_app
+from loom_servicekit.bodies import BodyLimit
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.shortcuts import Shortcuts
 
@@ -76,7 +77,7 @@ async def test_every_call_has_a_shortcut(path: Path) -> None:
         raise AssertionError("the request went to FastAPI")
 
     (options,) = [middleware.kwargs for middleware in make_app().user_middleware if is_shortcuts(middleware)]
-    transport = httpx.ASGITransport(Shortcuts(refuse, **options))  # type: ignore[arg-type]
+    transport = httpx.ASGITransport(BodyLimit(Shortcuts(refuse, **options), 100))  # type: ignore[arg-type]
     async with httpx.AsyncClient(base_url="http://loom", transport=transport) as client:
         url = path.template.format(**dict.fromkeys(path.in_path, "a"))
 

@@ -74,7 +74,7 @@ async def test_a_body_with_another_content_type_than_json_is_refused(media_type:
     @routes.post("/written")
     @needs(None)
     async def post_json(request: Request) -> int:
-        return len(await read_json(request))
+        return len(read_json(request))
 
     transport = httpx.ASGITransport(create_app([Service(name="a", routers=(routes,))]))
     async with httpx.AsyncClient(transport=transport, base_url="http://loom") as client:

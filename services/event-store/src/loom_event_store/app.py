@@ -2,30 +2,25 @@
 
 from __future__ import annotations
 
-from typing import Any, Protocol
+from typing import Protocol
 
-from loom.kernel import calls as c
 from loom.stores.event_store import EventStore, Outbox
 from loom.wire.paths import PATHS
 from loom_event_store.backlogs import BacklogWatch
 from loom_event_store.console import routes as console
 from loom_event_store.console.links import PAGES
 from loom_event_store.end_hints import EndHints
-from loom_event_store.longpolls import LongPolls, may_end
+from loom_event_store.longpolls import LongPolls
 from loom_event_store.overheard import NotifyingStore
 from loom_event_store.relay import Relay
 from loom_event_store.routes import router
 from loom_event_store.settings import EventStoreSettings
+from loom_event_store.wakeups import Wakeups
 from loom_servicekit.app import Service
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.fleet import Heartbeats
 from loom_servicekit.leadership import new_owner
 from loom_servicekit.schemas import schemas_of
-
-_OF_SERVICES = (c.Heartbeat, c.AcquireLeadership, c.ResignLeadership)
-"""Frequent calls that change no execution. Even an idle service makes them, so they don't wake anything."""
-_OF_OWNERS = (c.Append, c.AppendBatch, c.Renew, c.RenewBatch, c.SetMeta, c.PutTranscript, c.AddReport)
-"""Frequent calls that write no hints, unless they end an execution."""
 
 
 class OwnStore(EventStore, Outbox, Protocol):
@@ -50,14 +45,7 @@ def build_service(
     relay = Relay(store, store, bus, owner, is_alone=overheard is not None)
     polls, ends = LongPolls(store, bus), EndHints(bus)
 
-    def on_write(call: Any) -> None:
-        if isinstance(call, c.Append) and may_end(call) and not polls.is_awaited(call):
-            ends.announce(call)
-        if not isinstance(call, _OF_SERVICES):
-            polls.notify_written(call)
-            if not isinstance(call, _OF_OWNERS) or may_end(call):
-                relay.wake()
-
+    on_write = Wakeups(polls, ends, relay).on_write
     if overheard is not None:
         overheard.on_write = on_write
     return Service(

@@ -6,6 +6,7 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Hashable
 from contextlib import suppress
+from operator import attrgetter
 from typing import Any
 
 from starlette.types import Receive
@@ -69,6 +70,7 @@ class LongPolls:
         self._queues: defaultdict[_Place, defaultdict[Hashable, _PollQueue]] = defaultdict(
             lambda: defaultdict(_PollQueue)
         )
+        self._polled: dict[str, set[str]] = {}  # by namespace: the queues that polls for claims wait for
         self._stopping = False
         self._subscription: Subscription | None = None
 
@@ -103,6 +105,19 @@ class LongPolls:
                 if getattr(call, "credential", None) is None:
                     self._notify(("news", call.namespace, execution_id))
 
+    def notify_runnable(self, namespace: str, queue: str | None) -> bool:
+        """Wake a poll for the claims of this queue. Return False if none waits here.
+
+        If the queue isn't known, and all polls of the namespace wait for the same one, assume that it is this one.
+        """
+        polled = self._polled.get(namespace, set())
+        if queue is None and len(polled) == 1:
+            (queue,) = polled
+        if queue is None or queue not in polled:
+            return False
+        self._notify(("claims", namespace, queue))
+        return True
+
     def is_awaited(self, call: c.Append) -> bool:
         """Return whether a poll of this process waits for the end of the execution."""
         return ("end", call.namespace, call.execution_id) in self._queues
@@ -132,7 +147,7 @@ class LongPolls:
         deadline = clock.time() + min(call.wait_ms / 1000, HELD_S)
         waiter = asyncio.Event()
         places, kind = _places_of(call), _kind_of(call, waiter)
-        queues = [self._queues[place][kind] for place in places]
+        queues = [self._open_queue(place, kind) for place in places]
         for queue in queues:
             queue.waiters[waiter] = getattr(call, "grant_secret", "")  # before asking the store, to miss no hint
         own_queue = None if isinstance(call, c.ReadNews) else queues[0]
@@ -165,8 +180,15 @@ class LongPolls:
             return False
         looks_again = queue is not None and queue.is_first(waiter)
         with suppress(TimeoutError):
-            await asyncio.wait_for(waiter.wait(), min(left, self._look_again_s) if looks_again else left)
+            async with asyncio.timeout(min(left, self._look_again_s) if looks_again else left):
+                await waiter.wait()
         return waiter.is_set() or (queue is not None and queue.is_first(waiter))
+
+    def _open_queue(self, place: _Place, kind: Hashable) -> _PollQueue:
+        what, namespace, name = place
+        if what == "claims":
+            self._polled.setdefault(namespace, set()).add(name)
+        return self._queues[place][kind]
 
     def _drop_if_empty(self, place: _Place, kind: Hashable) -> None:
         """Remove the queue if no poll waits in it."""
@@ -174,7 +196,15 @@ class LongPolls:
         if not queues[kind].waiters:
             del queues[kind]
         if not queues:
-            del self._queues[place]
+            self._forget(place)
+
+    def _forget(self, place: _Place) -> None:
+        del self._queues[place]
+        what, namespace, name = place
+        if what == "claims":
+            self._polled[namespace].remove(name)
+            if not self._polled[namespace]:
+                del self._polled[namespace]
 
 
 async def _wait_for_hang_up(receive: Receive, waiter: asyncio.Event) -> None:
@@ -203,5 +233,6 @@ def _executions_of(call: Any) -> list[str]:
 
 def may_end(call: Any) -> bool:
     """Return whether the call may have ended an execution."""
-    items = call.items if isinstance(call, c.AppendBatch) else [call] if isinstance(call, c.Append) else []
-    return isinstance(call, _ENDING) or any(event.kind in TERMINAL_KINDS for item in items for event in item.events)
+    if isinstance(call, (c.Append, c.AppendItem)):
+        return not TERMINAL_KINDS.isdisjoint(map(attrgetter("kind"), call.events))
+    return any(map(may_end, call.items)) if isinstance(call, c.AppendBatch) else isinstance(call, _ENDING)

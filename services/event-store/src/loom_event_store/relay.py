@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import logging
 import time
+from collections import deque
 from collections.abc import Callable, Sequence
 from math import ceil
 
@@ -20,6 +22,8 @@ log = logging.getLogger(__name__)
 
 BATCH = 500
 EVERY_MS = 50
+SOON_S = 0.02
+LATE_S = 0.25  # with less, hints of slow commits wait for a full scan; with more, reads pass more deleted rows
 FULL_SCAN_S = 5.0
 PUBLISH_S = 30.0  # less than the producer's request timeout: a batch that expires in the producer is never retried
 ATTEMPTS_MAX = 5
@@ -36,8 +40,8 @@ class Relay:
     Call `wake` after a commit. The relay finds the rows of other processes by polling. If there are no other writers,
     pass `is_alone`, and the relay rests until it is woken or the next full scan is due.
 
-    Rows don't commit in the order of their ids, so reading on from the greatest id would miss some. Every FULL_SCAN_S
-    the relay reads all rows again.
+    Rows don't commit in the order of their ids, so reading on from the greatest id would miss some. The relay stays
+    LATE_S behind it, and reads all rows again every FULL_SCAN_S.
 
     The relay renews its leader lease only after progress: an acknowledgement, or a full scan that found the outbox
     empty. A replica that can't reach the bus, or whose topics are all missing, therefore loses the lease to another
@@ -67,7 +71,9 @@ class Relay:
         self._monotonic = monotonic
         self._clock = clock or SystemClock()
         self._loop = Loop("relay", self.step, every_ms=EVERY_MS, cap_ms=STAND_BY_MS, stop_ms=STOP_MS)
-        self._last_read_id = 0
+        self._alarm: asyncio.TimerHandle | None = None
+        self._passed_id = 0
+        self._recent: deque[tuple[float, int]] = deque()  # when each recent batch was read, and its greatest id
         self._scanning_from: int | None = None
         self._full_scan_at = 0.0
         self._acquired_at = self._try_at = float("-inf")
@@ -81,7 +87,15 @@ class Relay:
 
     def wake(self) -> None:
         """Publish without waiting for the next poll, because rows have just been committed."""
+        if self._alarm is not None:
+            self._alarm.cancel()
+            self._alarm = None
         self._loop.wake()
+
+    def wake_soon(self) -> None:
+        """Publish within SOON_S, together with the rows that are committed meanwhile."""
+        if self._alarm is None:
+            self._alarm = asyncio.get_running_loop().call_later(SOON_S, self.wake)
 
     def why_unready(self) -> str | None:
         """Return None: the outbox exists so that the API works without a bus."""
@@ -94,7 +108,7 @@ class Relay:
         after = self._after()
         rows = await self._outbox.read_outbox(after, BATCH)
         acknowledged = await self._publish(rows) if rows else 0
-        self._advance_scan(rows)
+        self._advance_scan(rows, are_deleted=acknowledged == len(rows))
         if self._is_progress(after, rows, acknowledged):
             await self._renew_leadership()
         if len(rows) == BATCH:
@@ -110,7 +124,7 @@ class Relay:
         await self._update_outbox(ids)
         if ids[PublishResult.UNKNOWN]:
             if len(rows) == BATCH:  # move past them: one partition without a leader must not block all others
-                self._advance_scan(rows)
+                self._advance_scan(rows, are_deleted=False)
             if self._monotonic() - began_at >= self._publish_s:
                 await self._resign()
             raise StoreUnavailable(
@@ -140,16 +154,19 @@ class Relay:
         return acknowledged > 0 or (after == 0 and not rows)
 
     def _after(self) -> int:
-        """Return the id to read above: the greatest one read so far, or the position of a full scan."""
+        """Return the id to read above: the greatest one passed so far, or the position of a full scan."""
         if self._scanning_from is None and self._monotonic() >= self._full_scan_at:
             self._full_scan_at = self._monotonic() + FULL_SCAN_S
             self._scanning_from = 0
-        return self._last_read_id if self._scanning_from is None else self._scanning_from
+        return self._passed_id if self._scanning_from is None else self._scanning_from
 
-    def _advance_scan(self, rows: Rows) -> None:
-        """Move past these rows, even those that stay in the outbox. A short page ends a full scan."""
+    def _advance_scan(self, rows: Rows, *, are_deleted: bool) -> None:
+        """Move past these rows after LATE_S, or at once if some stay in the outbox. A short page ends a full scan."""
+        now = self._monotonic()
         if rows:
-            self._last_read_id = max(self._last_read_id, rows[-1][0])
+            self._recent.append((now, rows[-1][0]))
+        while self._recent and (not are_deleted or self._recent[0][0] + LATE_S <= now):
+            self._passed_id = max(self._passed_id, self._recent.popleft()[1])
         if self._scanning_from is not None:
             self._scanning_from = rows[-1][0] if len(rows) == BATCH else None
 

@@ -25,9 +25,10 @@ from loom.wire.codec import BYTES_TYPE, CREDENTIAL_HEADER, KEY_HEADER, read_call
 from loom.wire.paths import PATHS, Path
 from loom.wire.scopes import Scope
 from loom_event_store.longpolls import LongPolls
+from loom_event_store.overheard import OnWrite
 from loom_event_store.streams import open_stream, wants_stream
 from loom_servicekit.access.gate import admit_call, needs
-from loom_servicekit.bodies import may_wait, read_json
+from loom_servicekit.bodies import BODY, may_wait, read_json
 from loom_servicekit.pieces import PiecewiseResponse
 from loom_servicekit.schemas import operation, responses_of, schema_of
 
@@ -40,7 +41,7 @@ _AS_FILE = {"Content-Disposition": "attachment", "X-Content-Type-Options": "nosn
 Perform = Callable[[Any, Request], Awaitable[Any]]
 
 
-def router(store: EventStore, limits: Limits, polls: LongPolls, on_write: Callable[[Any], None]) -> APIRouter:
+def router(store: EventStore, limits: Limits, polls: LongPolls, on_write: OnWrite) -> APIRouter:
     """Return a route for every call, and one for the table of surfaces. `on_write` is called after each write."""
     routes = APIRouter(tags=["event store"])
     for path in PATHS:
@@ -80,8 +81,8 @@ def _endpoint(
             raw_path=request.scope["raw_path"],
             query=request.scope["query_string"],
             key=_read_header(request, KEY_HEADER),
-            credential=_read_header(request, CREDENTIAL_HEADER),
-            body=await _read_body(request, path, limits),
+            credential=_read_header(request, CREDENTIAL_HEADER) if path.credential_header else None,
+            body=_read_body(request, path, limits),
             limits=limits,
         )
         admit_call(request, call)
@@ -97,10 +98,10 @@ def _endpoint(
     return needs(path.scope, anywhere=path.anywhere)(endpoint)
 
 
-async def _read_body(request: Request, path: Path, limits: Limits) -> bytes:
+def _read_body(request: Request, path: Path, limits: Limits) -> bytes:
     if path.has_bytes:
-        return await request.body()
-    body = await read_json(request)
+        return bytes(request.scope[BODY])
+    body = read_json(request)
     if len(body) > limits.json_bytes:
         raise TooLarge(f"the body has more than {limits.json_bytes} bytes: send less at a time")
     return body
@@ -113,7 +114,7 @@ def _read_header(request: Request, name: str) -> str | None:
     return values[0] if values else None
 
 
-def _perform(path: Path, store: EventStore, polls: LongPolls, on_write: Callable[[Any], None]) -> Perform:
+def _perform(path: Path, store: EventStore, polls: LongPolls, on_write: OnWrite) -> Perform:
     async def hold(call: Any, request: Request) -> Any:
         if call.wait_ms and not may_wait(request):
             call = replace(call, wait_ms=0)
@@ -136,7 +137,7 @@ def _perform(path: Path, store: EventStore, polls: LongPolls, on_write: Callable
             raise
         if path.call in ANSWERING:
             metrics.APPEND.record(time.perf_counter() - began_at, answering=ANSWERING[path.call])
-        on_write(call)
+        on_write(call, answer)
         return answer
 
     return hold if path.long_poll else read if path.method == "GET" else write

@@ -19,7 +19,7 @@ from loom.kernel.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
 from loom.wire.scanner import scan
 from loom_servicekit.access.gate import needs
-from loom_servicekit.bodies import read_json, replay
+from loom_servicekit.bodies import BODY, read_json, replay
 from loom_servicekit.pieces import send_pieces
 from loom_servicekit.problems import problem_response, respond_to_fault
 from loom_servicekit.request_times import handler_of
@@ -64,8 +64,8 @@ async def make_calls(request: Request) -> Response:
 
     Each response is a line, sent as soon as its call ends, so a slow call delays no other.
     """
-    calls = _read_batch(await read_json(request))
-    return _Responses(handler_of(request), [_scope_of(request, call) for call in calls], calls)
+    calls = _read_batch(read_json(request))
+    return _Responses(handler_of(request), [_scope_of(request, call) for call in calls])
 
 
 def _read_batch(body: bytes) -> Sequence[BatchedCall]:
@@ -95,6 +95,7 @@ def _scope_of(request: Request, call: BatchedCall) -> Scope:
         "path": path,
         "raw_path": raw_path.encode(),
         "query_string": query.encode(),
+        BODY: call.body.encode(),
         "route": None,
         "path_params": {},
         "headers": [
@@ -110,20 +111,20 @@ class _Responses(Response):
 
     media_type = _LINES
 
-    def __init__(self, app: ASGIApp, scopes: Sequence[Scope], calls: Sequence[BatchedCall]) -> None:
+    def __init__(self, app: ASGIApp, scopes: Sequence[Scope]) -> None:
         super().__init__(headers={"Cache-Control": "no-store", "X-Accel-Buffering": "no"})
         del self.headers["content-length"]
         self._app = app
-        self._calls = list(zip(scopes, calls, strict=True))
+        self._scopes = scopes
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         ended: asyncio.Queue[str] = asyncio.Queue()
 
-        async def make(number: int, scope: Scope, call: BatchedCall) -> None:
-            status, body = await _respond(self._app, scope, replay(call.body.encode(), receive))
+        async def make(number: int, scope: Scope) -> None:
+            status, body = await _respond(self._app, scope, replay(scope[BODY], receive))
             ended.put_nowait(encode(BatchedResponse(call=number, status=status, body=body)) + "\n")
 
-        tasks = [asyncio.create_task(make(number, *call)) for number, call in enumerate(self._calls)]
+        tasks = [asyncio.create_task(make(number, scope)) for number, scope in enumerate(self._scopes)]
         await send({"type": "http.response.start", "status": 200, "headers": self.raw_headers})
         left = len(tasks)
         while left:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 
 from starlette.requests import Request
@@ -23,15 +23,16 @@ PATIENCE_S = 1.0
 ARRIVAL_S = 10.0
 LINGER_BYTES = 64 << 20
 LINGER_S = 2.0
+BODY = "loom.body"  # the key of the whole body in the scope of a request
 _SET_ASIDE = "loom.set_aside"
 
 Knows = Callable[[Scope], Awaitable[bool]]
 """Returns whether a request has a valid key in its headers."""
 
 
-async def read_json(request: Request) -> bytes:
+def read_json(request: Request) -> bytes:
     """Return the body. Its media type must be JSON, which browsers send to other origins only with permission."""
-    body = await request.body()
+    body: bytes = request.scope[BODY]
     media_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
     if body and media_type != "application/json":
         raise Invalid("the body should be sent with the header Content-Type: application/json")
@@ -78,25 +79,25 @@ class BodyLimit:
         if scope["type"] != "http" or _SET_ASIDE in scope:  # a call in a batch, whose bodies are already counted
             return await self._app(scope, receive, send)
         incoming = _Incoming(receive)
-        size = self._read_content_length(scope)
+        headers = dict(scope["headers"])
+        size = self._read_content_length(headers)
         room = self._small if size <= SMALL_BYTES else self._large
         try:
-            _check_framing(scope)
+            _check_framing(headers)
             self._check(size)
             is_known = not size or self._knows is None or await self._knows(scope)
             if not is_known and size > STRANGER_BYTES:
                 raise Unauthenticated("a request with a body needs a key: send `Authorization: Bearer KEY`")
-            async with room.hold(size if is_known else 0, patience_s=self._patience_s) as share:
+            with await room.take(size if is_known else 0, patience_s=self._patience_s) as share:
                 scope[_SET_ASIDE] = partial(share.move_to, self._waiting)
-                body = await self._read(incoming)
+                body = scope[BODY] = await self._read(incoming)
                 if body is not None:
                     await self._app(scope, replay(body, receive), send)
         except LoomError as error:  # raised above: the application turns its own errors into responses
             await _refuse(error, scope, incoming, send)
 
-    def _read_content_length(self, scope: Scope) -> int:
+    def _read_content_length(self, headers: Mapping[bytes, bytes]) -> int:
         """Return the length of the body, or the maximum if the headers don't contain it."""
-        headers = dict(scope["headers"])
         unknown = self._body_bytes if b"transfer-encoding" in headers else 0
         return int(headers.get(b"content-length", unknown))
 
@@ -120,9 +121,9 @@ class BodyLimit:
             raise TooLarge(f"the body has more than {self._body_bytes} bytes: send less at a time")
 
 
-def _check_framing(scope: Scope) -> None:
+def _check_framing(headers: Mapping[bytes, bytes]) -> None:
     """Reject a body with two lengths, because a proxy may have used the other one."""
-    if {b"content-length", b"transfer-encoding"} <= {name for name, _ in scope["headers"]}:
+    if b"content-length" in headers and b"transfer-encoding" in headers:
         raise Invalid("the request has the headers Content-Length and Transfer-Encoding: send only one of them")
 
 

@@ -45,7 +45,7 @@ def _endpoint(path: Path, act: Act) -> Callable[[Request], Awaitable[Response]]:
             raw_path=request.scope["raw_path"],
             query=request.scope["query_string"],
             key=None,
-            body=await read_json(request),
+            body=read_json(request),
             limits=LIMITS,
         )
         admit_call(request, call)

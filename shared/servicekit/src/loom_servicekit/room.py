@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 from loom.errors import Busy
@@ -19,17 +17,12 @@ class Room:
         self._turn = asyncio.Lock()  # held while waiting for room, so that later requests wait behind
         self._freed = asyncio.Event()
 
-    @asynccontextmanager
-    async def hold(self, size: int, *, patience_s: float) -> AsyncIterator[Share]:
-        """Hold `size` bytes while inside. Raises Busy if there is no room for them within `patience_s`."""
+    async def take(self, size: int, *, patience_s: float) -> Share:
+        """Hold `size` bytes until the share's `with` block ends. Raises Busy if there is no room in `patience_s`."""
         if self._turn.locked() or not self.fits(size):
             await self._wait_for(size, patience_s)
         self.held_bytes += size
-        share = Share(self, size)
-        try:
-            yield share
-        finally:
-            share.room.free(size)
+        return Share(self, size)
 
     async def _wait_for(self, size: int, patience_s: float) -> None:
         try:
@@ -57,6 +50,12 @@ class Share:
 
     room: Room
     size: int
+
+    def __enter__(self) -> Share:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.room.free(self.size)
 
     def move_to(self, other: Room) -> bool:
         """Hold them in another room instead. Return False if they don't fit in there now."""

@@ -45,7 +45,7 @@ class KafkaSettings:
     in_flight_max: int = 100
     request_ms: Milliseconds = 60_000
     idempotent: bool = True
-    linger_ms: Annotated[int, Field(ge=0)] = 2
+    linger_ms: Annotated[int, Field(ge=0)] = 0
 
     def __post_init__(self) -> None:
         if faults := self._faults():

@@ -1,5 +1,7 @@
 -- name: delete_outbox
-DELETE FROM own.outbox WHERE id = ANY (:ids::bigint[]);
+-- doesn't wait for the disk: if a crash brings the rows back, their hints are published again (I42)
+WITH deleted AS (DELETE FROM own.outbox WHERE id = ANY (:ids::bigint[]))
+SELECT set_config('synchronous_commit', 'off', true);
 
 -- name: refuse_outbox
 -- returns the ids of the rows that have used all their attempts

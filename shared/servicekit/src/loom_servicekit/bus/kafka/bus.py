@@ -54,7 +54,8 @@ class KafkaBus:
         deadline = clock.time() + within_s
         outcomes = dict.fromkeys(range(len(envelopes)), PublishResult.UNKNOWN)
         try:
-            existing = await asyncio.wait_for(self.check.find_topics(), within_s)
+            async with asyncio.timeout(within_s):
+                existing = await self.check.find_topics()
         except TimeoutError:
             return tuple(outcomes.values())
         sendable = [number for number, envelope in enumerate(envelopes) if envelope.hint.TOPIC in existing]

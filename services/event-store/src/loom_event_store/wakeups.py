@@ -1,0 +1,69 @@
+"""Wakeups after a write: of the long polls in this process, and of the relay, which informs all other processes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from loom.kernel import calls as c
+from loom.kernel.parks import TimerWait
+from loom_event_store.end_hints import EndHints
+from loom_event_store.longpolls import LongPolls, may_end
+from loom_event_store.relay import Relay
+
+_OF_SERVICES = frozenset({c.Heartbeat, c.AcquireLeadership, c.ResignLeadership})
+"""Frequent calls that change no execution. Even an idle service makes them, so they don't wake anything."""
+_OF_OWNERS = frozenset({c.Append, c.AppendBatch, c.Renew, c.RenewBatch, c.SetMeta, c.PutTranscript, c.AddReport})
+"""Frequent calls that write no hints, unless they end an execution."""
+
+
+class Wakeups:
+    """Wakes whoever needs to know of a write. A wrong guess here costs a query or a few milliseconds, never a hint.
+
+    If a worker waits in this process for work that a call has made runnable, it gets the work at once. The hint is then
+    published a little later, with others, because publishing would delay the worker's claim.
+    """
+
+    def __init__(self, polls: LongPolls, ends: EndHints, relay: Relay) -> None:
+        self._polls = polls
+        self._ends = ends
+        self._relay = relay
+
+    def on_write(self, call: Any, answer: Any) -> None:
+        """Wake the polls and the relay after this call has been committed."""
+        if type(call) in _OF_SERVICES:
+            return
+        self._polls.notify_written(call)
+        if type(call) in _OF_OWNERS and not may_end(call):
+            return
+        if isinstance(call, c.Append) and not self._polls.is_awaited(call):
+            self._ends.announce(call)
+        if self._wake_worker(call, answer) or _can_wait(call, answer):
+            self._relay.wake_soon()
+        else:
+            self._relay.wake()
+
+    def _wake_worker(self, call: Any, answer: Any) -> bool:
+        """Wake a poll for the work that the call has made runnable. Return False if there is no such work or poll."""
+        match call:
+            case c.Start(queue=str()) | c.StartChild():
+                return self._polls.notify_runnable(call.namespace, call.queue)
+            case c.StartChildren(children=(first, *_)):
+                return self._polls.notify_runnable(call.namespace, first.queue)
+            case c.Resume():
+                return self._polls.notify_runnable(call.namespace, None)
+            case c.Park() if answer.answered_seq is not None:
+                return self._polls.notify_runnable(call.namespace, None)
+            case c.Send() if answer.resumed:
+                return self._polls.notify_runnable(call.namespace, None)
+        return False
+
+
+def _can_wait(call: Any, answer: Any) -> bool:
+    """Return whether it is unlikely that anybody waits for the call's hints.
+
+    Few executions have a parent unless they were started as a child. And children usually end after their parent has
+    parked, so that their own hints resume it.
+    """
+    if isinstance(call, c.Park):
+        return answer.answered_seq is None and not any(isinstance(wait, TimerWait) for wait in call.waits)
+    return isinstance(call, c.Append) and "~" not in call.execution_id
