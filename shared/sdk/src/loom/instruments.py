@@ -44,11 +44,13 @@ class Metric:
 
     def _values_of(self, labels: Mapping[str, str]) -> tuple[str, ...]:
         """Return the value of each label, in the catalogue's order. Never raises: metrics must not break calls."""
-        return tuple(_bound_label(labels.get(label, OTHER), allowed) for label, allowed in self.labels.items())
+        return tuple(self._bound(labels).values())
 
-
-def _bound_label(value: str, allowed: frozenset[str] | None) -> str:
-    return value if allowed is None or value in allowed else OTHER
+    def _bound(self, labels: Mapping[str, str]) -> dict[str, str]:
+        return {
+            label: labels.get(label, OTHER) if allowed is None or labels.get(label) in allowed else OTHER
+            for label, allowed in self.labels.items()
+        }
 
 
 class _StoredMetric(Metric):
@@ -143,4 +145,4 @@ class Histogram(Metric):
 
     def record(self, seconds: float, /, **labels: str) -> None:
         """Add one duration to the series of these labels."""
-        self._histogram.record(seconds, dict(zip(self.labels, self._values_of(labels), strict=True)))
+        self._histogram.record(seconds, self._bound(labels))

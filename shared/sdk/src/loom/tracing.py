@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import Token as Reset
 from dataclasses import dataclass
 from functools import lru_cache
@@ -50,6 +50,9 @@ CONTINUE_MS = 60_000
 OURS: Final = "loom"
 """The entry in `tracestate` that marks a sampling decision of Loom."""
 
+DECIDED: Final = TraceState([(OURS, "1")])
+"""The `tracestate` of a trace that began in Loom."""
+
 LENGTH: Final = "loom-length"
 """The entry in `tracestate` with the length of the trace along the starts that led to a request."""
 
@@ -58,7 +61,6 @@ _NEVER_START = ("/events", "/park")
 
 _W3C = TraceContextTextMapPropagator()
 _LENGTH_FORM = re.compile(r"([0-9]{1,9})\.([0-9]{1,15})")
-_DECIDED = TraceState([(OURS, "1")])
 _TRACER = trace.get_tracer("loom")
 _NONE: Sequence[tuple[str, str | None]] = ()
 _TALLY = context.create_key("loom-tally")
@@ -70,9 +72,8 @@ _threshold_ms = CONTINUE_MS
 
 def current() -> str | None:
     """Return the current span as a W3C `traceparent` of 55 characters, or None if there is no span."""
-    carrier: dict[str, str] = {}
-    _W3C.inject(carrier)
-    return carrier.get("traceparent")
+    found = trace.get_current_span().get_span_context()
+    return f"00-{found.trace_id:032x}-{found.span_id:016x}-{found.trace_flags:02x}" if found.is_valid else None
 
 
 @dataclass(slots=True)
@@ -108,7 +109,7 @@ def _headers(template: str) -> dict[str, str]:
 
 def is_on() -> bool:
     """Return whether this process has an OpenTelemetry SDK. Without one, spans are not recorded."""
-    return not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider)
+    return type(trace.get_tracer_provider()) is not trace.ProxyTracerProvider
 
 
 def set_threshold(continue_ms: int) -> None:
@@ -127,6 +128,7 @@ def trace_of(traceparent: str) -> str:
     return traceparent[3:35]
 
 
+@lru_cache(maxsize=1024)  # the events and hints of a trace that isn't recorded all have the same one
 def _stored_context(traceparent: str | None) -> SpanContext | None:
     """Return the span context of a stored `traceparent`, with its sampling decision. None if it is None or invalid."""
     if traceparent is None:
@@ -134,7 +136,7 @@ def _stored_context(traceparent: str | None) -> SpanContext | None:
     found = trace.get_current_span(_W3C.extract({"traceparent": traceparent}, Context())).get_span_context()
     if not found.is_valid:
         return None
-    return SpanContext(found.trace_id, found.span_id, True, found.trace_flags, _DECIDED)
+    return SpanContext(found.trace_id, found.span_id, True, found.trace_flags, DECIDED)
 
 
 def _child_context(parent: str | None) -> Context:
@@ -159,10 +161,13 @@ def _start_span(
 ) -> Span:
     """Start a span. If Loom decided not to record the trace, return its parent, which costs less than a new one."""
     parent = trace.get_current_span(within)
-    found = parent.get_span_context()
-    if OURS in found.trace_state and not found.trace_flags.sampled:
-        return parent
-    return _TRACER.start_span(name, within, kind, attributes, links, start_time)
+    return parent if _is_dropped(parent) else _TRACER.start_span(name, within, kind, attributes, links, start_time)
+
+
+def _is_dropped(span: Span) -> bool:
+    """Return whether Loom decided not to record the span's trace."""
+    found = span.get_span_context()
+    return not found.trace_flags.sampled and OURS in found.trace_state
 
 
 # Attributes.
@@ -235,7 +240,6 @@ def _tokens(expected: int | None, actual: int | None) -> dict[str, str]:
     return {name: Token(token).display for name, token in tokens.items() if token is not None}
 
 
-@contextmanager
 def _span(
     name: str,
     attributes: Mapping[str, Any],
@@ -243,27 +247,34 @@ def _span(
     kind: SpanKind = SpanKind.INTERNAL,
     within: Context | None = None,
     links: Iterable[tuple[str, str | None]] = _NONE,
-) -> Iterator[Span]:
-    """Open a span and make it the current one. Its parent is in `within`, or else the current span.
+) -> AbstractContextManager[Span]:
+    """Open a span and make it the current one. Its parent is in `within`, or else the current span."""
+    if not is_on() or (within is None and _is_dropped(trace.get_current_span())):
+        return nullcontext(trace.INVALID_SPAN)
+    return _CurrentSpan(_start_span(name, within, kind, attributes, _links(links)))
+
+
+class _CurrentSpan:
+    """A span that is the current one inside a `with` block, and ends with it.
 
     A LoomError is recorded as the outcome. Any other exception is a failure, recorded only with its type, because the
     message may quote a payload.
     """
-    if not is_on():
-        yield trace.INVALID_SPAN
-        return
-    span = _start_span(name, within, kind, attributes, _links(links))
-    try:
-        with trace.use_span(span, record_exception=False, set_status_on_exception=False):
-            yield span
-    except LoomError as error:
-        _end_refused(span, error)
-        raise
-    except Exception as error:
-        _end_failed(span, error)
-        raise
-    finally:
-        span.end()
+
+    def __init__(self, span: Span) -> None:
+        self._span = span
+
+    def __enter__(self) -> Span:
+        self._reset = context.attach(trace.set_span_in_context(self._span))
+        return self._span
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        context.detach(self._reset)
+        if isinstance(error, LoomError):
+            _end_refused(self._span, error)
+        elif isinstance(error, Exception):
+            _end_failed(self._span, error)
+        self._span.end()
 
 
 def _end_failed(span: Span, error: BaseException) -> None:
@@ -296,14 +307,13 @@ def client_request(method: str, template: str, *, held: bool = False) -> Iterato
 
 
 @lru_cache(maxsize=1024)  # the requests of a trace that isn't recorded all have the same headers
-def _context_in(traceparent: str | None, tracestate: str | None) -> Context:
-    """Return the caller's trace context."""
-    headers = {"traceparent": traceparent or "", "tracestate": tracestate or ""}
-    return _W3C.extract(headers, Context())
+def _read_caller(traceparent: str | None, tracestate: str | None) -> tuple[Context, Span]:
+    """Return the caller's trace context, and its span."""
+    within = _W3C.extract({"traceparent": traceparent or "", "tracestate": tracestate or ""}, Context())
+    return within, trace.get_current_span(within)
 
 
-@contextmanager
-def server_request(method: str, path: str, headers: Mapping[str, str]) -> Iterator[Span | None]:
+def server_request(method: str, path: str, headers: Mapping[str, str]) -> AbstractContextManager[Span | None]:
     """Open the span of a received request, and yield it for `annotate_response`. Yield None if there is no span.
 
     The span continues the caller's trace if that is recorded, or if Loom decided not to record it. Otherwise it begins
@@ -311,25 +321,19 @@ def server_request(method: str, path: str, headers: Mapping[str, str]) -> Iterat
     root.
     """
     if not is_on() or _is_silent(method, path):
-        yield None
-        return
-    within = _context_in(headers.get("traceparent"), headers.get("tracestate"))
-    caller = trace.get_current_span(within).get_span_context()
-    continues = caller.trace_flags.sampled or OURS in caller.trace_state
+        return nullcontext()
+    within, span = _read_caller(headers.get("traceparent"), headers.get("tracestate"))
+    if _is_dropped(span):
+        return _CurrentSpan(span)
+    caller = span.get_span_context()
+    continues = caller.trace_flags.sampled
     if method == "GET" and not continues:
-        yield None
-        return
+        return nullcontext()
     links = [] if continues or not caller.is_valid else [Link(caller, {LINK: "caller"})]
     attributes = {"http.request.method": method}
-    span = _start_span(method, within if continues else Context(), SpanKind.SERVER, attributes, links)
-    try:
-        with trace.use_span(span, record_exception=False, set_status_on_exception=False):
-            yield span
-    except Exception as error:
-        _end_failed(span, error)
-        raise
-    finally:
-        span.end()
+    return _CurrentSpan(
+        _TRACER.start_span(method, within if continues else Context(), SpanKind.SERVER, attributes, links)
+    )
 
 
 def annotate_response(span: Span, method: str, template: str, status: int, named: Mapping[str, Any]) -> None:

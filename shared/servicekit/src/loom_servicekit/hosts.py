@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ipaddress
+from functools import lru_cache
 from urllib.parse import urlsplit
 
 from starlette.types import ASGIApp, Receive, Scope, Send
@@ -40,12 +41,13 @@ def is_loopback(host: str) -> bool:
 
 
 def _is_ours(scope: Scope) -> bool:
-    hosts = [value.decode("latin-1") for name, value in scope["headers"] if name == b"host"]
-    return len(hosts) == 1 and is_loopback(_without_port(hosts[0]))
+    hosts = [value for name, value in scope["headers"] if name == b"host"]
+    return len(hosts) == 1 and _names_loopback(hosts[0])
 
 
-def _without_port(host: str) -> str:
+@lru_cache(maxsize=8)
+def _names_loopback(header: bytes) -> bool:
     try:
-        return urlsplit(f"//{host}").hostname or ""
+        return is_loopback(urlsplit(f"//{header.decode('latin-1')}").hostname or "")
     except ValueError:
-        return ""
+        return False

@@ -12,6 +12,7 @@ Waiter = Callable[[asyncio.Event, int], Awaitable[None]]
 async def pause(event: asyncio.Event, ms: int) -> None:
     """Wait until the event is set, but not longer than `ms` by the event loop's clock."""
     try:
-        await asyncio.wait_for(event.wait(), ms / 1000)
+        async with asyncio.timeout(ms / 1000):
+            await event.wait()
     except TimeoutError:
         return

@@ -207,14 +207,15 @@ class Database:
     async def _release(self, connection: Connection) -> None:
         """Return the connection to the pool. If that fails, the caller still gets the result of its work."""
         try:
-            await self._pool.release(connection)
+            await self._pool.release(connection, timeout=self._call_s)
         except FAULTS:
             _abort(connection)
 
     async def _acquire(self, deadline: float) -> Connection:
         began_at = time.perf_counter()
         try:
-            connection = await self._pool.acquire(timeout=max(0.0, deadline - time.monotonic()))
+            async with asyncio.timeout(deadline - time.monotonic()):  # the pool's own timeout costs a task
+                connection = await self._pool.acquire()
             metrics.DB_WAIT.record(time.perf_counter() - began_at)
             return connection
         except TimeoutError as error:
@@ -223,16 +224,25 @@ class Database:
             raise _translate(error, began=False) from error
 
     async def _run_in_time(self, connection: Connection, work: Work[_T], deadline: float) -> _T:
-        job = asyncio.ensure_future(self._run_prepared(connection, work))
-        done, _ = await asyncio.wait({job}, timeout=max(0.0, deadline - time.monotonic()))
-        if not done:
+        """Abort the connection at the deadline. Work that doesn't notice this is cancelled a second later."""
+        loop, grace = asyncio.get_running_loop(), asyncio.timeout(None)
+
+        def abort() -> None:
             _abort(connection)
-            await asyncio.wait({job}, timeout=1)
-            job.cancel()
+            grace.reschedule(loop.time() + 1)
+
+        timer = loop.call_later(deadline - time.monotonic(), abort)
+        try:
+            async with grace:
+                return await self._run_prepared(connection, work)
+        except Exception:
+            if grace.when() is None:
+                raise
             raise OutcomeUnknown(
                 f"no response from the database within {self._call_s:g} s; the call may or may not have taken effect"
-            )
-        return job.result()
+            ) from None
+        finally:
+            timer.cancel()
 
     async def _run_prepared(self, connection: Connection, work: Work[_T]) -> _T:
         """Do the work, and repeat it if a prepared statement is outdated or belongs to another connection."""

@@ -21,7 +21,7 @@ class RequestSpans:
         if scope["type"] != "http" or not tracing.is_on():
             return await self._app(scope, receive, send)
         with tracing.server_request(scope["method"], scope["path"], _contexts_in(scope)) as span:
-            if span is None:
+            if span is None or not span.is_recording():
                 return await self._app(scope, receive, send)
             status = 500
 

@@ -11,7 +11,7 @@ from opentelemetry.trace import Link, SpanKind
 from opentelemetry.trace.span import TraceState
 from opentelemetry.util.types import Attributes
 
-from loom.tracing import OURS
+from loom.tracing import DECIDED, OURS
 
 
 class LoomSampler(Sampler):
@@ -35,12 +35,12 @@ class LoomSampler(Sampler):
         trace_state: TraceState | None = None,
     ) -> SamplingResult:
         parent = trace.get_current_span(parent_context).get_span_context()
-        state = parent.trace_state if parent.is_valid else TraceState()
+        state = parent.trace_state if parent.is_valid else DECIDED
         if parent.is_valid and (not parent.is_remote or OURS in state):
             decision = Decision.RECORD_AND_SAMPLE if parent.trace_flags.sampled else Decision.DROP
         else:
             decision = self._share.should_sample(parent_context, trace_id, name).decision
-            state = state.update(OURS, "1") if OURS in state else state.add(OURS, "1")
+            state = state if OURS in state else state.add(OURS, "1")
         dropped = decision is Decision.DROP
         return SamplingResult(decision, None if dropped else attributes, state)
 

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from itertools import pairwise
-from typing import Any
+from operator import attrgetter
+from typing import Any, NamedTuple
 
 from loom.kernel import calls as c
 from loom.kernel.decisions.appending import is_next_position
@@ -24,25 +23,17 @@ from loom_event_store.rows import Row
 from loom_servicekit.postgres import Connection
 
 _EVENT_COLUMNS = ("item", "number", "kind", "payload", "position", "kernel")
+_CONTENT = attrgetter("kind", "payload", "position")
+_NOT_WORK = frozenset(kind for kind in EventKind if LEGAL[kind] != LEGAL[None])
+"""An owner may write all other kinds while running, and late while parked."""
 _ENDS = {EventKind.EXECUTION_COMPLETED: Status.COMPLETED, EventKind.EXECUTION_FAILED: Status.FAILED}
 
 
-@dataclass(frozen=True, slots=True)
-class PlainAppend:
-    """An append that `append_v2` can make, as its parameters. Each event has its columns from `kind` on."""
+class PlainAppend(NamedTuple):
+    """An append that `append_v2` can make."""
 
     parameters: dict[str, Any]
-    events: tuple[tuple[Any, ...], ...]
-
-    @property
-    def execution(self) -> tuple[str, str]:
-        """The namespace and id of the execution."""
-        return self.parameters["namespace"], self.parameters["execution_id"]
-
-    @property
-    def size(self) -> int:
-        """The size of the payloads in bytes."""
-        return int(self.parameters["bytes"])
+    events: tuple[NewEvent, ...]
 
 
 def plain_append(call: c.Append, limits: Limits) -> PlainAppend | None:
@@ -50,69 +41,52 @@ def plain_append(call: c.Append, limits: Limits) -> PlainAppend | None:
 
     It must have nothing but events that are ordinary work, perhaps with an end after them, within the limits.
     """
-    final_status = _final_status(call)
-    if not _is_plain(call, final_status, limits):
+    if not _has_only_events(call):
         return None
-    positions = [event.position for event in call.events if event.position is not None]
+    kinds, payloads, all_positions = zip(*map(_CONTENT, call.events), strict=True)
+    sizes, positions = [*map(size_of, payloads)], [position for position in all_positions if position is not None]
+    final_status = _ENDS.get(kinds[-1])
+    is_work = _NOT_WORK.isdisjoint(kinds[:-1] if final_status else kinds) and not any(map(has_references, payloads))
+    is_in_order = all(map(is_next_position, positions, positions[1:]))
+    if not (is_work and is_in_order and _are_within(limits, sizes, ends=final_status is not None)):
+        return None
     parameters = {
         "namespace": call.namespace,
         "execution_id": call.execution_id,
-        **identify_writer(call),
         "batch_id": call.batch_id,
         "digest": digest_of(call),
         "expected_seq": call.expected_seq,
         "first_position": positions[0] if positions else None,
         "last_position": positions[-1] if positions else None,
-        "completes": any(is_progress(event.kind) for event in call.events),
+        "completes": any(map(is_progress, kinds)),
         "final_status": final_status,
-        "result_digest": digest_of_text(call.events[-1].payload) if final_status else None,
-        "events": len(call.events),
-        "bytes": sum(size_of(event.payload) for event in call.events),
+        "result_digest": digest_of_text(payloads[-1]) if final_status else None,
+        "events": len(kinds),
+        "bytes": sum(sizes),
         "traceparent": current(),
+        **identify_writer(call),
     }
-    return PlainAppend(parameters, tuple(map(_columns_of, call.events)))
+    return PlainAppend(parameters, call.events)
 
 
-def _columns_of(event: NewEvent) -> tuple[Any, ...]:
-    return event.kind, event.payload, event.position, kind_of(event.kind) is not None
-
-
-def _is_plain(call: c.Append, final_status: Status | None, limits: Limits) -> bool:
-    if not fits(call) or (call.credential is None and call.incarnation is None):
+def _has_only_events(call: c.Append) -> bool:
+    if not call.events or not fits(call) or (call.credential is None and call.incarnation is None):
         return False
-    if call.ignore_outcomes or call.set_meta or call.transcripts or call.delete_transcripts or call.end_reports:
+    return not (
+        call.ignore_outcomes or call.set_meta or call.transcripts or call.delete_transcripts or call.end_reports
+    )
+
+
+def _are_within(limits: Limits, sizes: list[int], *, ends: bool) -> bool:
+    if len(sizes) > limits.append_events or max(sizes) > limits.event_bytes or sum(sizes) > limits.append_bytes:
         return False
-    sizes = [size_of(event.payload) for event in call.events]
-    if not sizes or len(sizes) > limits.append_events or max(sizes) > limits.event_bytes:
-        return False
-    if sum(sizes) > limits.append_bytes or (final_status and sizes[-1] > limits.result_bytes):
-        return False
-    if any(has_references(event.payload) for event in call.events):
-        return False
-    work = call.events[:-1] if final_status else call.events
-    return all(_is_work(event.kind) for event in work) and _is_in_order(call)
-
-
-def _final_status(call: c.Append) -> Status | None:
-    """Return the final status if the last event completes or fails the execution, else None."""
-    kind = kind_of(call.events[-1].kind) if call.events else None
-    return None if kind is None else _ENDS.get(kind)
-
-
-def _is_work(kind: str) -> bool:
-    """Return True if an owner may write this kind while running, and late while parked."""
-    return LEGAL[kind_of(kind)] == LEGAL[None]
-
-
-def _is_in_order(call: c.Append) -> bool:
-    positions = [event.position for event in call.events if event.position is not None]
-    return all(is_next_position(before, after) for before, after in pairwise(positions))
+    return not ends or sizes[-1] <= limits.result_bytes
 
 
 async def append_all(connection: Connection, appends: Sequence[PlainAppend], limits: Limits) -> list[c.Appended | None]:
     """Make appends to different executions in one transaction. Return None for each that the kernel must decide."""
     events = [
-        (item, number, *event)
+        (item, number, *_CONTENT(event), kind_of(event.kind) is not None)
         for item, append in enumerate(appends, 1)
         for number, event in enumerate(append.events, 1)
     ]

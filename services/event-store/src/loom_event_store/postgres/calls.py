@@ -17,6 +17,7 @@ from loom.kernel.decisions.resuming import build_claimed
 from loom.kernel.decisions.sizes import size_of
 from loom.kernel.decisions.starting import describe_parent, encode_child_started, encode_trace_length
 from loom.kernel.digests import child_id, digest_of, digest_of_text, grant_hash
+from loom.kernel.heads import Status
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.parks import MessageWait, TimerWait, Wait, children_of, why_unsatisfiable
 from loom.kernel.raw_json import encode
@@ -28,6 +29,7 @@ from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import GREATEST, Row
 from loom_servicekit.postgres import Connection
 
+_NO_WORK = c.PendingWork()
 _WAIT_KINDS = {"TimerWait": "timer", "ChildWait": "child", "GroupWait": "group", "MessageWait": "message"}
 
 A = TypeVar("A")
@@ -148,8 +150,11 @@ def prepare_start(
 
 
 def _started_from(row: Row) -> c.Started:
-    head = rows.head_from(row)
-    return c.Started(execution=head.ref, chain=head.chain, token=head.token, status=head.status, created=True)
+    started = ExecutionRef(
+        namespace=row["namespace"], execution_id=row["execution_id"], incarnation=Incarnation(row["incarnation"])
+    )
+    chain, token, status = Chain(row["chain"]), Token(row["token"]), Status(row["status"])
+    return c.Started(execution=started, chain=chain, token=token, status=status, created=True)
 
 
 def _start_child(call: c.StartChild, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.ChildStarted] | None:
@@ -353,7 +358,10 @@ async def renew_batch(connection: Connection, call: c.RenewBatch) -> c.BatchRene
 
 def read_pending_work(row: Row) -> c.PendingWork:
     """Return what waits for the owner."""
-    return c.PendingWork(messages=row["messages"], outcomes=row["outcomes"], cancel_seq=row["cancel_seq"])
+    messages, outcomes, cancel_seq = row["messages"], row["outcomes"], row["cancel_seq"]
+    if not messages and not outcomes and cancel_seq is None:
+        return _NO_WORK
+    return c.PendingWork(messages=messages, outcomes=outcomes, cancel_seq=cancel_seq)
 
 
 def _read_renewal(row: Row, ttl_ms: int) -> c.Renewed:

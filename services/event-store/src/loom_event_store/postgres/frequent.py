@@ -41,7 +41,9 @@ class FrequentCalls:
         """Make the call and return its response, or None if the kernel must decide."""
         if isinstance(call, c.Append):
             append = plain_append(call, self._limits)
-            return append and await self._appends.add(append.execution, append, append.size)
+            return append and await self._appends.add(
+                (call.namespace, call.execution_id), append, append.parameters["bytes"]
+            )
         if isinstance(call, c.Start) and call.code_version is None and call.queue is not None:
             prepared = prepare_start(call, await self._choose_version(call), self._limits, self._incarnations)
         else:

@@ -14,7 +14,7 @@ from loom.client.batching import BatchingTransport
 from loom.client.keys import ApiKey
 from loom.client.transport import Connections, HungUp, NoResponse, Request, Transport, Unreachable
 from loom.errors import ERRORS, Busy, Invalid, LoomError, RateLimited, StoreUnavailable, TooLarge
-from loom.kernel.calls import END, AcquireLeadership, Call, Heartbeat, ReadEvents, Renew, RenewBatch
+from loom.kernel.calls import END, AcquireLeadership, Call, Heartbeat, ReadEvents, ReadPark, Renew, RenewBatch
 from loom.wire.codec import KEY_HEADER, body_of, decode_answer, headers_of, url_of
 from loom.wire.paths import Path
 
@@ -155,6 +155,8 @@ def _may_share(path: Path, call: Call[Any]) -> bool:
     """
     if isinstance(call, ReadEvents):
         return call.from_seq == END
+    if isinstance(call, ReadPark):
+        return True
     return not isinstance(call, _URGENT) and path.method != "GET" and not path.long_poll and not path.has_bytes
 
 

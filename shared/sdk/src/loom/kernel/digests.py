@@ -29,7 +29,7 @@ def digest_of(call: Any) -> str:
 def _content_of(value: Any) -> Any:
     if isinstance(value, tuple):
         return tuple(map(_content_of, value))
-    if not is_dataclass(value):
+    if isinstance(value, (str, int)) or not is_dataclass(value):  # the first test is much faster
         return value
     return {
         name: _content_of(member)

@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64encode
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import fields, is_dataclass
-from functools import cache, partial
+from functools import partial
 from typing import Any
 
 from loom.ids import DecimalString
@@ -60,47 +60,58 @@ def encode(value: Any) -> RawJson:
     Fields marked `hidden` are left out, as are RawJson fields that are None, because `null` would be a value. A class
     may list properties to add in `JSON_PROPERTIES`.
     """
-    return RawJson(_encode(value))
+    return RawJson(_ENCODERS[type(value)](value))
 
 
-def _encode(value: Any) -> str:
-    return _encoder_of(value.__class__)(value)
+def _encode_items(items: Iterable[Any]) -> str:
+    return "[" + ",".join([_ENCODERS[type(item)](item) for item in items]) + "]"
 
 
-@cache
-def _encoder_of(cls: type[Any]) -> Callable[[Any], str]:
-    """Return the function that encodes the instances of a class."""
-    for kinds, encoder in _ENCODERS.items():
-        if issubclass(cls, kinds):
-            return encoder
-    if is_dataclass(cls):
-        return partial(_encode_fields, _json_fields(cls))
-    raise TypeError(f"{cls.__name__} can't be serialized to JSON")
+def _encode_dict(items: dict[Any, Any]) -> str:
+    pairs = [f"{_quote(str(key))}:{_ENCODERS[type(item)](item)}" for key, item in items.items()]
+    return "{" + ",".join(pairs) + "}"
 
 
-_ENCODERS: dict[type[Any], Callable[[Any], str]] = {
+def _encode_fields(shown: tuple[tuple[str, str, bool], ...], instance: Any) -> str:
+    pairs = [
+        f"{key}:null" if value is None else f"{key}:{_ENCODERS[type(value)](value)}"
+        for name, key, carried in shown
+        if (value := getattr(instance, name)) is not None or not carried
+    ]
+    return "{" + ",".join(pairs) + "}"
+
+
+_Encoder = Callable[[Any], str]
+
+_PLAIN: dict[type[Any], _Encoder] = {
     RawJson: str,
-    str: lambda text: _quote(str(text)),
+    str: _quote,
     bytes: lambda data: _quote(b64encode(data).decode()),
     type(None): lambda _: "null",
     bool: lambda truth: "true" if truth else "false",
-    DecimalString: lambda number: f'"{int(number)}"',
+    DecimalString: '"{:d}"'.format,
     int: int.__repr__,
-    float: lambda number: json.dumps(number, allow_nan=False),
-    dict: lambda members: "{" + ",".join(f"{_quote(str(key))}:{_encode(item)}" for key, item in members.items()) + "}",
-    list: lambda items: "[" + ",".join(map(_encode, items)) + "]",
-    tuple: lambda items: "[" + ",".join(map(_encode, items)) + "]",
+    float: partial(json.dumps, allow_nan=False),
+    dict: _encode_dict,
+    list: _encode_items,
+    tuple: _encode_items,
 }
 """The function for each class and its subclasses. The first that fits counts."""
 
 
-def _encode_fields(shown: tuple[tuple[str, str, bool], ...], instance: Any) -> str:
-    values = ((key, getattr(instance, name), carried) for name, key, carried in shown)
-    return (
-        "{"
-        + ",".join([f"{key}:{_encode(value)}" for key, value, carried in values if value is not None or not carried])
-        + "}"
-    )
+class _Encoders(dict[type[Any], _Encoder]):
+    """The function that encodes the instances of each class, chosen when it is first needed."""
+
+    def __missing__(self, cls: type[Any]) -> _Encoder:
+        for base, encoder in _PLAIN.items():
+            if issubclass(cls, base):
+                return self.setdefault(cls, encoder)
+        if is_dataclass(cls):
+            return self.setdefault(cls, partial(_encode_fields, _json_fields(cls)))
+        raise TypeError(f"{cls.__name__} can't be serialized to JSON")
+
+
+_ENCODERS = _Encoders()
 
 
 def _json_fields(cls: type[Any]) -> tuple[tuple[str, str, bool], ...]:

@@ -24,62 +24,84 @@ _KINDS_WITH = {
 """Fields of a new event that only these kinds have."""
 
 
+_Fault = tuple[str, str]
+"""The path to a malformed value, such as `.events[0].kind`, and what the value must be."""
+_Check = Callable[[Any, Any, Limits], _Fault | None]
+"""Checks a value. It also gets the dataclass that holds the value."""
+
+
 def check_wellformed(call: Any, limits: Limits) -> None:
     """Raise Invalid if a field is malformed. The error says which one, and what it must be."""
-    found = _find_malformed(call, limits)
-    if found:
-        path, reason = found
-        raise Invalid(f"{path}: {reason}", member=path)
+    if fault := _check_fields(call, None, limits):
+        path = fault[0].removeprefix(".")
+        raise Invalid(f"{path}: {fault[1]}", member=path)
 
 
-def _find_malformed(owner: Any, limits: Limits) -> tuple[str, str] | None:
-    """Return the path of the first malformed field, and what it must be."""
-    for name in _names_of(type(owner)):
-        value = getattr(owner, name)
-        if value is not None:
-            reason = _why_malformed(owner, name, value, limits)
-            found = (name, reason) if reason else _find_within(owner, name, value, limits)
-            if found:
-                return found
+def _check_fields(instance: Any, owner: Any, limits: Limits) -> _Fault | None:
+    for name, checks in _list_checks(instance.__class__):
+        value = getattr(instance, name)
+        if value is not None and value != () and (fault := checks[type(value)](value, instance, limits)):
+            return f".{name}{fault[0]}", fault[1]
     return None
 
 
-def _find_within(owner: Any, name: str, value: Any, limits: Limits) -> tuple[str, str] | None:
-    if _names_of(type(value)):
-        found = _find_malformed(value, limits)
-        return found and (f"{name}.{found[0]}", found[1])
-    if isinstance(value, tuple):
-        for number, item in enumerate(value):
-            if found := _find_malformed(item, limits):
-                return f"{name}[{number}].{found[0]}", found[1]
-            if reason := _why_malformed(owner, name, item, limits):
-                return f"{name}[{number}]", reason
-    return None
+@cache
+def _list_checks(cls: type[Any]) -> tuple[tuple[str, _Checks], ...]:
+    return tuple((field.name, _Checks(cls, field.name)) for field in fields(cls))
 
 
-def _find_names(kind: Any) -> tuple[str, ...]:
-    return tuple(field.name for field in fields(kind)) if is_dataclass(kind) else ()
+class _Checks(dict[type[Any], _Check]):
+    """The checks of one field, by the class of its value. Each is chosen once, which takes longer than running it."""
 
+    def __init__(self, cls: type[Any], name: str) -> None:
+        self._cls = cls
+        self._name = name
+        self._form = text_form(cls, name)
 
-_names_of: Callable[[Any], tuple[str, ...]] = cache(_find_names)
-"""The names of a dataclass's fields; none for other types."""
+    def __missing__(self, kind: type[Any]) -> _Check:
+        return self.setdefault(kind, self._choose(kind))
 
+    def _choose(self, kind: type[Any]) -> _Check:
+        if issubclass(kind, RawJson):
+            return _check_json
+        if issubclass(kind, tuple):
+            return self._check_items
+        if issubclass(kind, str):
+            return self._choose_for_text()
+        if issubclass(kind, int) and kind is not bool and self._cls is not Credential:  # the guard checks its numbers
+            return self._check_number
+        return _check_fields if is_dataclass(kind) else lambda value, owner, limits: None
 
-def _why_malformed(owner: Any, name: str, value: Any, limits: Limits) -> str | None:
-    if isinstance(value, RawJson):
-        return "must be JSON with all lone surrogates escaped" if has_lone_surrogate(value) else None
-    if isinstance(value, (tuple, bool)) or _names_of(type(value)):
+    def _choose_for_text(self) -> _Check:
+        if self._cls is NewEvent and self._name in _KINDS_WITH:
+            return self._check_text_of_kind
+        if self._cls in (c.Send, c.Claim) and self._name == "execution_id":
+            return self._check_id
+        return self._check_text
+
+    def _check_items(self, items: tuple[Any, ...], owner: Any, limits: Limits) -> _Fault | None:
+        for number, item in enumerate(items):
+            if fault := self[type(item)](item, owner, limits):
+                return f"[{number}]{fault[0]}", fault[1]
         return None
-    if isinstance(owner, NewEvent) and name in _KINDS_WITH and owner.kind not in _KINDS_WITH[name]:
-        return f"is only for {' or '.join(_KINDS_WITH[name])}"
-    if isinstance(value, str):
-        form = NEW_ID if name == "execution_id" and _is_starting(owner) else text_form(type(owner), name)
-        return form.why_not(value)
-    if isinstance(value, int) and not isinstance(owner, Credential):  # the guard checks a credential's numbers
-        return number_form(type(owner), name, limits).why_not(value)
-    return None
+
+    def _check_text(self, text: str, owner: Any, limits: Limits) -> _Fault | None:
+        return ("", reason) if (reason := self._form.why_not(text)) else None
+
+    def _check_text_of_kind(self, text: str, event: NewEvent, limits: Limits) -> _Fault | None:
+        kinds = _KINDS_WITH[self._name]
+        return (
+            self._check_text(text, event, limits) if event.kind in kinds else ("", f"is only for {' or '.join(kinds)}")
+        )
+
+    def _check_id(self, id: str, call: c.Send | c.Claim, limits: Limits) -> _Fault | None:
+        """A message or claim that may start the execution needs an id that a new execution can have."""
+        form = self._form if call.start is None else NEW_ID
+        return ("", reason) if (reason := form.why_not(id)) else None
+
+    def _check_number(self, number: int, owner: Any, limits: Limits) -> _Fault | None:
+        return ("", reason) if (reason := number_form(self._cls, self._name, limits).why_not(number)) else None
 
 
-def _is_starting(owner: Any) -> bool:
-    """Return True for a message or claim that may start the execution, whose id is then a new one."""
-    return isinstance(owner, c.Send | c.Claim) and owner.start is not None
+def _check_json(text: RawJson, owner: Any, limits: Limits) -> _Fault | None:
+    return ("", "must be JSON with all lone surrogates escaped") if has_lone_surrogate(text) else None

@@ -26,6 +26,7 @@ KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
 BYTES_TYPE = "application/octet-stream"
 
+_quote = json.encoder.encode_basestring
 _NO_ITEM = ""  # how a query writes an empty tuple
 
 _Answer = TypeVar("_Answer")
@@ -71,10 +72,10 @@ def decode_answer(kind: type[_Answer], body: bytes) -> _Answer:
     """Return the answer in `body`, without fields that this version doesn't know. Raises Invalid for anything else."""
     if issubclass(kind, StoredBytes):
         return kind(data=body)
+    carried = carried_in(kind)
     try:
-        answer: _Answer = _adapter(kind).validate_json(
-            scan(body, _ANSWERS, carried=carried_in(kind)), strict=True, extra="ignore"
-        )
+        text = scan(body, _ANSWERS, carried=carried) if carried else body
+        answer: _Answer = _adapter(kind).validate_json(text, strict=True, extra="ignore")
         return answer
     except ValidationError as error:
         raise _invalid(error) from None
@@ -87,10 +88,13 @@ def _without_defaults(value: Any) -> Any:
     """Return the value without fields that have their default, because an older store may not know them."""
     if isinstance(value, tuple):
         return [*map(_without_defaults, value)]
-    if isinstance(value, str) or not is_dataclass(value):  # an enum takes long to say that it isn't a dataclass
+    if isinstance(value, (str, int)) or not is_dataclass(value):  # the first test is much faster
         return value
-    members = ((field, getattr(value, field.name)) for field in _fields(value.__class__))
-    return {field.name: _without_defaults(member) for field, member in members if member != field.default}
+    return {
+        field.name: _without_defaults(member)
+        for field in _fields(value.__class__)
+        if (member := getattr(value, field.name)) != field.default
+    }
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,35 +148,40 @@ def read_call(
 
     `key` and `credential` are the headers with these fields.
     """
-    given = {**_from_path(path, raw_path), **_from_query(path, query)}
+    given = _from_path(path, raw_path)
+    if query:
+        given |= _from_query(path, query)
     if path.has_key and key is not None:
-        given["batch_id"] = encode(key)
+        given["batch_id"] = _quote(key)
     if path.credential_header and credential is not None:
-        given["credential"] = RawJson(scan(credential.encode("latin-1"), limits))
+        given["credential"] = scan(credential.encode("latin-1"), limits)
     if path.has_bytes:
-        return replace(_validate(path, {**given, "data": encode("")}, "{}"), data=body)
+        return replace(_validate(path, {**given, "data": '""'}, "{}"), data=body)
     taken = frozenset({"batch_id", *given})
     text = scan(body, limits, taken, carried_in(path.call)) if takes_body(path) and body else "{}"
     return _validate(path, given, text)
 
 
-def _validate(path: Path, given: dict[str, RawJson], text: str) -> Any:
+def _validate(path: Path, given: dict[str, str], text: str) -> Any:
     try:
         return _adapter(path.call).validate_json(_merge(given, text), strict=True)
     except ValidationError as error:
         raise _invalid(error) from None
 
 
-def _merge(given: dict[str, RawJson], text: str) -> str:
-    inner = text.strip()[1:-1].strip()
-    return "{" + ",".join([*(f'"{name}":{value}' for name, value in given.items()), *filter(None, [inner])]) + "}"
+def _merge(given: dict[str, str], text: str) -> str:
+    """Add fields, whose values are JSON, to the text of an object."""
+    pairs = [f'"{name}":{value}' for name, value in given.items()]
+    if inner := text.strip()[1:-1].strip():
+        pairs.append(inner)
+    return "{" + ",".join(pairs) + "}"
 
 
-def _from_path(path: Path, raw_path: bytes) -> dict[str, RawJson]:
+def _from_path(path: Path, raw_path: bytes) -> dict[str, str]:
     found = _pattern(path.template).fullmatch(raw_path.split(b"?")[0])
     if found is None:
         raise Invalid("the path is malformed: write a '/' inside a name as %2F")
-    return {name: encode(_unquote(name, value)) for name, value in found.groupdict().items()}
+    return {name: _quote(_unquote(name, value)) for name, value in found.groupdict().items()}
 
 
 def _unquote(name: str, value: bytes) -> str:
@@ -183,8 +192,6 @@ def _unquote(name: str, value: bytes) -> str:
 
 
 def _from_query(path: Path, query: bytes) -> dict[str, RawJson]:
-    if not query:
-        return {}
     try:
         pairs = parse_qsl(query.decode("ascii"), keep_blank_values=True, strict_parsing=True, errors="strict")
     except ValueError:

@@ -3,12 +3,17 @@
 Fields that Loom reads must not have NUL, lone surrogates, duplicate keys, NaN, fractions or numbers of more than 63
 bits. Payloads may be any JSON. Each is replaced by a string with its source text, so that a typed parser can read the
 rest.
+
+Most bodies are plainly valid, and regular expressions and the standard library's parser can show that quickly. All
+others are read value by value, which finds the field to name in an error.
 """
 
 from __future__ import annotations
 
 import json
 import re
+from functools import cache
+from itertools import accumulate
 from json.decoder import JSONDecodeError, scanstring  # type: ignore[attr-defined]
 from typing import Any, NoReturn
 
@@ -17,18 +22,14 @@ from loom.kernel.limits import Limits
 from loom.wire.members import CARRIED
 
 _SPACE = re.compile(r"[ \t\n\r]*")
-_PLAIN = re.compile(r'"([^"\\\x00-\x1f]*)"')  # a string without escapes, and so without NUL and lone surrogates
-_SIMPLE = r'"[^"\\\x00-\x1f]*+(?:\\["\\/bfnrt][^"\\\x00-\x1f]*+)*+"'  # a string whose escapes are harmless, too
-_VALUE = re.compile(_SIMPLE)
-_PLAIN_NAME = re.compile(_PLAIN.pattern + r"[ \t\n\r]*:[ \t\n\r]*")
-_PAIR = rf'"([^"\\\x00-\x1f]*)":{_SIMPLE}'
-_TEXTS = re.compile(rf"\{{{_PAIR}(?:,{_PAIR})*+\}}")  # an object of plain strings, such as a credential
-_TEXT = re.compile(_PAIR)
-_MEMBER = re.compile(rf'"([^"\\\x00-\x1f]*)":(?:{_SIMPLE}|-?(?:0|[1-9][0-9]{{0,17}})|true|false|null)([,}}])[ \t\n\r]*')
+_NEVER = "(?!)"
+"""The last alternative of a group before `*+`. Without it, Python before 3.11.5 keeps a part of a failed repetition."""
+_SIMPLE = rf'[^"\\]*+(?:\\[^u][^"\\]*+|{_NEVER})*+"'  # the rest of a string without \u: no NUL, no lone surrogate
 _NEXT = re.compile(r"[ \t\n\r]*([,}\]])[ \t\n\r]*")
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+]?[0-9]+)?")
 _WORD = re.compile(r"true|false|null")
-_MARK = re.compile(r'"(?:[^"\\]++|\\.)*+"?|[\[{]|[\]}]', re.DOTALL)
+_NO_BRACKET = re.compile(r'(?:"(?:[^"\\]++|\\.)*+"?|[^"\[\]{}]++)++', re.DOTALL)
+_STEPS = {"[": 1, "{": 1, "]": -1, "}": -1}
 _LONE = re.compile("[\ud800-\udfff]")
 _GREATEST = 2**63 - 1
 _quote = json.encoder.encode_basestring
@@ -46,28 +47,52 @@ def scan(body: bytes, limits: Limits, taken: frozenset[str] = frozenset(), carri
         raise Invalid(f"the body is not UTF-8: byte {error.start}") from None
     _refuse_depth(text, limits.depth_read + limits.depth_carried, "the body")
     try:
-        return _Scan(text, limits, taken, carried).run()
+        return _scan_plain(text, limits, taken, carried) or _Scan(text, limits, taken, carried).run()
     except RecursionError:
         raise TooLarge("the body nests deeper than this process can read: flatten it") from None
 
 
+def _scan_plain(text: str, limits: Limits, taken: frozenset[str], carried: frozenset[str]) -> str | None:
+    """Return what `scan` returns if the body is plainly valid. Return None if it needs a closer look."""
+    if not text.startswith("{"):
+        return None
+    parts: list[str] = []
+    at, up_to_payload = 0, _compile_plain(carried).match
+    try:
+        while (plain := up_to_payload(text, at)) and plain["name"]:
+            start = plain.end()
+            at = _carried(text, start)[1]
+            if _is_deeper(payload := text[start:at], limits.depth_carried):
+                return None
+            parts += plain[0], _quote(payload)
+        whole = "".join([*parts, text[at:]])
+        if not plain or _is_deeper(whole, limits.depth_read):
+            return None
+        outermost, end = _without_duplicates(whole, 0)
+    except (StopIteration, ValueError, RecursionError):
+        return None
+    return whole if end == len(whole) and taken.isdisjoint(outermost) else None
+
+
+@cache
+def _compile_plain(carried: frozenset[str]) -> re.Pattern[str]:
+    """Return the pattern of harmless tokens, up to the value of a carried field or to the end of the text."""
+    name = rf'(?:{"|".join(carried) or _NEVER})"[ \t\n\r]*+:[ \t\n\r]*+'
+    token = rf'[][{{}},: \t\n\r-]++|"(?!{name}){_SIMPLE}|null|false|true|[0-9]{{1,18}}+(?![0-9])'
+    return re.compile(rf'(?:{token}|{_NEVER})*+(?:(?P<name>"{name})|\Z)')
+
+
 def depth_of(text: str) -> int:
     """Return how deep brackets nest in JSON text. Takes linear time and doesn't parse it."""
-    if text.count("[") + text.count("{") <= 1:
-        return text.count("[") + text.count("{")
-    depth = deepest = 0
-    for mark in _MARK.finditer(text):
-        match text[mark.start()]:
-            case "[" | "{":
-                depth += 1
-                deepest = max(deepest, depth)
-            case "]" | "}":
-                depth -= 1
-    return deepest
+    return max(accumulate(map(_STEPS.__getitem__, _NO_BRACKET.sub("", text)), initial=0))
+
+
+def _is_deeper(text: str, limit: int) -> bool:
+    return text.count("[") + text.count("{") > limit and depth_of(text) > limit
 
 
 def _refuse_depth(text: str, limit: int, what: str) -> None:
-    if text.count("[") + text.count("{") > limit and depth_of(text) > limit:
+    if _is_deeper(text, limit):
         raise TooLarge(f"{what} nests deeper than {limit}: flatten it")
 
 
@@ -100,28 +125,16 @@ class _Scan:
             case "[":
                 return self.read_array(at, depth + 1)
             case '"':
-                simple = _VALUE.match(self.text, at)
-                return simple.end() if simple else self.read_string(at)[1]
+                return self.read_string(at)[1]
         return self.read_scalar(at)
 
     def read_object(self, at: int, depth: int) -> int:
         self.check_depth(depth)
-        if texts := _TEXTS.match(self.text, at):
-            names = _TEXT.findall(texts[0])
-            if depth > 1 and len({*names}) == len(names) and self.carried.isdisjoint(names):
-                return texts.end()
         seen: set[str] = set()
         at = self.skip_space(at + 1)
         if self.text.startswith("}", at):
             return at + 1
         while True:
-            plain = _MEMBER.match(self.text, at)  # most members fit: it is faster than the steps below
-            if plain and plain[1] not in self.carried:
-                self.check_name(plain[1], seen, depth)
-                at = plain.end()
-                if plain[2] == "}":
-                    return at
-                continue
             name, at = self.read_name(at)
             self.check_name(name, seen, depth)
             self.path.append(name)
@@ -148,8 +161,6 @@ class _Scan:
 
     def read_name(self, at: int) -> tuple[str, int]:
         """Return the name of a field and where its value begins."""
-        if plain := _PLAIN_NAME.match(self.text, at):
-            return plain[1], plain.end()
         if not self.text.startswith('"', at):
             self.refuse(at, "a field's name is missing")
         name, at = self.read_string(at)
@@ -163,8 +174,6 @@ class _Scan:
         return mark.end(), mark[1] == end
 
     def read_string(self, at: int) -> tuple[str, int]:
-        if plain := _PLAIN.match(self.text, at):
-            return plain[1], plain.end()
         try:
             value, end = scanstring(self.text, at + 1, True)
         except JSONDecodeError as error:
@@ -238,13 +247,20 @@ def _no_constant(name: str) -> Any:
     raise ValueError(f"{name} is not JSON")
 
 
-_decoder: Any = json.JSONDecoder(parse_int=str, parse_float=str, parse_constant=_no_constant)
-_carried = _decoder.scan_once
+def _refuse_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    if len(unique := dict(pairs)) < len(pairs):
+        raise ValueError("an object has a field twice")
+    return unique
+
+
+_Decoder: Any = json.JSONDecoder  # its scanner has no declared type
+_carried = _Decoder(parse_int=str, parse_float=str, parse_constant=_no_constant).scan_once
+_without_duplicates = _Decoder(object_pairs_hook=_refuse_duplicates).scan_once
 
 
 _STEP = re.compile(
     r"[ \t\n\r]*(?:(?P<open>[\[{])|(?P<close>[\]}])|(?P<mark>[,:])"
-    r'|(?P<string>"(?:[^"\\\x00-\x1f]++|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*+")'
+    rf'|(?P<string>"(?:[^"\\\x00-\x1f]++|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{{4}})|{_NEVER})*+")'
     r"|(?P<scalar>-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?|true|false|null))"
 )
 

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from http.cookies import CookieError, SimpleCookie
 from typing import Any, TypeVar
@@ -102,25 +101,28 @@ class Gate:
     async def admit(self, request: Request) -> None:
         """Check the request before its body is read; `admit_call` checks the rest."""
         need: Need = request.scope["endpoint"].need
-        if need.scope is not None:
-            with _count_denials():
-                await self._admit(request, need.scope, anywhere=need.anywhere)
+        if need.scope is None:
+            return
+        try:
+            if _CALLER not in request.scope:
+                await self.knows(request.scope)
+            self._admit(request, need.scope, anywhere=need.anywhere)
+        except LoomError as error:
+            metrics.ACCESS_DENIED.add(code=error.code)
+            raise
 
     async def knows(self, scope: ASGIScope) -> bool:
         """Identify the caller by the headers alone, and return whether it is known."""
         scope[_CALLER] = await self._caller_of(Request(scope))
         return scope[_CALLER] is not None
 
-    async def _admit(self, request: Request, scope: Scope, *, anywhere: bool) -> None:
-        if _CALLER not in request.scope:
-            await self.knows(request.scope)
+    def _admit(self, request: Request, scope: Scope, *, anywhere: bool) -> None:
         caller: Caller | None = request.scope[_CALLER]
         if caller is None:
             raise Unauthenticated(_UNKNOWN)
         self._count(caller)
         namespace = None if anywhere else request.path_params.get("namespace", EVERYWHERE)
-        judge(caller, scope, namespace)
-        by_hand = bool(caller.scope_in(namespace) & scope & _BY_HAND)
+        by_hand = bool(judge(caller, scope, namespace) & _BY_HAND)
         acting.set_operator(caller.name if by_hand else None)
         if by_hand:
             audit.info("%s %s by %s", request.method, request.url.path, caller.name)
@@ -146,24 +148,19 @@ class Gate:
 def admit_call(request: Request, call: Any) -> None:
     """Check a call that was read from the request. Does nothing if access control is off."""
     caller: Caller | None = request.scope.get(_CALLER)
-    if caller is not None:
-        with _count_denials():
-            judge_call(caller, call)
+    if caller is None:
+        return
+    try:
+        judge_call(caller, call)
+    except LoomError as error:
+        metrics.ACCESS_DENIED.add(code=error.code)
+        raise
 
 
 def allows(request: Request, scope: Scope, namespace: str) -> bool:
     """Return whether the caller has any of `scope` in a namespace. Without access control every caller has."""
     caller: Caller | None = request.scope.get(_CALLER)
     return caller is None or bool(caller.scope_in(namespace) & scope)
-
-
-@contextmanager
-def _count_denials() -> Iterator[None]:
-    try:
-        yield
-    except LoomError as error:
-        metrics.ACCESS_DENIED.add(code=error.code)
-        raise
 
 
 def open_gate(settings: AccessSettings) -> Gate | None:

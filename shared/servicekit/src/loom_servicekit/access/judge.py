@@ -71,17 +71,19 @@ def _scope_in(caller: Caller, namespace: str | None) -> Scope:
     return reduce(or_, fitting) if fitting else NONE
 
 
-def judge(caller: Caller, scope: Scope, namespace: str | None) -> None:
-    """Raise NotFound if the caller has no scope in the namespace, Forbidden if they have some, but none of `scope`.
+def judge(caller: Caller, scope: Scope, namespace: str | None) -> Scope:
+    """Return those of `scope` that the caller has in the namespace. With None, any one namespace is enough.
 
-    So callers can't find out what exists in other namespaces. With None, the scope in any one namespace is enough.
+    Raises Forbidden if there are none. Raises NotFound if the caller has no scope at all there, so that callers can't
+    find out what exists in other namespaces.
     """
     held = caller.scope_in(namespace)
+    if granted := held & scope:
+        return granted
     if not held and namespace not in (None, EVERYWHERE):
         raise _nothing_in(namespace)
-    if not held & scope:
-        where = {None: "some namespace", EVERYWHERE: "all namespaces"}.get(namespace, namespace)
-        raise Forbidden(f"{caller.name} needs the scope {str(scope).replace(',', ' or ')} in {where}")
+    where = {None: "some namespace", EVERYWHERE: "all namespaces"}.get(namespace, namespace)
+    raise Forbidden(f"{caller.name} needs the scope {str(scope).replace(',', ' or ')} in {where}")
 
 
 def judge_call(caller: Caller, call: Any) -> None:
