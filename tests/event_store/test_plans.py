@@ -60,6 +60,12 @@ CALLS = {
     "resume": "resume_v1('n', 'parked200001', NULL, 2, 'nap', '{}', NULL, NULL, 'b', 'd')",
     "acquire": "acquire_if_parked_v1('n', 'parked200001', NULL, 2, TOKEN, 'mine', 'me', 1000)",
     "send": "send_v1('n', 'running1', NULL, 'second', 'm', NULL, '1', NULL, NULL, NULL, NULL, NULL, 1000)",
+    "read head": "heads_named_v1('{n}', '{running1}')",
+    "read log": "logs_v1('{1}', ARRAY[TOKEN])",
+    "read park": """heads_named_v1('{n}', '{running1}') AS h WHERE event_store.awaited_edges_v1(
+        jsonb_populate_record(h, '{"waits": [{"child": {"key": "child"}}]}')) IS NOT NULL""",
+    "read end": """heads_named_v1('{n}', '{running1}') AS h,
+        event_store.terminal_event_v1(jsonb_populate_record(h, '{"ended_at": 1}'))""",
 }
 
 

@@ -588,7 +588,7 @@ async def test_read_park_needs_one_statement_for_all_children(
     park = await store.ask(c.ReadPark(**NAME))
 
     assert len(park.edges) == len(keys)
-    assert run == ["awaited_edges"]
+    assert run == ["heads_with_edges"]
 
 
 async def test_concurrent_calls_acquire_a_leader_lease_once(store: PostgresEventStore) -> None:

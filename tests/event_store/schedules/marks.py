@@ -51,6 +51,8 @@ def add_marks(text: str) -> str:
 
 def _mark_body(match: re.Match[str]) -> str:
     head, body, tail = match.groups()
+    if "STABLE" in head:  # all its statements see one snapshot
+        return match[0]
     declared, begin, statements = body.partition("BEGIN")
     return f"{head}{declared}{begin}{_mark_statements(statements)}{tail}"
 

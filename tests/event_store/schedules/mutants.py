@@ -11,7 +11,7 @@ from typing import Any
 from event_store.schedules import scenarios
 from event_store.schedules.offers import calls_of_port
 from event_store.schedules.oracle import Meeting, Move
-from event_store.schedules.plays import explore, run_server
+from event_store.schedules.plays import explore, run_server, share_statements
 from event_store.schedules.sessions import Gated, StatementHook
 from fixtures.postgres import Postgres
 from loom_event_store.postgres import kernel_decisions
@@ -134,6 +134,17 @@ def _start_children_without_lock(text: str) -> str:
     return _replace_in(text, "FOR UPDATE;", ";", of="start_children_v1")
 
 
+def _append_without_grant(text: str) -> str:
+    """Compare only the token, which a release leaves as it is."""
+    text = _replace_in(text, " AND h.grant_hash = given.grant_hash", "", of="append_v2")
+    return _replace_in(text, "AND lease_until > now", "", of="append_v2")
+
+
+def _share_without_locks(text: str) -> str:
+    """Neither the shared statement nor the function that it calls locks the parent."""
+    return _start_children_without_lock(_replace_in(text, "FOR NO KEY UPDATE SKIP LOCKED", "", of="free_v1"))
+
+
 def _drop_traceparent(text: str) -> str:
     """Make the outbox forget the trace of a call."""
     return _replace_in(text, ")::text, p_traceparent, at", ")::text, NULL, at", of="hint_parked")
@@ -214,6 +225,17 @@ MUTANTS = (
         "children started without their parent's lock",
         (_make_meeting(scenarios.two_running_executions, ("start_children", 0), ("release", 0)),),
         functions=_start_children_without_lock,
+    ),
+    Mutant(
+        "shared appends compare only the token",
+        (_make_meeting(scenarios.two_running_executions, ("append", 0), ("release", 0)),),
+        functions=_append_without_grant,
+    ),
+    Mutant(
+        "shared statement without locks",
+        (_make_meeting(scenarios.two_running_executions, ("start_children", 0), ("release", 0)),),
+        functions=_share_without_locks,
+        around=share_statements,
     ),
     Mutant(
         "hints without the trace of their call",

@@ -5,12 +5,13 @@ from __future__ import annotations
 import heapq
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from contextlib import asynccontextmanager
+from contextlib import AbstractContextManager, asynccontextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import count
 from math import factorial, prod
 from typing import Any
+from unittest.mock import patch
 
 import asyncpg
 
@@ -25,6 +26,7 @@ from fixtures.event_stores import migrated_database
 from fixtures.postgres import Postgres
 from fixtures.traces import in_span
 from loom.errors import LoomError
+from loom_event_store.postgres import frequent
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.writes import encode_writes
 
@@ -47,6 +49,7 @@ CREATE OR REPLACE FUNCTION event_store.instant() RETURNS bigint LANGUAGE sql VOL
     SELECT now FROM event_store.test_clock
 $$;
 """
+_NO_LOCK_TIMEOUT = ("'lock_timeout', '100ms'", "'lock_timeout', '0'")  # of shared statements: marks are locks, too
 _SET_CLOCK = f"UPDATE event_store.test_clock SET now = {NOW}"
 _MOVE_CLOCK = "UPDATE event_store.test_clock SET now = now + $1"
 
@@ -112,7 +115,7 @@ async def run_server(
         try:
             await owner.execute(MARK)
             for text in FUNCTIONS.values():
-                await owner.execute(add_marks(mutate(text) if mutate else text))
+                await owner.execute(add_marks(mutate(text) if mutate else text).replace(*_NO_LOCK_TIMEOUT))
             await owner.execute(CLOCK)
             given = hook or StatementHook()
             if given.isolation != "read_committed":
@@ -126,6 +129,11 @@ async def run_server(
                 await session.close()
             await watcher.close()
             await owner.close()
+
+
+def share_statements() -> AbstractContextManager[object]:
+    """Make each call with the statement that calls share, as if others were waiting, too."""
+    return patch.object(frequent, "SHARED_FROM", 1)
 
 
 _ANY_ISOLATION = """

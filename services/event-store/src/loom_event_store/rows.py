@@ -79,11 +79,6 @@ def event_from(row: Row) -> Event:
     return Event(**values)
 
 
-def numbered_event_from(row: Row) -> tuple[int, Event]:
-    """Read a row of `events` with the row id of its head."""
-    return row["head"], event_from(row)
-
-
 def event_row(head: int, event: Event) -> Parameters:
     """Return the columns of an event of this head."""
     return {"head": head, **{name: getattr(event, name) for name in _EVENT}}

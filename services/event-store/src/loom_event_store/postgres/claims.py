@@ -48,7 +48,7 @@ async def read_logs(statements: Statements, heads: tuple[Head, ...]) -> dict[int
     """Return the logs of claimed heads by `row_id`, without those that others have claimed since."""
     seen = {"heads": [head.row_id for head in heads], "tokens": [int(head.token) for head in heads]}
     logs: defaultdict[int, list[Event]] = defaultdict(list)
-    for row in await statements.all("logs", return_row, **seen):
+    for row in await statements.call("logs_v1", return_row, **seen):
         logs[row["head"]].append(rows.event_from(row))
     return logs
 

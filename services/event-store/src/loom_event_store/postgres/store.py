@@ -22,9 +22,9 @@ from loom_event_store.levels import Levels, count_from, levels_from
 from loom_event_store.postgres.calls import is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
 from loom_event_store.postgres.claims import claim_runnable, free_expired
-from loom_event_store.postgres.ends import Ends
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
+from loom_event_store.postgres.shared_reads import SharedReads
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
 from loom_event_store.postgres.view import PostgresView, Unread
@@ -53,7 +53,8 @@ class PostgresEventStore(SqlEventStore):
         self._database = database
         self._incarnations = Incarnations(rng or SystemRandom())
         self._frequent = FrequentCalls(database, self._limits, self._incarnations)
-        self._ends = Ends(database, self._limits)
+        self._ends = SharedReads(database, self._limits, "heads_with_ends")
+        self._parks = SharedReads(database, self._limits, "heads_with_edges")
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue
 
     @classmethod
@@ -99,8 +100,9 @@ class PostgresEventStore(SqlEventStore):
     async def _answer(self, call: c.Query[A]) -> A:
         """Answer a query from one snapshot of the primary (H32)."""
         if isinstance(call, c.ReadEvents) and call.from_seq == c.END and call.after_report is None:
-            end: Any = await self._ends.read(call)
-            return cast(A, end)
+            return cast(A, await self._ends.answer(call))
+        if isinstance(call, c.ReadPark):
+            return cast(A, await self._parks.answer(call))
 
         async def work(connection: Connection) -> A:
             if type(call) in ONE_STATEMENT:

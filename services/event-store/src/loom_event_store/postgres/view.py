@@ -68,17 +68,6 @@ class PostgresView(SqlView):
         there = {(int(edge.parent.incarnation), edge.child_key): edge for edge in found}
         self._read.update({("edge", *key): there.get(key) for key in wanted})
 
-    async def read_ends(self, names: Iterable[Name], statements: Statements) -> None:
-        """Read these heads in one statement, and the terminal events of those that have ended in another."""
-        namespaces, ids = zip(*names, strict=True)
-        heads = await statements.all("heads_named", rows.head_from, namespaces=namespaces, ids=ids)
-        there = {(head.namespace, head.execution_id): head for head in heads}
-        self._read.update({("head_named", *name): there.get(name) for name in zip(namespaces, ids, strict=True)})
-        ended = [head.row_id for head in heads if head.ended]
-        if ended:
-            ends = dict(await statements.all("terminal_events", rows.numbered_event_from, heads=ended))
-            self._read.update({("terminal_event", head): ends.get(head) for head in ended})
-
     async def _read_parents(self, children: tuple[Head, ...], statements: Statements) -> None:
         """Read the edges to these children and the heads of their parents, in two statements for all of them."""
         incarnations = [int(child.incarnation) for child in children]

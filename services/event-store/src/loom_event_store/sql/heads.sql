@@ -1,6 +1,3 @@
--- name: head_named
-SELECT * FROM own.heads WHERE namespace = :namespace AND execution_id = :execution_id;
-
 -- name: head_of
 SELECT * FROM own.heads WHERE incarnation = :incarnation;
 

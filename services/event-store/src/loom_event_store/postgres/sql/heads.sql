@@ -13,9 +13,14 @@ SELECT count(*) FROM own.heads
 -- name: heads_of
 SELECT * FROM own.heads WHERE incarnation = ANY (:incarnations::bigint[]);
 
--- name: heads_named
-SELECT * FROM own.heads
- WHERE (namespace, execution_id) IN (SELECT * FROM unnest(:namespaces::text[], :ids::text[]));
+-- name: head_named
+SELECT * FROM own.heads_named_v1(ARRAY[:namespace], ARRAY[:execution_id]);
+
+-- name: heads_with_edges
+SELECT h.*, own.awaited_edges_v1(h) AS edges FROM own.heads_named_v1(:namespaces, :ids) AS h;
+
+-- name: heads_with_ends
+SELECT h.*, own.terminal_event_v1(h) AS terminal_event FROM own.heads_named_v1(:namespaces, :ids) AS h;
 
 -- name: next_heads
 -- the row ids of new heads

@@ -14,17 +14,7 @@ SELECT * FROM (
 ) AS page
  WHERE bytes <= :page_bytes OR bytes = octet_length(payload) ORDER BY seq DESC;
 
--- name: logs
--- the whole logs of heads that still have these tokens; with another token, the row may belong to a new execution
-SELECT events.* FROM unnest(:heads::bigint[], :tokens::bigint[]) AS seen (head, token)
-  JOIN own.heads USING (head, token) JOIN own.events USING (head) ORDER BY head, seq;
-
 -- name: terminal_event
 SELECT * FROM own.events
  WHERE head = :head AND kind IN
-    ('EXECUTION_COMPLETED', 'EXECUTION_FAILED', 'EXECUTION_CANCELLED', 'EXECUTION_CONTINUED');
-
--- name: terminal_events
-SELECT * FROM own.events
- WHERE head = ANY (:heads::bigint[]) AND kind IN
     ('EXECUTION_COMPLETED', 'EXECUTION_FAILED', 'EXECUTION_CANCELLED', 'EXECUTION_CONTINUED');

@@ -112,3 +112,6 @@ SELECT (SELECT count(*) FROM (
             SELECT 1 FROM heads INDEXED BY heads_awaiting_children
              WHERE status = 'parked' AND (instr(waits, '"child":') OR instr(waits, '"group":')) AND head > 0
              LIMIT :limit));
+
+-- name: head_named
+SELECT * FROM own.heads WHERE namespace = :namespace AND execution_id = :execution_id;

@@ -1,0 +1,65 @@
+-- Frequent reads. They are functions so that Postgres plans them once: planning takes five times as long as reading.
+-- All are STABLE, so those in one statement see one snapshot. Each row is found by a lookup in a unique index, whatever
+-- the tables held when the plan was made (H56).
+
+-- Return the heads with these names.
+CREATE OR REPLACE FUNCTION event_store.heads_named_v1(p_namespaces text[], p_ids text[])
+RETURNS SETOF event_store.heads
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    FOR item IN 1 .. cardinality(p_ids) LOOP
+        RETURN QUERY SELECT * FROM heads WHERE namespace = p_namespaces[item] AND execution_id = p_ids[item];
+    END LOOP;
+END
+$$;
+
+-- Return the edges that a head's waits name, without their outcomes, as a JSON array. Null if there are none.
+-- Waits of an unknown form name none. See edges_v1 for the comparison of keys.
+CREATE OR REPLACE FUNCTION event_store.awaited_edges_v1(h event_store.heads) RETURNS json
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    RETURN (
+        SELECT json_agg(awaited)
+          FROM jsonb_array_elements_text(
+            jsonb_path_query_array(h.waits, '$[*].child.key') || jsonb_path_query_array(h.waits, '$[*].group.members[*]')
+          ) AS wanted (key)
+         CROSS JOIN LATERAL (
+            SELECT h.namespace AS parent_namespace, h.execution_id AS parent_id, parent_incarnation, child_key,
+                   child_namespace, child_id, child_incarnation, status, NULL AS outcome, on_parent_close, scope, ignored,
+                   consumed_at_seq, workflow, input_digest, judged
+              FROM edges
+             WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key >= wanted.key COLLATE "C"
+             ORDER BY child_key LIMIT 1
+         ) AS awaited
+         WHERE awaited.child_key = wanted.key
+    );
+END
+$$;
+
+-- Return the terminal event of a head as a JSON object. Null if it has none.
+CREATE OR REPLACE FUNCTION event_store.terminal_event_v1(h event_store.heads) RETURNS json
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    RETURN (
+        SELECT to_json(events) FROM events
+         WHERE h.ended_at IS NOT NULL AND head = h.head
+           AND kind IN ('EXECUTION_COMPLETED', 'EXECUTION_FAILED', 'EXECUTION_CANCELLED', 'EXECUTION_CONTINUED')
+         ORDER BY seq DESC LIMIT 1
+    );
+END
+$$;
+
+-- Return the whole logs of heads that still have these tokens. With another token, the row may belong to a new execution.
+CREATE OR REPLACE FUNCTION event_store.logs_v1(p_heads bigint[], p_tokens bigint[]) RETURNS SETOF event_store.events
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    FOR item IN 1 .. cardinality(p_heads) LOOP
+        RETURN QUERY SELECT * FROM events
+         WHERE head = (SELECT head FROM heads WHERE head = p_heads[item] AND token = p_tokens[item]) ORDER BY seq;
+    END LOOP;
+END
+$$;
