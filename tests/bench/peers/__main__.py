@@ -44,7 +44,7 @@ def main(options: argparse.Namespace) -> None:
                 measure_rates(turn, results, (name, workers), shapes, options)
                 if workers == options.workers[0]:
                     measure_latencies(turn, results, name, shapes, options.seconds / 2)
-    for shape in options.shapes:
+    for shape in [shape for shape in SHAPES if shape in options.shapes]:
         print(f"{SHAPES[shape]}\n{format_throughput(results, shape)}\n")
     print(format_latencies(results))
     if set(options.only) == set(SYSTEMS) and set(options.shapes) == set(POINTS):
@@ -55,7 +55,7 @@ def measure_rates(
     turn: Turn, results: Results, of: tuple[str, int], shapes: Sequence[str], options: argparse.Namespace
 ) -> None:
     """Measure many workflows at a time. Children count, too."""
-    for shape in shapes:
+    for shape in [shape for shape in SHAPES if shape in shapes]:
         in_flight = options.in_flight // (CHILDREN + 1) if shape == "children" else options.in_flight
         found = turn.measure(shape, seconds=options.seconds, in_flight=in_flight)
         results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)

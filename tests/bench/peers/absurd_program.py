@@ -31,6 +31,14 @@ async def three(params: Any, ctx: Any) -> None:
 async def child(params: Any, ctx: Any) -> None:
     """Run a step."""
     await run_step(ctx, params["id"], f"child-{params['number']}")
+    mark(params["id"], f"ended-{params['number']}")
+
+
+async def parent(params: Any, ctx: Any) -> None:
+    """Wait for one child."""
+    task = await ctx.step("start", lambda: start_child(params["id"], 0))
+    await ctx.await_task_result(task, queue_name=CHILD_QUEUE)
+    mark(params["id"], "woken")
 
 
 async def children(params: Any, ctx: Any) -> None:
@@ -52,6 +60,7 @@ async def sleep(params: Any, ctx: Any) -> None:
 async def message(params: Any, ctx: Any) -> None:
     """Wait for a message, then run a step."""
     await ctx.await_event(f"go-{params['id']}")
+    mark(params["id"], "woken")
     await run_step(ctx, params["id"], "received")
 
 
@@ -81,7 +90,7 @@ async def work(url: str) -> None:
     workers = []
     for _ in range(CONNECTIONS):
         parents, leaves = AsyncAbsurd(url, queue_name=QUEUE), AsyncAbsurd(url, queue_name=CHILD_QUEUE)
-        for task in (three, children, sleep, message):
+        for task in (three, parent, children, sleep, message):
             parents.register_task(task.__name__)(task)
         leaves.register_task("child")(child)
         workers += [parents, leaves]

@@ -28,6 +28,14 @@ async def three(id: str) -> None:
 async def child(id: str, number: int) -> None:
     """Run a step."""
     await leave_mark(id, f"child-{number}")
+    mark(id, f"ended-{number}")
+
+
+@DBOS.workflow()
+async def parent(id: str) -> None:
+    """Wait for one child."""
+    await (await DBOS.start_workflow_async(child, id, 0)).get_result()
+    mark(id, "woken")
 
 
 @DBOS.workflow()
@@ -50,10 +58,11 @@ async def sleep(id: str) -> None:
 async def message(id: str) -> None:
     """Wait for a message, then run a step."""
     await DBOS.recv_async("go", timeout_seconds=60)
+    mark(id, "woken")
     await leave_mark(id, "received")
 
 
-WORKFLOWS = {"three": three, "children": children, "sleep": sleep, "message": message}
+WORKFLOWS = {"three": three, "parent": parent, "children": children, "sleep": sleep, "message": message}
 
 
 async def run(order: Order, id: str) -> None:

@@ -28,6 +28,14 @@ async def three(ctx: loom.Context, id: str) -> None:
 async def child(ctx: loom.Context, id: str, number: int) -> None:
     """Run a step."""
     await leave_mark(id, f"child-{number}")
+    mark(id, f"ended-{number}")
+
+
+@loom.workflow
+async def parent(ctx: loom.Context, id: str) -> None:
+    """Wait for one child."""
+    await ctx.run_child(child, id, 0)
+    mark(id, "woken")
 
 
 @loom.workflow
@@ -48,10 +56,11 @@ async def sleep(ctx: loom.Context, id: str) -> None:
 async def message(ctx: loom.Context, id: str) -> None:
     """Wait for a message, then run a step."""
     await ctx.receive("go")
+    mark(id, "woken")
     await leave_mark(id, "received")
 
 
-WORKFLOWS = {workflow.name: workflow for workflow in (three, children, sleep, message)}
+WORKFLOWS = {workflow.name: workflow for workflow in (three, parent, children, sleep, message)}
 
 
 async def start_workflows(url: str) -> None:

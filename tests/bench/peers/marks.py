@@ -14,6 +14,8 @@ Marks = Mapping[str, Mapping[str, float]]
 SPANS: dict[str, tuple[str, Sequence[tuple[Sequence[str], str]]]] = {
     "start to first step": ("three", [(["start"], "first")]),
     "step to next step": ("three", [(["first"], "second"), (["second"], "third")]),
+    "child's end to parent": ("parent", [(["ended-0"], "woken")]),
+    "message to workflow": ("message", [(["sent"], "woken")]),
     "last child's step to parent's": ("children", [([f"child-{number}" for number in range(CHILDREN)], "parent")]),
     "message to next step": ("message", [(["sent"], "received")]),
 }

@@ -23,8 +23,9 @@ CHILDREN = 5
 POINTS = {
     "three": ("first", "second", "third"),
     "children": (*(f"child-{number}" for number in range(CHILDREN)), "parent"),
+    "parent": ("child-0", "ended-0", "woken"),
     "sleep": ("slept",),
-    "message": ("received",),
+    "message": ("woken", "received"),
 }
 """The shapes of workflows, and the marks that each workflow must leave."""
 

@@ -46,6 +46,14 @@ async def child(ctx: restate.Context, call: list[str]) -> None:
     """Run a step."""
     id, number = call
     await ctx.run_typed("step", leave_mark, workflow=id, point=f"child-{number}")
+    mark(id, f"ended-{number}")
+
+
+@service.handler()
+async def parent(ctx: restate.Context, id: str) -> None:
+    """Wait for one child."""
+    await ctx.service_call(child, arg=[id, "0"])
+    mark(id, "woken")
 
 
 @service.handler()
@@ -67,6 +75,7 @@ async def sleep(ctx: restate.Context, id: str) -> None:
 async def message(ctx: restate.WorkflowContext, id: str) -> None:
     """Wait for a message, then run a step."""
     await ctx.promise("go").value()
+    mark(id, "woken")
     await ctx.run_typed("step", leave_mark, workflow=id, point="received")
 
 

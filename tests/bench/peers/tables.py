@@ -16,6 +16,7 @@ SHAPES = {
     "sleep": "A sleep of 0",
     "message": "A message",
 }
+"""The shapes whose rates are measured, with their titles."""
 
 BUSY = """\
 **Other programs kept the machine busy during this run.** The rates are several times too low and the latencies too

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import argparse
 import asyncio
+import gc
 import sys
 from collections.abc import Sequence
 from contextlib import AsyncExitStack
@@ -27,6 +28,7 @@ from bench.targets.report import format_calls, format_targets
 from bench.targets.rest import append_through_fastapi, call_over_rest
 from bench.targets.sustained import fill_empty_store
 from fixtures.postgres import DURABLE, running_postgres
+from loom_cli.__main__ import GC_THRESHOLDS
 
 SETTINGS = {**DURABLE, "max_connections": "500"}
 SHORT = (insert_rows, call_over_rest, append_at_once, resume_parks)
@@ -50,6 +52,7 @@ async def measure(bench: Bench, experiments: Sequence[Experiment], rounds: int) 
 def main(options: argparse.Namespace) -> str | None:
     """Measure, and print the tables. Return an error if a ratio is too low for the short form."""
     run = describe_run()
+    gc.set_threshold(*GC_THRESHOLDS)  # the stores in this process run as in a service
     with running_postgres(SETTINGS) as server:
         seconds = options.seconds or (SHORT_S if options.short else FULL_S)
         bench = Bench(server=server, seconds=seconds, callers=(64,) if options.short else (1, 64, 256))

@@ -8,7 +8,7 @@ from unittest.mock import patch
 from fastapi import FastAPI
 
 from fixtures.shortcuts import without_shortcuts
-from loom_event_store.__main__ import main
+from loom_cli.__main__ import main
 from loom_servicekit import standalone
 from loom_servicekit.app import create_app
 
@@ -20,4 +20,4 @@ def create_app_without_shortcuts(*args: Any, **options: Any) -> FastAPI:
 
 if __name__ == "__main__":
     with patch.object(standalone, "create_app", create_app_without_shortcuts):
-        main()
+        main(["event-store"])

@@ -34,6 +34,7 @@ ABOUT = """### With 10 million events
 SETTINGS = {**DURABLE, "wal_compression": "on", "max_wal_size": "8GB"}
 SHARE = 100
 FEW = 2_000
+RARE = 4  # the small store has enough rare executions for such a page, so both stores return as many rows
 TRIES = 20
 """Each query runs so often in a round. Its least time counts, because noise only adds to it."""
 
@@ -42,11 +43,12 @@ APPENDS = {"new executions": 0.8, "random executions": 0.6, "all executions": 0.
 
 QUERIES: dict[str, c.Query[Any]] = {
     "list the newest": c.ListExecutions(namespace=NAMESPACE, limit=10),
-    "list failed ones": c.ListExecutions(namespace=NAMESPACE, statuses=(Status.FAILED,), limit=10),
+    "list failed ones": c.ListExecutions(namespace=NAMESPACE, statuses=(Status.FAILED,), limit=RARE),
     "list cancelled ones (none)": c.ListExecutions(namespace=NAMESPACE, statuses=(Status.CANCELLED,)),
-    "list a rare workflow": c.ListExecutions(namespace=NAMESPACE, workflow="rare", limit=10),
+    "list a rare workflow": c.ListExecutions(namespace=NAMESPACE, workflow="rare", limit=RARE),
     "list an unknown workflow": c.ListExecutions(namespace=NAMESPACE, workflow="unknown"),
-    "list an id prefix": c.ListExecutions(namespace=NAMESPACE, id_prefix="ab", limit=10),
+    "list a prefix of one id": c.ListExecutions(namespace=NAMESPACE, id_prefix=name_copy(FIRST + 10)[:8]),
+    "list a prefix of every 256th id": c.ListExecutions(namespace=NAMESPACE, id_prefix="ab", limit=10),
     "list the children of a parent": c.ReadChildren(namespace=NAMESPACE, execution_id=name_copy(FIRST + 10)),
     "count by status": c.CountExecutions(namespace=NAMESPACE),
 }
