@@ -158,7 +158,7 @@ async def test_a_thousand_waiting_polls_share_one_query() -> None:
         await store.wait_for_looks(1_000)
         began_at = asyncio.get_running_loop().time()
 
-        await store.wait_for_looks(1_020)
+        await store.wait_for_looks(store.looks + 21)  # the pause before the first one has already begun
 
         assert asyncio.get_running_loop().time() - began_at >= 0.2
         await polls.stop()
