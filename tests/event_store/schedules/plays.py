@@ -38,8 +38,8 @@ CHUNK = 16
 """Scenarios that are written to the database at once."""
 JUDGED = 48
 """Schedules that are checked at once. The first violation ends the race."""
-OLDEST = -(10**12)
-"""Offset of the row ids in scenarios: lower than those that calls create."""
+_NEW_ROW_IDS = f"SELECT setval(pg_get_serial_sequence('event_store.heads', 'head'), {10**12})"
+"""Leaves the lower row ids to scenarios. They must be positive, or lists and counts wouldn't find them."""
 
 CLOCK = f"""
 CREATE TABLE event_store.test_clock (now bigint NOT NULL);
@@ -93,7 +93,7 @@ class Server:
             number = next(self._numbers)
             scenario = build_scenario(meeting.setting, f"loom_{number:07}")
             scenarios.append(scenario)
-            writes += writes_of(from_memory(scenario.store.rows), OLDEST + number * 1_000)
+            writes += writes_of(from_memory(scenario.store.rows), number * 1_000)
         await self.owner.execute(STATEMENTS["apply_change"].text, encode_writes(writes), NOW)
         return scenarios
 
@@ -117,6 +117,7 @@ async def run_server(
             for text in FUNCTIONS.values():
                 await owner.execute(add_marks(mutate(text) if mutate else text).replace(*_NO_LOCK_TIMEOUT))
             await owner.execute(CLOCK)
+            await owner.execute(_NEW_ROW_IDS)
             given = hook or StatementHook()
             if given.isolation != "read_committed":
                 await owner.execute(_ANY_ISOLATION)
