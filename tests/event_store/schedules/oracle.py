@@ -121,6 +121,7 @@ def without_pending_work(answer: Any) -> Any:
 def _make_call(scenario: Scenario, call: Any) -> Any:
     if isinstance(call, Tick):
         return scenario.clock.advance(call.ms)
+    scenario.store.rows.refused.clear()  # sessions don't record refusals, so no call can see one
     return attempt(lambda: scenario.do(call))
 
 
