@@ -7,7 +7,7 @@ import pytest
 from starlette.types import Message, Receive, Scope, Send
 
 from loom_servicekit import bodies
-from loom_servicekit.bodies import BodyLimit
+from loom_servicekit.bodies import BODY, BodyLimit
 
 LIMIT = 1000
 CHUNK = b"x" * 300
@@ -246,3 +246,12 @@ async def test_a_body_of_unknown_length_reserves_the_maximum() -> None:
 async def test_a_body_larger_than_the_total_limit_is_handled_alone() -> None:
     """Raising the limit of a body needs no second setting, since no body is refused forever."""
     assert await Sender(1, announced=LARGE).send_to(BodyLimit(Echo(), LARGE, 1)) == 200
+
+
+async def test_a_body_is_not_kept_after_its_response() -> None:
+    """The server keeps the scope while the connection is idle. A body in it would use memory beyond the limit."""
+    sender, scope = Sender(3), {"type": "http", "path": "/", "headers": []}
+
+    await BodyLimit(Echo(), LIMIT)(scope, sender.receive, sender.send)
+
+    assert BODY not in scope

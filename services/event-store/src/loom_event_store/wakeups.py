@@ -17,7 +17,7 @@ _OF_OWNERS = frozenset({c.Append, c.AppendBatch, c.Renew, c.RenewBatch, c.SetMet
 
 
 class Wakeups:
-    """Wakes whoever needs to know of a write. A wrong guess here costs a query or a few milliseconds, never a hint.
+    """Wakes polls and the relay after a write. A wrong guess costs a query or a short delay, but loses no hint.
 
     If a worker waits in this process for work that a call has made runnable, it gets the work at once. The hint is then
     published a little later, with others, because publishing would delay the worker's claim.

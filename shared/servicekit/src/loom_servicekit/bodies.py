@@ -95,6 +95,8 @@ class BodyLimit:
                     await self._app(scope, replay(body, receive), send)
         except LoomError as error:  # raised above: the application turns its own errors into responses
             await _refuse(error, scope, incoming, send)
+        finally:
+            scope.pop(BODY, None)  # the server keeps the scope while the connection is idle
 
     def _read_content_length(self, headers: Mapping[bytes, bytes]) -> int:
         """Return the length of the body, or the maximum if the headers don't contain it."""
