@@ -154,6 +154,6 @@ def test_default_values_are_not_part_of_the_digest():
     """I3: fields with their default value aren't part of the digest, so a retry is recognised after an upgrade."""
     call = c.Cancel(**AT, chain="*")
 
-    assert "deadline_ms" not in str(digests._content_of(call))
+    assert "deadline_ms" not in digests._CONTENT[c.Cancel](call)
     assert digest_of(call) == digest_of(c.Cancel(**AT, chain="*", deadline_ms=None))
     assert digest_of(call) != digest_of(c.Cancel(**AT, chain="*", deadline_ms=0))

@@ -14,7 +14,7 @@ from loom.kernel.heads import Head
 from loom.kernel.limits import Limits
 from loom.wire.members import CARRIED, carried_in, dataclasses_within, fields_of, is_carried
 from loom.wire.paths import PATHS
-from loom.wire.scanner import _end_of_deep, _Scan, _scan_plain, depth_of, scan
+from loom.wire.scanner import _end_of_deep, _is_plainly_valid, _Scan, carry_payloads, depth_of, scan
 
 LIMITS = Limits()
 SOME = settings(max_examples=300, deadline=None)
@@ -326,15 +326,21 @@ def test_failure_is_a_payload_in_fail_and_a_text_in_release() -> None:
 PLAIN = r'{"a": [{"kind":"x\n","payload" :{"b":1.5,"b":"\u0000"}},"payload"],"n":-123456789012345678,"input":null}'
 
 
+def scan_fast(text: str) -> str | None:
+    """Return the result of the fast way, or None if it leaves the text to the exact one."""
+    plain = carry_payloads(text, CARRIED)
+    return plain if plain and _is_plainly_valid(plain, frozenset()) else None
+
+
 def test_usual_bodies_take_the_fast_way() -> None:
     """Otherwise they would only be slower, and nobody would notice."""
-    assert _scan_plain(PLAIN, LIMITS, frozenset(), CARRIED) is not None
+    assert scan_fast(PLAIN) is not None
 
 
 @pytest.mark.parametrize("new", ["", *'"\\{}[],:-.e9 a\0', "99", r"\u0000", r"\ud800", "NaN", '"a":1,', '"payload":'])
 def test_the_fast_way_accepts_nothing_that_the_exact_one_refuses(new: str) -> None:
     """I4: both return the same if `new` is inserted anywhere into a valid body, or replaces any character."""
     for text in (PLAIN[:at] + new + PLAIN[at + cut :] for at in range(len(PLAIN) + 1) for cut in (0, 1)):
-        fast = _scan_plain(text, LIMITS, frozenset(), CARRIED)
+        fast = scan_fast(text)
 
         assert fast is None or fast == _Scan(text, LIMITS, frozenset(), CARRIED).run(), text

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable, Mapping
 from dataclasses import fields
-from typing import Any, Protocol
+from typing import Any, Protocol, TypeVar, cast
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Token
 from loom.kernel import calls as c
@@ -15,7 +16,9 @@ from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint, Notify
 from loom.kernel.parks import Edge, Wait, stored_form, waits_from
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.records import Meta, StepReport, Transcript
+from loom.kernel.unrolled import define
 
+T = TypeVar("T")
 Parameters = dict[str, Any]
 
 GREATEST = 2**63 - 1
@@ -39,44 +42,49 @@ _HEAD = {name: "head" if name == "row_id" else name for name in _columns(Head)} 
 _EVENT = _columns(Event)
 
 
-def head_from(row: Row) -> Head:
-    """Read a row of `heads`."""
-    values = {name: row[column] for name, column in _HEAD.items()}
-    values["incarnation"] = Incarnation(values["incarnation"])
-    values["chain"] = Chain(values["chain"])
-    values["root"] = Incarnation(values["root"])
-    values["token"] = Token(values["token"])
-    values["status"] = Status(values["status"])
-    values["unfenced"] = bool(values["unfenced"])
-    values["unknown_tail"] = bool(values["unknown_tail"])
-    values["waits"] = _waits_in(values["waits"]) if values["waits"] else ()
-    if values["parent_incarnation"] is not None:
-        values["parent_incarnation"] = Incarnation(values["parent_incarnation"])
-    if values["final_status"] is not None:
-        values["final_status"] = Status(values["final_status"])
-    return Head(**values)
+def _make_reader(cls: type[T], columns: Mapping[str, str], **convert: Callable[[Any], Any]) -> Callable[[Row], T]:
+    """Return a function that reads a row. `columns`: by field. `convert`: by field, for values that aren't null."""
+    defaults = {field.name: field.default for field in fields(cast(Any, cls))}
+    given = [
+        f"{name}=defaults['{name}'] if (value := row['{column}']) is None else {name}(value)"
+        if name in convert
+        else f"{name}=row['{column}']"
+        for name, column in columns.items()
+    ]
+    return define("read_row(row)", [f"return cls({', '.join(given)})"], cls=cls, defaults=defaults, **convert)
 
 
 def _waits_in(text: str) -> tuple[Wait, ...]:
     try:
-        return waits_from(json.loads(text))
+        return waits_from(json.loads(text or "[]"))
     except ValueError:
         return waits_from(text)
+
+
+head_from = _make_reader(
+    Head,
+    _HEAD,
+    incarnation=Incarnation,
+    chain=Chain,
+    root=Incarnation,
+    token=Token,
+    status=Status,
+    unfenced=bool,
+    unknown_tail=bool,
+    waits=_waits_in,
+    parent_incarnation=Incarnation,
+    final_status=Status,
+)
+"""Read a row of `heads`."""
+
+event_from = _make_reader(Event, {name: name for name in _EVENT}, payload=RawJson, fence=Token, kernel=bool)
+"""Read a row of `events`."""
 
 
 def head_row(head: Head) -> Parameters:
     """Return the columns of a head. `waits` is JSON in the stored form, or null if there are none."""
     row = {column: getattr(head, name) for name, column in _HEAD.items()}
     return {**row, "waits": encode(list(map(stored_form, head.waits))) if head.waits else None}
-
-
-def event_from(row: Row) -> Event:
-    """Read a row of `events`."""
-    values = {name: row[name] for name in _EVENT}
-    values["payload"] = RawJson(values["payload"])
-    values["fence"] = Token(values["fence"])
-    values["kernel"] = bool(values["kernel"])
-    return Event(**values)
 
 
 def event_row(head: int, event: Event) -> Parameters:

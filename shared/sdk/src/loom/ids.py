@@ -84,22 +84,25 @@ SeenChain = Chain | Literal["*"]
 
 _T = TypeVar("_T")
 
+_value_class = dataclass(slots=True, kw_only=True, unsafe_hash=True)
+"""Only type checkers treat these classes as frozen. With `frozen=True`, making one takes three times as long."""
+
 
 @dataclass_transform(frozen_default=True, kw_only_default=True)
 def strict_dataclass(cls: type[_T]) -> type[_T]:
-    """Make a frozen dataclass whose JSON form rejects unknown fields. For calls, where they are mistakes.
+    """Make a read-only dataclass whose JSON form rejects unknown fields. For calls, where they are mistakes.
 
     Bytes are base64 in JSON.
     """
     cls.__pydantic_config__ = {"extra": "forbid", "val_json_bytes": "base64"}  # type: ignore[attr-defined]
-    return dataclass(frozen=True, slots=True, kw_only=True)(cls)
+    return _value_class(cls)
 
 
 @dataclass_transform(frozen_default=True, kw_only_default=True)
 def lenient_dataclass(cls: type[_T]) -> type[_T]:
-    """Make a frozen dataclass whose JSON form ignores unknown fields. For answers, which a newer store may send."""
+    """Make a read-only dataclass whose JSON form ignores unknown fields. For answers, which a newer store may send."""
     cls.__pydantic_config__ = {"extra": "ignore"}  # type: ignore[attr-defined]
-    return dataclass(frozen=True, slots=True, kw_only=True)(cls)
+    return _value_class(cls)
 
 
 @strict_dataclass

@@ -263,7 +263,7 @@ JsonWrite = (
 Write = JsonWrite | WriteTranscript | WriteValue
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Change:
     """The rows to write in one transaction, in this order, and the call's result.
 

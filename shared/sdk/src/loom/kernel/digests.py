@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from dataclasses import fields, is_dataclass
-from functools import cache
+from dataclasses import fields
+from functools import lru_cache
 from typing import Any
 
 from loom.ids import ExecutionId, ExecutionRef, GrantSecret, Incarnation
 from loom.kernel.calls import Start
-from loom.kernel.raw_json import encode
+from loom.kernel.raw_json import Encoders, Members
 
 _CALLER = frozenset({"credential", "incarnation", "batch_id"})
 # An earlier version leaves these values out of its digests. Otherwise it and this one wouldn't recognise a retry.
@@ -23,29 +23,18 @@ def digest_of(call: Any) -> str:
     It distinguishes a retry from another call with the same Idempotency-Key (I3). Fields with their default value are
     left out, so that a retry is still recognised after an upgrade that added a field.
     """
-    return digest_of_text(f"{type(call).__name__}{encode(_content_of(call))}")
+    return digest_of_text(type(call).__name__ + _CONTENT[type(call)](call))
 
 
-def _content_of(value: Any) -> Any:
-    if isinstance(value, tuple):
-        return tuple(map(_content_of, value))
-    if isinstance(value, (str, int)) or not is_dataclass(value):  # the first test is much faster
-        return value
+def _list_content(cls: type[Any]) -> Members:
     return {
-        name: _content_of(member)
-        for name, defaults in _content_fields(value.__class__)
-        if (member := getattr(value, name)) not in defaults
+        field.name: (field.default, *_FORMER_DEFAULTS.get((cls.__name__, field.name), ()))
+        for field in fields(cls)
+        if field.name not in _CALLER
     }
 
 
-@cache
-def _content_fields(cls: type[Any]) -> tuple[tuple[str, tuple[Any, ...]], ...]:
-    """Return the fields that count, each with the values that are left out."""
-    return tuple(
-        (field.name, (field.default, *_FORMER_DEFAULTS.get((cls.__name__, field.name), ())))
-        for field in fields(cls)
-        if field.name not in _CALLER
-    )
+_CONTENT = Encoders(_list_content)
 
 
 def digest_of_text(text: str) -> str:
@@ -63,6 +52,7 @@ def recreated_incarnation(call: Start) -> Incarnation:
     return Incarnation(int.from_bytes(hashlib.sha256(text.encode()).digest()[:8]) >> 1)
 
 
+@lru_cache(maxsize=1024)  # every write of an owner has the same secret
 def grant_hash(grant_secret: GrantSecret) -> str:
     """Return the hash of a grant secret that the head stores."""
     return digest_of_text(f"grant_secret:{grant_secret}")
@@ -79,5 +69,5 @@ def child_id(parent: ExecutionRef, child_key: str) -> ExecutionId:
     The same parent incarnation and key always give the same id, so a parent has one child per key (I39).
     """
     text = f"{parent.namespace}/{parent.execution_id}/{int(parent.incarnation)}/{child_key}"
-    name = base64.b32encode(hashlib.sha256(text.encode()).digest()).decode().lower()[:26]
+    name = base64.b32encode(hashlib.sha256(text.encode()).digest()[:20]).decode().lower()[:26]
     return ExecutionId(f"{parent.execution_id[:190]}~c{name}")

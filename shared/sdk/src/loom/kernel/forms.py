@@ -16,7 +16,6 @@ from loom.kernel.records import NewMeta
 
 GREATEST = 2**63 - 1
 _LONE_SURROGATE = re.compile("[\ud800-\udfff]")
-_compile = cache(re.compile)  # faster than the cache of `re`
 
 _NAME_MAX = 255
 _PROSE_MAX = 4096
@@ -35,10 +34,13 @@ class TextForm:
     shortest: int = 1
     longest: int = _NAME_MAX
 
+    def compile(self) -> re.Pattern[str]:
+        """Return a pattern that matches the valid texts. Lone surrogates are never valid."""
+        return re.compile(rf"(?=[^\ud800-\udfff]{{{self.shortest},{self.longest}}}\Z)(?:{self.pattern})\Z")
+
     def why_not(self, value: str) -> str | None:
-        """Return what the text must be, or None if it is valid. Lone surrogates are never valid."""
-        fits = self.shortest <= len(value) <= self.longest and _compile(self.pattern).fullmatch(value)
-        return None if fits and not has_lone_surrogate(value) else self.rule
+        """Return what the text must be, or None if it is valid."""
+        return None if self.compile().match(value) else self.rule
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -44,5 +44,7 @@ class Limits:
 
 def filling_of(last_seq: int, limits: Limits) -> int | None:
     """Return the highest of `FILLING_PERCENTS` that a log of this length has reached, None if it is below all."""
-    reached = [percent for percent in FILLING_PERCENTS if last_seq * 100 >= limits.log_events * percent]
-    return max(reached, default=None)
+    for percent in reversed(FILLING_PERCENTS):
+        if last_seq * 100 >= limits.log_events * percent:
+            return percent
+    return None

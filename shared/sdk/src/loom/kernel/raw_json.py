@@ -5,12 +5,12 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64encode
-from collections.abc import Callable, Iterable
-from dataclasses import fields, is_dataclass
-from functools import partial
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import MISSING, fields, is_dataclass
 from typing import Any
 
 from loom.ids import DecimalString
+from loom.kernel.unrolled import define
 
 
 class RawJson(str):
@@ -19,8 +19,8 @@ class RawJson(str):
     @classmethod
     def of(cls, value: Any) -> RawJson:
         """Encode a plain Python value. Lone surrogates are escaped, because UTF-8 has none."""
-        text = json.dumps(value, ensure_ascii=False, separators=(",", ":"), allow_nan=False)
-        return cls(_LONE.sub(lambda lone: f"\\u{ord(lone[0]):04x}", text))
+        text = _dump(value)
+        return cls(text if text.isascii() else _LONE.sub(lambda lone: f"\\u{ord(lone[0]):04x}", text))
 
     def parse(self) -> Any:
         """Parse the text, outside of a store. A number with more digits than int() accepts becomes a str."""
@@ -51,6 +51,7 @@ NULL = RawJson("null")
 
 _LONE = re.compile("[\ud800-\udfff]")
 _quote = json.encoder.encode_basestring
+_dump = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), allow_nan=False).encode
 
 
 def encode(value: Any) -> RawJson:
@@ -63,60 +64,62 @@ def encode(value: Any) -> RawJson:
     return RawJson(_ENCODERS[type(value)](value))
 
 
-def _encode_items(items: Iterable[Any]) -> str:
-    return "[" + ",".join([_ENCODERS[type(item)](item) for item in items]) + "]"
+Encoder = Callable[[Any], str]
+Members = Mapping[str, tuple[Any, ...]]
+"""The attributes that make a JSON object, each with the values for which it is left out."""
 
 
-def _encode_dict(items: dict[Any, Any]) -> str:
-    pairs = [f"{_quote(str(key))}:{_ENCODERS[type(item)](item)}" for key, item in items.items()]
-    return "{" + ",".join(pairs) + "}"
+class Encoders(dict[type[Any], Encoder]):
+    """The encoder of each class, made when it is first needed. `list_members` chooses the fields of dataclasses."""
 
+    def __init__(self, list_members: Callable[[type[Any]], Members]) -> None:
+        self._list_members = list_members
+        self._plain: dict[type[Any], Encoder] = {  # also for subclasses; the first that fits counts
+            RawJson: str,
+            str: _quote,
+            bytes: lambda data: _quote(b64encode(data).decode()),
+            type(None): {None: "null"}.__getitem__,
+            bool: {True: "true", False: "false"}.__getitem__,
+            DecimalString: '"%d"'.__mod__,
+            int: int.__repr__,
+            float: _dump,
+            dict: self._encode_dict,
+            list: self._encode_items,
+            tuple: self._encode_items,
+        }
 
-def _encode_fields(shown: tuple[tuple[str, str, bool], ...], instance: Any) -> str:
-    pairs = [
-        f"{key}:null" if value is None else f"{key}:{_ENCODERS[type(value)](value)}"
-        for name, key, carried in shown
-        if (value := getattr(instance, name)) is not None or not carried
-    ]
-    return "{" + ",".join(pairs) + "}"
-
-
-_Encoder = Callable[[Any], str]
-
-_PLAIN: dict[type[Any], _Encoder] = {
-    RawJson: str,
-    str: _quote,
-    bytes: lambda data: _quote(b64encode(data).decode()),
-    type(None): lambda _: "null",
-    bool: lambda truth: "true" if truth else "false",
-    DecimalString: '"{:d}"'.format,
-    int: int.__repr__,
-    float: partial(json.dumps, allow_nan=False),
-    dict: _encode_dict,
-    list: _encode_items,
-    tuple: _encode_items,
-}
-"""The function for each class and its subclasses. The first that fits counts."""
-
-
-class _Encoders(dict[type[Any], _Encoder]):
-    """The function that encodes the instances of each class, chosen when it is first needed."""
-
-    def __missing__(self, cls: type[Any]) -> _Encoder:
-        for base, encoder in _PLAIN.items():
+    def __missing__(self, cls: type[Any]) -> Encoder:
+        for base, encoder in self._plain.items():
             if issubclass(cls, base):
                 return self.setdefault(cls, encoder)
         if is_dataclass(cls):
-            return self.setdefault(cls, partial(_encode_fields, _json_fields(cls)))
+            return self.setdefault(cls, self.make_encoder(self._list_members(cls)))
         raise TypeError(f"{cls.__name__} can't be serialized to JSON")
 
+    def make_encoder(self, members: Members) -> Encoder:
+        """Return a function that encodes these attributes of its argument."""
+        lines = ["pairs = []"]
+        for name, omitted in members.items():
+            lines += [
+                f"if (value := instance.{name}) is None:",
+                "    pass" if None in omitted else f"""    pairs.append('"{name}":null')""",
+                "else:" if omitted in ((), (None,), (MISSING,)) else f"elif value not in omitted['{name}']:",
+                f"""    pairs.append('"{name}":' + encoders[type(value)](value))""",
+            ]
+        return define("encode(instance)", [*lines, "return '{%s}' % ','.join(pairs)"], encoders=self, omitted=members)
 
-_ENCODERS = _Encoders()
+    def _encode_items(self, items: Iterable[Any]) -> str:
+        return f"[{','.join([self[type(item)](item) for item in items])}]"
+
+    def _encode_dict(self, items: dict[Any, Any]) -> str:
+        pairs = [f"{_quote(str(key))}:{self[type(item)](item)}" for key, item in items.items()]
+        return f"{{{','.join(pairs)}}}"
 
 
-def _json_fields(cls: type[Any]) -> tuple[tuple[str, str, bool], ...]:
-    """Return the name of each field, its key in JSON, and whether it is left out if it is None."""
+def _list_shown(cls: type[Any]) -> Members:
     shown = [field for field in fields(cls) if not field.metadata.get("hidden")]
-    carried = {field.name for field in shown if str(field.type).startswith("RawJson")}
-    names = [field.name for field in shown]
-    return tuple((name, _quote(name), name in carried) for name in (*names, *getattr(cls, "JSON_PROPERTIES", ())))
+    members = {field.name: (None,) if str(field.type).startswith("RawJson") else () for field in shown}
+    return members | dict.fromkeys(getattr(cls, "JSON_PROPERTIES", ()), ())
+
+
+_ENCODERS = Encoders(_list_shown)

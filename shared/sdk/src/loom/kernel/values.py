@@ -9,6 +9,7 @@ from loom.ids import lenient_dataclass
 from loom.kernel.raw_json import RawJson, encode
 
 MEMBER = "loom.value"
+_OPENING = f'{{"{MEMBER}":"'
 REFERENCE = re.compile(rf'\{{"{re.escape(MEMBER)}":"([0-9a-f]{{64}})","bytes":([0-9]+)\}}')
 
 
@@ -33,7 +34,7 @@ def read_reference(payload: RawJson) -> Reference | None:
 
 def has_references(payload: RawJson) -> bool:
     """Return whether the payload may contain references. Takes linear time and doesn't parse it."""
-    return f'{{"{MEMBER}":"' in payload
+    return _OPENING in payload
 
 
 def list_digests(payloads: Iterable[RawJson]) -> tuple[str, ...]:

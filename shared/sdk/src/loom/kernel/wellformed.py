@@ -15,6 +15,7 @@ from loom.kernel.forms import NEW_ID, has_lone_surrogate, number_form, text_form
 from loom.kernel.kinds import EventKind
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
+from loom.kernel.unrolled import define
 
 _KINDS_WITH = {
     "message_id": (EventKind.MESSAGE_CONSUMED,),
@@ -32,22 +33,28 @@ _Check = Callable[[Any, Any, Limits], _Fault | None]
 
 def check_wellformed(call: Any, limits: Limits) -> None:
     """Raise Invalid if a field is malformed. The error says which one, and what it must be."""
-    if fault := _check_fields(call, None, limits):
+    if fault := _make_check(call.__class__)(call, None, limits):
         path = fault[0].removeprefix(".")
         raise Invalid(f"{path}: {fault[1]}", member=path)
 
 
-def _check_fields(instance: Any, owner: Any, limits: Limits) -> _Fault | None:
-    for name, checks in _list_checks(instance.__class__):
-        value = getattr(instance, name)
-        if value is not None and value != () and (fault := checks[type(value)](value, instance, limits)):
-            return f".{name}{fault[0]}", fault[1]
-    return None
-
-
 @cache
-def _list_checks(cls: type[Any]) -> tuple[tuple[str, _Checks], ...]:
-    return tuple((field.name, _Checks(cls, field.name)) for field in fields(cls))
+def _make_check(cls: type[Any]) -> _Check:
+    """Return the check of all fields of a dataclass."""
+    lines: list[str] = []
+    names: dict[str, Any] = {}
+    for name in (field.name for field in fields(cls)):
+        if cls is Credential and name in ("incarnation", "token"):  # the guard checks them
+            continue
+        checks = _Checks(cls, name)
+        names |= {f"checks_{name}": checks, f"is_valid_{name}": checks.is_valid}
+        is_done = f"kind is str and is_valid_{name}(value)" if checks.is_form_enough else "False"
+        lines += [
+            f"if (value := instance.{name}) is not None and ((kind := type(value)) is not tuple or value):",
+            f"    if not ({is_done}) and (fault := checks_{name}[kind](value, instance, limits)):",
+            f"        return '.{name}' + fault[0], fault[1]",
+        ]
+    return define("check_fields(instance, owner, limits)", [*lines, "return None"], **names)
 
 
 class _Checks(dict[type[Any], _Check]):
@@ -57,6 +64,8 @@ class _Checks(dict[type[Any], _Check]):
         self._cls = cls
         self._name = name
         self._form = text_form(cls, name)
+        self.is_valid = self._form.compile().match
+        self.is_form_enough = self._choose_for_text() == self._check_text  # a text doesn't depend on other fields
 
     def __missing__(self, kind: type[Any]) -> _Check:
         return self.setdefault(kind, self._choose(kind))
@@ -68,9 +77,9 @@ class _Checks(dict[type[Any], _Check]):
             return self._check_items
         if issubclass(kind, str):
             return self._choose_for_text()
-        if issubclass(kind, int) and kind is not bool and self._cls is not Credential:  # the guard checks its numbers
+        if issubclass(kind, int) and kind is not bool:
             return self._check_number
-        return _check_fields if is_dataclass(kind) else lambda value, owner, limits: None
+        return _make_check(kind) if is_dataclass(kind) else lambda value, owner, limits: None
 
     def _choose_for_text(self) -> _Check:
         if self._cls is NewEvent and self._name in _KINDS_WITH:
@@ -86,7 +95,7 @@ class _Checks(dict[type[Any], _Check]):
         return None
 
     def _check_text(self, text: str, owner: Any, limits: Limits) -> _Fault | None:
-        return ("", reason) if (reason := self._form.why_not(text)) else None
+        return None if self.is_valid(text) else ("", self._form.rule)
 
     def _check_text_of_kind(self, text: str, event: NewEvent, limits: Limits) -> _Fault | None:
         kinds = _KINDS_WITH[self._name]

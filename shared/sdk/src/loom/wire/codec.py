@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator
-from dataclasses import Field, dataclass, fields, is_dataclass, replace
+from collections.abc import Callable
+from dataclasses import Field, dataclass, fields, replace
 from functools import cache
 from typing import Any, TypeVar
-from urllib.parse import parse_qsl, quote, unquote, urlencode
+from urllib.parse import parse_qsl, quote, quote_plus, unquote
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -17,24 +17,72 @@ from loom.errors import Invalid
 from loom.ids import DecimalString
 from loom.kernel.calls import StoredBytes
 from loom.kernel.limits import Limits
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.raw_json import Encoder, Encoders, Members, RawJson, encode
 from loom.wire.members import NAMES, carried_in, fields_of, parts_of
 from loom.wire.paths import Path
-from loom.wire.scanner import scan
+from loom.wire.scanner import carry_payloads, scan
 
 KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
 BYTES_TYPE = "application/octet-stream"
 
 _quote = json.encoder.encode_basestring
+_UNRESERVED = "[A-Za-z0-9._~-]+"  # needs no escapes, neither in a URL nor in JSON
+_is_unreserved = re.compile(_UNRESERVED).fullmatch
 _NO_ITEM = ""  # how a query writes an empty tuple
 
 _Answer = TypeVar("_Answer")
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Layout:
+    """The places of a call's fields in its request, worked out once."""
+
+    query: Members
+    encode_body: Encoder
+    takes_body: bool
+    elsewhere: frozenset[str]  # fields that the body never has
+    carried: frozenset[str]
+    path: re.Pattern[str]
+    plain_path: re.Pattern[str]  # whose values are all unreserved
+    plain_pairs: str  # their JSON, with a %s for each value
+
+
 @cache
-def _fields(cls: type[Any]) -> tuple[Field[Any], ...]:
-    return tuple(field for field in fields(cls) if not field.metadata.get("hidden"))
+def _layout_of(path: Path) -> _Layout:
+    elsewhere = frozenset({*path.in_path, "batch_id"})
+    rest = {
+        field.name: (None, ()) if field.default == () else (None,)
+        for field in _fields(path.call)
+        if field.name not in elsewhere
+    }
+    query = {name: omitted for name, omitted in rest.items() if is_in_query(path, name)}
+    plain_path = _pattern(path.template, lambda name: _UNRESERVED)
+    return _Layout(
+        query=query,
+        encode_body=_BRIEF.make_encoder({name: omitted for name, omitted in rest.items() if name not in query}),
+        takes_body=takes_body(path),
+        elsewhere=elsewhere,
+        carried=carried_in(path.call),
+        path=_pattern(path.template, lambda name: ".+" if name == "ref" else "[^/]+"),  # transcripts may have slashes
+        plain_path=plain_path,
+        plain_pairs="".join(f'"{name}":"%s",' for name in plain_path.groupindex),
+    )
+
+
+def _fields(cls: type[Any]) -> list[Field[Any]]:
+    return [field for field in fields(cls) if not field.metadata.get("hidden")]
+
+
+def _pattern(template: str, form_of: Callable[[str], str]) -> re.Pattern[str]:
+    parts = enumerate(re.split(r"\{(\w+)\}", template))
+    return re.compile(
+        "".join(f"(?P<{part}>{form_of(part)})" if index % 2 else re.escape(part) for index, part in parts)
+    )
+
+
+_BRIEF = Encoders(lambda cls: {field.name: (field.default,) for field in _fields(cls)})
+"""Leaves out the fields that have their default, because an older store may not know them."""
 
 
 # --- client -----------------------------------------------------------------------------------------------------------
@@ -42,9 +90,18 @@ def _fields(cls: type[Any]) -> tuple[Field[Any], ...]:
 
 def url_of(path: Path, call: Any) -> str:
     """Return the URL path of `call`, with its query."""
-    address = path.template.format(**{name: quote(getattr(call, name), safe="") for name in path.in_path})
-    query = [(name, text) for name, value in _read_fields(_fields_for(path).query, call) for text in _texts(value)]
-    return f"{address}?{urlencode(query)}" if query else address
+    address = path.template.format_map({name: _escape(getattr(call, name)) for name in path.in_path})
+    query = [
+        f"{name}={text if _is_unreserved(text) else quote_plus(text)}"
+        for name, omitted in _layout_of(path).query.items()
+        if (value := getattr(call, name)) not in omitted
+        for text in _texts(value)
+    ]
+    return f"{address}?{'&'.join(query)}" if query else address
+
+
+def _escape(text: str) -> str:
+    return text if _is_unreserved(text) else quote(text, safe="")
 
 
 def body_of(path: Path, call: Any) -> bytes | None:
@@ -52,8 +109,8 @@ def body_of(path: Path, call: Any) -> bytes | None:
     if path.has_bytes:
         data: bytes = call.data
         return data
-    given = {name: _without_defaults(value) for name, value in _read_fields(_fields_for(path).body, call)}
-    return encode(given).encode() if given or path.has_body else None
+    text = _layout_of(path).encode_body(call)
+    return text.encode() if path.has_body or text != "{}" else None
 
 
 def headers_of(path: Path, call: Any) -> dict[str, str]:
@@ -74,8 +131,8 @@ def decode_answer(kind: type[_Answer], body: bytes) -> _Answer:
         return kind(data=body)
     carried = carried_in(kind)
     try:
-        text = scan(body, _ANSWERS, carried=carried) if carried else body
-        answer: _Answer = _adapter(kind).validate_json(text, strict=True, extra="ignore")
+        text = _carry(body, carried) if carried else body
+        answer: _Answer = _parser_of(kind)(text, strict=True, extra="ignore")
         return answer
     except ValidationError as error:
         raise _invalid(error) from None
@@ -84,43 +141,12 @@ def decode_answer(kind: type[_Answer], body: bytes) -> _Answer:
 _ANSWERS = Limits(depth_carried=1 << 20)  # the store has accepted these payloads, so a client must not reject them
 
 
-def _without_defaults(value: Any) -> Any:
-    """Return the value without fields that have their default, because an older store may not know them."""
-    if isinstance(value, tuple):
-        return [*map(_without_defaults, value)]
-    if isinstance(value, (str, int)) or not is_dataclass(value):  # the first test is much faster
-        return value
-    return {
-        field.name: _without_defaults(member)
-        for field in _fields(value.__class__)
-        if (member := getattr(value, field.name)) != field.default
-    }
-
-
-@dataclass(frozen=True, slots=True)
-class _Places:
-    """The fields of a call that are in the query, and those in the body."""
-
-    query: tuple[Field[Any], ...]
-    body: tuple[Field[Any], ...]
-
-
-@cache
-def _fields_for(path: Path) -> _Places:
-    call: Any = path.call
-    rest = [field for field in _fields(call) if field.name not in {*path.in_path, "batch_id"}]
-    return _Places(
-        query=tuple(field for field in rest if is_in_query(path, field.name)),
-        body=tuple(field for field in rest if not is_in_query(path, field.name)),
-    )
-
-
-def _read_fields(chosen: tuple[Field[Any], ...], call: Any) -> Iterator[tuple[str, Any]]:
-    """Yield the fields that aren't empty, for the same reason."""
-    for field in chosen:
-        value = getattr(call, field.name)
-        if value is not None and not value == field.default == ():
-            yield field.name, value
+def _carry(body: bytes, carried: frozenset[str]) -> str:
+    try:
+        plain = carry_payloads(body.decode(), carried)
+    except UnicodeDecodeError:
+        plain = None
+    return plain or scan(body, _ANSWERS, carried=carried)
 
 
 def _texts(value: Any) -> list[str]:
@@ -148,46 +174,43 @@ def read_call(
 
     `key` and `credential` are the headers with these fields.
     """
-    given = _from_path(path, raw_path)
+    layout = _layout_of(path)
+    pairs, taken = _from_path(layout, raw_path.decode("latin-1")), layout.elsewhere
     if query:
-        given |= _from_query(path, query)
-    if path.has_key and key is not None:
-        given["batch_id"] = _quote(key)
-    if path.credential_header and credential is not None:
-        given["credential"] = scan(credential.encode("latin-1"), limits)
+        given = _from_query(path, query)
+        pairs += "".join([f'"{name}":{value},' for name, value in given.items()])
+        taken = taken.union(given)
+    if key is not None and path.has_key:
+        pairs += f'"batch_id":{_quote(key)},'
+    if credential is not None and path.credential_header:
+        pairs += f'"credential":{scan(credential.encode("latin-1"), limits)},'
+        taken |= {"credential"}
     if path.has_bytes:
-        return replace(_validate(path, {**given, "data": '""'}, "{}"), data=body)
-    taken = frozenset({"batch_id", *given})
-    text = scan(body, limits, taken, carried_in(path.call)) if takes_body(path) and body else "{}"
-    return _validate(path, given, text)
+        return replace(_validate(path, pairs, '{"data":""}'), data=body)
+    return _validate(path, pairs, scan(body, limits, taken, layout.carried) if body and layout.takes_body else "{}")
 
 
-def _validate(path: Path, given: dict[str, str], text: str) -> Any:
+def _validate(path: Path, pairs: str, text: str) -> Any:
+    """Return the call with the fields of the JSON object in `text`, and with `pairs`, which each end in a comma."""
+    rest = text.lstrip()[1:].lstrip()
     try:
-        return _adapter(path.call).validate_json(_merge(given, text), strict=True)
+        return _parser_of(path.call)(f"{{{pairs[:-1] if rest[0] == '}' else pairs}{rest}", strict=True)
     except ValidationError as error:
         raise _invalid(error) from None
 
 
-def _merge(given: dict[str, str], text: str) -> str:
-    """Add fields, whose values are JSON, to the text of an object."""
-    pairs = [f'"{name}":{value}' for name, value in given.items()]
-    if inner := text.strip()[1:-1].strip():
-        pairs.append(inner)
-    return "{" + ",".join(pairs) + "}"
+def _from_path(layout: _Layout, address: str) -> str:
+    if found := layout.plain_path.fullmatch(address):
+        return layout.plain_pairs % found.groups()
+    if found := layout.path.fullmatch(address.partition("?")[0]):
+        return "".join(f'"{name}":{_quote(_unquote(name, value))},' for name, value in found.groupdict().items())
+    raise Invalid("the path is malformed: write a '/' inside a name as %2F")
 
 
-def _from_path(path: Path, raw_path: bytes) -> dict[str, str]:
-    found = _pattern(path.template).fullmatch(raw_path.split(b"?")[0])
-    if found is None:
-        raise Invalid("the path is malformed: write a '/' inside a name as %2F")
-    return {name: _quote(_unquote(name, value)) for name, value in found.groupdict().items()}
-
-
-def _unquote(name: str, value: bytes) -> str:
+def _unquote(name: str, value: str) -> str:
     try:
-        return unquote(value.decode("ascii"), errors="strict")
-    except UnicodeDecodeError:
+        return unquote(value.encode("ascii"), errors="strict")
+    except UnicodeError:
         raise Invalid(f"{name} is not UTF-8") from None
 
 
@@ -198,24 +221,31 @@ def _from_query(path: Path, query: bytes) -> dict[str, RawJson]:
         raise Invalid("the query is malformed: write name=value&name=value, in UTF-8") from None
     values: dict[str, list[str]] = {}
     for name, text in pairs:
-        if not is_in_query(path, name):
+        if name not in _layout_of(path).query:
             raise Invalid(f"{name[:60]!a} is not a query parameter of this call")
         values.setdefault(name, []).append(text)
-    return {name: _query_value(name, fields_of(path.call)[name], texts) for name, texts in values.items()}
+    return {name: _query_value(name, _kind_in_query(path, name), texts) for name, texts in values.items()}
 
 
-def _query_value(name: str, hint: Any, texts: list[str]) -> RawJson:
-    parts = list(parts_of(hint))
-    if tuple in (getattr(part, "__origin__", None) for part in parts):
+def _query_value(name: str, kind: type, texts: list[str]) -> RawJson:
+    if kind is tuple:
         return encode([] if texts == [_NO_ITEM] else texts)
     if len(texts) > 1:
         raise Invalid(f"the query has {name} {len(texts)} times")
     text = texts[0]
-    if bool in parts and text in ("true", "false"):
+    if kind is bool and text in ("true", "false"):
         return RawJson(text)
-    if _is_number(parts) and re.fullmatch(r"-?(0|[1-9][0-9]{0,18})", text):
+    if kind is int and re.fullmatch(r"-?(0|[1-9][0-9]{0,18})", text):
         return RawJson(text)
     return encode(text)
+
+
+@cache
+def _kind_in_query(path: Path, name: str) -> type:
+    parts = list(parts_of(fields_of(path.call)[name]))
+    if tuple in (getattr(part, "__origin__", None) for part in parts):
+        return tuple
+    return bool if bool in parts else int if _is_number(parts) else str
 
 
 def _is_number(parts: list[Any]) -> bool:
@@ -239,21 +269,7 @@ def takes_body(path: Path) -> bool:
     return path.has_body or ("credential" in fields_of(path.call) and not path.credential_header)
 
 
-_adapter: Callable[[Any], TypeAdapter[Any]] = cache(TypeAdapter)
-
-
-@cache
-def _pattern(template: str) -> re.Pattern[bytes]:
-    parts = re.split(r"\{(\w+)\}", template)
-    return re.compile(
-        "".join(_part(part) if index % 2 else re.escape(part) for index, part in enumerate(parts)).encode()
-    )
-
-
-def _part(name: str) -> str:
-    """Return the pattern of a field in a path. Only the name of a transcript may have slashes that are not encoded."""
-    return f"(?P<{name}>.+)" if name == "ref" else f"(?P<{name}>[^/]+)"
-
+_parser_of: Callable[[Any], Callable[..., Any]] = cache(lambda kind: TypeAdapter(kind).validator.validate_json)
 
 _MESSAGES = {
     "missing": "is missing",

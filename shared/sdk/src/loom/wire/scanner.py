@@ -4,8 +4,8 @@ Fields that Loom reads must not have NUL, lone surrogates, duplicate keys, NaN, 
 bits. Payloads may be any JSON. Each is replaced by a string with its source text, so that a typed parser can read the
 rest.
 
-Most bodies are plainly valid, and regular expressions and the standard library's parser can show that quickly. All
-others are read value by value, which finds the field to name in an error.
+Most bodies are plainly valid, and the standard library's parser can show that quickly. All others are read value by
+value, which finds the field to name in an error.
 """
 
 from __future__ import annotations
@@ -24,7 +24,6 @@ from loom.wire.members import CARRIED
 _SPACE = re.compile(r"[ \t\n\r]*")
 _NEVER = "(?!)"
 """The last alternative of a group before `*+`. Without it, Python before 3.11.5 keeps a part of a failed repetition."""
-_SIMPLE = rf'[^"\\]*+(?:\\[^u][^"\\]*+|{_NEVER})*+"'  # the rest of a string without \u: no NUL, no lone surrogate
 _NEXT = re.compile(r"[ \t\n\r]*([,}\]])[ \t\n\r]*")
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+]?[0-9]+)?")
 _WORD = re.compile(r"true|false|null")
@@ -45,41 +44,50 @@ def scan(body: bytes, limits: Limits, taken: frozenset[str] = frozenset(), carri
         text = body.decode("utf-8")
     except UnicodeDecodeError as error:
         raise Invalid(f"the body is not UTF-8: byte {error.start}") from None
+    if not _is_deeper(text, min(limits.depth_read, limits.depth_carried)):
+        plain = carry_payloads(text, carried)
+        if plain is not None and _is_plainly_valid(plain, taken):
+            return plain
     _refuse_depth(text, limits.depth_read + limits.depth_carried, "the body")
     try:
-        return _scan_plain(text, limits, taken, carried) or _Scan(text, limits, taken, carried).run()
+        return _Scan(text, limits, taken, carried).run()
     except RecursionError:
         raise TooLarge("the body nests deeper than this process can read: flatten it") from None
 
 
-def _scan_plain(text: str, limits: Limits, taken: frozenset[str], carried: frozenset[str]) -> str | None:
-    """Return what `scan` returns if the body is plainly valid. Return None if it needs a closer look."""
-    if not text.startswith("{"):
-        return None
+def carry_payloads(text: str, carried: frozenset[str]) -> str | None:
+    """Replace the values of `carried` fields by strings, without checking the rest. Invalid JSON stays invalid.
+
+    Return None if the text needs a closer look: a payload can't be read, or the rest has a Unicode escape, which may be
+    a NUL, a lone surrogate, or a part of a carried field's name.
+    """
     parts: list[str] = []
-    at, up_to_payload = 0, _compile_plain(carried).match
-    try:
-        while (plain := up_to_payload(text, at)) and plain["name"]:
-            start = plain.end()
+    at, find_name = 0, _compile_names(carried).search
+    while carried and (name := find_name(text, at)):
+        start = name.end()
+        before = text[at:start]
+        try:
             at = _carried(text, start)[1]
-            if _is_deeper(payload := text[start:at], limits.depth_carried):
-                return None
-            parts += plain[0], _quote(payload)
-        whole = "".join([*parts, text[at:]])
-        if not plain or _is_deeper(whole, limits.depth_read):
+        except (StopIteration, ValueError, RecursionError):
             return None
-        outermost, end = _without_duplicates(whole, 0)
-    except (StopIteration, ValueError, RecursionError):
-        return None
-    return whole if end == len(whole) and taken.isdisjoint(outermost) else None
+        parts += before, _quote(text[start:at])
+    parts.append(text[at:])
+    return None if "\\u" in "".join(parts[::2]) else "".join(parts)
 
 
 @cache
-def _compile_plain(carried: frozenset[str]) -> re.Pattern[str]:
-    """Return the pattern of harmless tokens, up to the value of a carried field or to the end of the text."""
-    name = rf'(?:{"|".join(carried) or _NEVER})"[ \t\n\r]*+:[ \t\n\r]*+'
-    token = rf'[][{{}},: \t\n\r-]++|"(?!{name}){_SIMPLE}|null|false|true|[0-9]{{1,18}}+(?![0-9])'
-    return re.compile(rf'(?:{token}|{_NEVER})*+(?:(?P<name>"{name})|\Z)')
+def _compile_names(carried: frozenset[str]) -> re.Pattern[str]:
+    """Return the pattern of a carried field's name. It can't match inside a string, where quotes are escaped."""
+    names = "|".join(rf'"{name}"(?<!\\"{name}")' for name in carried)
+    return re.compile(rf"(?:{names})[ \t\n\r]*+:[ \t\n\r]*+")
+
+
+def _is_plainly_valid(text: str, taken: frozenset[str]) -> bool:
+    try:
+        outermost, end = _read_strictly(text, 0)
+    except (StopIteration, ValueError, RecursionError):
+        return False
+    return end == len(text) and type(outermost) is dict and taken.isdisjoint(outermost)
 
 
 def depth_of(text: str) -> int:
@@ -243,8 +251,13 @@ class _Scan:
         return ".".join(name[:60] for name in self.path).encode("ascii", "backslashreplace").decode() or "the body"
 
 
-def _no_constant(name: str) -> Any:
-    raise ValueError(f"{name} is not JSON")
+def _refuse_number(text: str) -> NoReturn:
+    raise ValueError(f"{text} isn't allowed here")
+
+
+def _refuse_long(digits: str) -> None:
+    if len(digits.removeprefix("-")) > 18:
+        raise ValueError("the number may have more than 63 bits")
 
 
 def _refuse_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
@@ -254,8 +267,13 @@ def _refuse_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 
 _Decoder: Any = json.JSONDecoder  # its scanner has no declared type
-_carried = _Decoder(parse_int=str, parse_float=str, parse_constant=_no_constant).scan_once
-_without_duplicates = _Decoder(object_pairs_hook=_refuse_duplicates).scan_once
+_carried = _Decoder(parse_int=str, parse_float=str, parse_constant=_refuse_number).scan_once
+_read_strictly = _Decoder(
+    object_pairs_hook=_refuse_duplicates,
+    parse_int=_refuse_long,
+    parse_float=_refuse_number,
+    parse_constant=_refuse_number,
+).scan_once
 
 
 _STEP = re.compile(

@@ -12,7 +12,7 @@ from loom.kernel.records import NewMeta
 
 def size_of(payload: RawJson) -> int:
     """Return the size of the text in bytes."""
-    return len(payload.encode("utf-8", "surrogatepass"))
+    return len(payload) if payload.isascii() else len(payload.encode("utf-8", "surrogatepass"))
 
 
 def check_payload_size(payload: RawJson, what: str, limits: Limits) -> None:
