@@ -46,14 +46,15 @@ class BatchingTransport:
     async def send(self, request: Request) -> Response:
         if not request.may_share or len(request.body or b"") > BYTES_MAX:
             return await self._connections.send(request)
-        groups = self._groups.setdefault(asyncio.get_running_loop(), defaultdict(self._open_group))
+        loop = asyncio.get_running_loop()
+        groups = self._groups.get(loop) or self._groups.setdefault(loop, defaultdict(self._open_group))
         return await groups[request.timeout_s].send(request)
 
     async def close(self) -> None:
         await self._connections.close()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class _Passenger:
     """A request that travels with others, and its response."""
 
@@ -166,17 +167,19 @@ class _Group:
             self._send_off([passenger])
 
     async def _receive(self, batch: Sequence[_Passenger], chunks: AsyncIterator[bytes]) -> None:
+        rest = b""
         try:
-            async for line in _lines_of(chunks):
+            async for chunk in chunks:
                 self._free_lane(asyncio.current_task())
-                answer = _RESPONSE.validate_json(line)
-                batch[answer.call].arrive(Response(answer.status, answer.body.encode()))
+                *lines, rest = (rest + chunk).split(b"\n")
+                for answer in map(_RESPONSE.validator.validate_json, lines):
+                    batch[answer.call].arrive(Response(answer.status, answer.body.encode()))
         except (ValidationError, IndexError) as error:
             raise NoResponse("the response is not one to a batch of calls") from error
         except aiohttp.ClientPayloadError:
             pass  # the server was killed
-        for passenger in batch:
-            passenger.fail(HungUp("the server closed the connection without a response"))
+        if not all(passenger.response.done() for passenger in batch):
+            raise HungUp("the server closed the connection without a response")
 
     def _combine(self, requests: Sequence[Request]) -> Request:
         """Return the batch of these requests."""
@@ -198,11 +201,3 @@ class _Group:
             body=encode(CallBatch(calls=calls)).encode(),
             timeout_s=first.timeout_s,
         )
-
-
-async def _lines_of(chunks: AsyncIterator[bytes]) -> AsyncIterator[bytes]:
-    rest = b""
-    async for chunk in chunks:
-        *lines, rest = (rest + chunk).split(b"\n")
-        for line in lines:
-            yield line

@@ -14,7 +14,17 @@ from loom.client.batching import BatchingTransport
 from loom.client.keys import ApiKey
 from loom.client.transport import Connections, HungUp, NoResponse, Request, Transport, Unreachable
 from loom.errors import ERRORS, Busy, Invalid, LoomError, RateLimited, StoreUnavailable, TooLarge
-from loom.kernel.calls import END, AcquireLeadership, Call, Heartbeat, ReadEvents, ReadPark, Renew, RenewBatch
+from loom.kernel.calls import (
+    END,
+    AcquireLeadership,
+    Call,
+    Heartbeat,
+    ReadEvents,
+    ReadInbox,
+    ReadPark,
+    Renew,
+    RenewBatch,
+)
 from loom.wire.codec import KEY_HEADER, body_of, decode_answer, headers_of, url_of
 from loom.wire.paths import Path
 
@@ -154,7 +164,9 @@ def _may_share(path: Path, call: Call[Any]) -> bool:
     Those with long responses don't, nor polls whose caller must hang up when it stops: they would claim work for it.
     """
     if isinstance(call, ReadEvents):
-        return call.from_seq == END
+        return call.from_seq == END or (call.limit == 1 and not call.wait_ms)
+    if isinstance(call, ReadInbox):
+        return call.limit == 1
     if isinstance(call, ReadPark):
         return True
     return not isinstance(call, _URGENT) and path.method != "GET" and not path.long_poll and not path.has_bytes

@@ -19,6 +19,8 @@ from loom.kernel.raw_json import RawJson
 
 logger = logging.getLogger(__name__)
 
+_dump_sorted = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False).encode
+
 
 def encode_value(value: Any) -> RawJson:
     """Return the JSON text of a value.
@@ -27,7 +29,7 @@ def encode_value(value: Any) -> RawJson:
     TypeError for other objects, and ValueError for NaN, cycles and very deep nesting.
     """
     try:
-        return _write(_plain(value))
+        return RawJson.of(_plain(value))
     except RecursionError:
         raise ValueError(
             f"{type(value).__name__} can't be serialized to JSON: it contains itself or is nested too deeply"
@@ -36,7 +38,7 @@ def encode_value(value: Any) -> RawJson:
 
 def digest_value(value: Any) -> str:
     """Return a hash of the value's JSON, 32 hexadecimal digits. The order of object keys doesn't matter."""
-    text = json.dumps(_plain(value), sort_keys=True, separators=(",", ":"), allow_nan=False)
+    text = _dump_sorted(_plain(value))
     return hashlib.sha256(text.encode()).hexdigest()[:32]
 
 
@@ -129,19 +131,12 @@ def _new_adapter(annotation: Any) -> TypeAdapter[Any]:
         return TypeAdapter(Any)
 
 
-def _write(plain: Any) -> RawJson:
-    text = RawJson.of(plain)
-    try:
-        text.encode()
-    except UnicodeEncodeError:  # a lone surrogate is written as an escape sequence
-        return RawJson(json.dumps(plain, separators=(",", ":"), allow_nan=False))
-    return text
-
-
 def _plain(value: Any) -> Any:
+    if type(value) in _PLAIN:
+        return value
     match value:
-        case None | bool() | int() | float() | str():
-            return value if type(value) in _PLAIN else to_jsonable_python(value)
+        case int() | float() | str():
+            return to_jsonable_python(value)
         case list() | tuple():
             return [_plain(item) for item in value]
         case dict():

@@ -17,7 +17,7 @@ IDLE_S = 5.0  # less than any service keeps an idle connection, so that requests
 CONNECTIONS = 256
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(slots=True, kw_only=True)
 class Request:
     """An HTTP request. `url` is percent-encoded. `timeout_s` includes connecting and reading the whole response.
 
@@ -32,7 +32,7 @@ class Request:
     may_share: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Response:
     """An HTTP response, which may be an error."""
 

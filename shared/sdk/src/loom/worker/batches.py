@@ -25,7 +25,7 @@ class Batch:
 
     def add(self, *events: NewEvent) -> bool:
         """Add all events and return True, or add none and return False if they don't fit."""
-        size = sum(len(event.payload.encode()) for event in events)
+        size = sum([len(event.payload.encode()) for event in events])
         is_over = len(self.events) + len(events) > self._limits.append_events
         if self.events and (is_over or self._bytes + size > self._limits.append_bytes):
             return False

@@ -387,6 +387,10 @@ class Context:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""
         self._now = max(self._now, at)
 
+    def forget_children(self) -> None:
+        """Drop the handles of all children, which refer to this context. For the worker, when the run has ended."""
+        self._children.clear()
+
     def add_outcome(self, key: str, outcome: Any | BaseException) -> None:
         """Store a child's result or error, which the log has now."""
         self._outcomes[key] = outcome

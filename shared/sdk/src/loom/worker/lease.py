@@ -15,6 +15,16 @@ class Listener(Protocol):
     def on_lease_lost(self, error: Exception) -> None: ...
 
 
+class Nobody:
+    """The listener of a lease whose run has ended."""
+
+    def on_pending_work(self, pending: c.PendingWork) -> None:
+        """Do nothing."""
+
+    def on_lease_lost(self, error: Exception) -> None:
+        """Do nothing."""
+
+
 class Lease:
     """The lease of one claimed execution.
 

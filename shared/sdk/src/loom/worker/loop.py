@@ -84,6 +84,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         """
         worker = asyncio._get_running_loop()
         assert worker is None or asyncio.current_task(worker) is None, "call this from plain callbacks, not from tasks"
+        if not self._ready:
+            return
         with _as_running_loop(self):
             for _ in range(CALLBACKS_MAX):
                 if not self._ready:
@@ -110,6 +112,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         self.is_detached = True
         self._refusals = 0
         self._ready.clear()
+        if not self._open:
+            return
         tasks = list(self._open.values())
         self._open.clear()
         with _as_running_loop(self), _ignore_unraisable():

@@ -37,7 +37,7 @@ from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom.worker import event_factory
 from loom.worker.batches import Batch
-from loom.worker.lease import Lease
+from loom.worker.lease import Lease, Nobody
 from loom.worker.pickup import Pickup
 from loom.worker.renewals import LeaseRenewer
 from loom.worker.replay import WorkflowInstance
@@ -116,9 +116,11 @@ class OwnedLog:
         """Start renewing the lease."""
         self._renewals.start_renewing(self._lease)
 
-    def stop_renewing(self) -> None:
-        """Stop renewing the lease. It isn't released."""
+    def close(self) -> None:
+        """Stop renewing the lease, which isn't released. Break reference cycles, so that memory is freed at once."""
         self._renewals.stop_renewing(self._lease)
+        self._lease.listener = Nobody()
+        del self.values
 
     # Called by the lease renewer.
 
@@ -207,7 +209,7 @@ class OwnedLog:
         before, self.last_seq = self.last_seq, event.seq
         self._trace.observe(event)
         self._pickup.observe(event)
-        if self._is_new_event(event):
+        if filling_of(event.seq, self._limits) and self._is_new_event(event):
             self._warn_of_filling(before, event.seq)
 
     def _is_new_event(self, event: Event) -> bool:
@@ -237,7 +239,9 @@ class OwnedLog:
             await self.flush()
             self._unwritten.add(event)
         payload = await self.values.read(event.payload)
-        given = self._as_written(replace(event, payload=payload), self.last_seq + len(self._unwritten.events))
+        given = self._as_written(
+            NewEvent(kind=event.kind, payload=payload), self.last_seq + len(self._unwritten.events)
+        )
         await in_callback(lambda: self._instance.apply(given))
 
     def withdraw(self) -> bool:

@@ -10,8 +10,10 @@ import asyncio
 import logging
 import math
 import threading
+from collections import deque
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from functools import partial
 from random import Random
 from typing import Any
 
@@ -25,6 +27,7 @@ from loom.worker.lease import Lease
 from loom.worker.news import SETTLE_S, NewsPoll
 from loom.worker.watchdog import Watchdog
 
+CHANGES_S = 0.02  # much less than a third of the shortest lease, after which it is renewed
 RETRY_CAP_MS = 1_000
 RELEASE_S = 2.0  # how long a process that must end may spend on releasing its executions
 EXIT_MS = 1_000  # until they can be claimed again; otherwise the process's own open poll could claim them while it ends
@@ -77,6 +80,9 @@ class LeaseRenewer:
     def _call_on_loop(self, act: Callable[..., object], *arguments: Any) -> None:
         act(*arguments)
 
+    def _is_held(self, lease: Lease) -> bool:
+        return lease in self._leases
+
     def _plan(self, lease: Lease, due: float) -> None:
         self._leases[lease] = due
         if due < self._next_due:
@@ -103,7 +109,7 @@ class LeaseRenewer:
 
     async def _renew_together(self, leases: list[Lease]) -> None:
         await self._wait_for_listeners()
-        leases = [lease for lease in leases if lease in self._leases]
+        leases = [lease for lease in leases if self._is_held(lease)]
         skipped = await self._renew_batch(leases) if len(leases) > 1 else leases
         await asyncio.gather(*map(self._renew, skipped))
 
@@ -128,7 +134,7 @@ class LeaseRenewer:
     async def _renew(self, lease: Lease) -> None:
         """Renew one lease, with retries until it expires."""
         attempt = 0
-        while lease in self._leases:
+        while self._is_held(lease):
             requested_at = asyncio.get_running_loop().time()
             try:
                 return self._prolong(lease, requested_at, await self._store.ask(self._renewal(lease.credential)))
@@ -145,7 +151,7 @@ class LeaseRenewer:
     def _prolong(self, lease: Lease, requested_at: float, renewed: c.Renewed) -> None:
         lease.valid_until = requested_at + self._ttl_s
         lease.renewals += 1
-        if lease in self._leases:
+        if self._is_held(lease):
             self._plan(lease, requested_at + self._ttl_s / 3)
             self._notify(lease.listener.on_pending_work, renewed.pending)
 
@@ -169,6 +175,8 @@ class ThreadedLeaseRenewer(LeaseRenewer):
         super().__init__(store, rng, ttl_ms)
         self._watchdog = watchdog
         self._stopping = asyncio.Event()
+        self._changes: deque[Callable[[], object]] = deque()  # of `_leases`, from the worker's loop
+        self._expects_changes = False
 
     async def start(self) -> None:
         """Start the thread."""
@@ -186,7 +194,20 @@ class ThreadedLeaseRenewer(LeaseRenewer):
         await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._renew(lease), self._loop))
 
     def _call_on_loop(self, act: Callable[..., object], *arguments: Any) -> None:
-        self._loop.call_soon_threadsafe(act, *arguments)
+        """Let the thread act within CHANGES_S. Waking it for each lease would cost more than a step."""
+        self._changes.append(partial(act, *arguments))
+        if not self._expects_changes:
+            self._expects_changes = True
+            self._loop.call_soon_threadsafe(self._loop.call_later, CHANGES_S, self._apply_changes)
+
+    def _apply_changes(self) -> None:
+        self._expects_changes = False  # first, so that a change that this misses wakes the thread again
+        while self._changes:
+            self._changes.popleft()()
+
+    def _is_held(self, lease: Lease) -> bool:
+        self._apply_changes()
+        return super()._is_held(lease)
 
     def _run(self) -> None:
         with asyncio.Runner(loop_factory=lambda: self._loop) as runner:
@@ -218,6 +239,7 @@ class ThreadedLeaseRenewer(LeaseRenewer):
 
     async def _release_all(self, failures: Mapping[str, str]) -> None:
         """Release every execution, with the failure of those in `failures`. Give up after RELEASE_S."""
+        self._apply_changes()
         held = [lease.credential for lease in self._leases]
         calls = [self._store.ask(_release(own, failures.get(own.execution_id))) for own in held]
         with suppress(TimeoutError):

@@ -159,6 +159,14 @@ class WorkflowInstance:
         self.loop.cancel_branches()
         self.run()
 
+    def close(self) -> None:
+        """Stop the function for good. Break reference cycles, so that memory is freed at once."""
+        self.loop.detach()
+        self.commands.by_id.clear()
+        self.context.forget_children()
+        self.commands.context = self.loop.context = None
+        del self.loop.call_step
+
     # Apply events.
 
     def _begin(self, event: Event, payload: Any) -> None:

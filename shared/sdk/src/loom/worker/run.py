@@ -163,9 +163,9 @@ class Run:
             )
             result = await self._back_off(error)
         finally:
-            self._log.stop_renewing()
+            self._log.close()
             self._attempts.end_all("detached")
-            await in_callback(self._instance.loop.detach)
+            await in_callback(self._instance.close)
             self._trace.end(result, loss)
         return result
 
@@ -222,7 +222,8 @@ class Run:
         while True:
             self._log.wake.clear()
             self._log.check_owned()
-            self._trace.rotate_if_full(self._now())
+            now = self._now()
+            self._trace.rotate_if_full(now)
             self._forget_closed()
             self._seat.keep(not self._waits and not self._pauses)
             if self._stopping:
@@ -233,13 +234,13 @@ class Run:
                 await self._log.record_cancel(self._now())
             elif misfit := self._instance.take_misfit():
                 await self._set_aside(*misfit)
-            elif sleep := self._sleeps.take(self._now()):
+            elif sleep := self._sleeps.take(now):
                 await self._log.record(event_factory.step_completed(sleep, self._now()))
-            elif await self._consume():
+            elif self._waits and await self._consume():
                 continue
             elif self._attempts.ended:
                 await self._record(self._attempts.ended.popleft())
-            elif retry := self._pauses.take(self._now()):
+            elif retry := self._pauses.take(now):
                 await self._begin(retry)
             elif await self._wait_for_cancelled_steps():
                 continue
@@ -274,7 +275,7 @@ class Run:
                     await self._begin(command)
 
     def _remember_wait(self, command: Command) -> None:
-        if not isinstance(command.request, Sleep | AwaitMessage | AwaitChild | AwaitGroup):
+        if not isinstance(command.request, (Sleep, AwaitMessage, AwaitChild, AwaitGroup)):
             return
         self._waits[command.id] = command
         command.future.add_done_callback(lambda _: self._closed.append(command))
@@ -562,11 +563,10 @@ class Run:
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()
         await self._log.write_status()
-        try:
-            async with asyncio.timeout(seconds):
-                await self._log.wake.wait()
-        except TimeoutError:
-            pass
+        alarm = None if seconds is None else asyncio.get_running_loop().call_later(seconds, self._log.wake.set)
+        await self._log.wake.wait()
+        if alarm is not None:
+            alarm.cancel()
 
     def _now(self) -> Instant:
         return Instant(_loop_ms() + self._clock_offset_ms)
@@ -655,7 +655,7 @@ class Run:
     async def _end(self, terminal: NewEvent | BaseException) -> RunResult:
         """Write the last event, or fail the execution with the given exception."""
         if isinstance(terminal, NewEvent):
-            await self._log.write(replace(terminal, payload=await self._log.values.write(terminal.payload)))
+            await self._log.write(NewEvent(kind=terminal.kind, payload=await self._log.values.write(terminal.payload)))
         else:
             await self._log.write(failed_event(terminal))
             logger.error("%s failed: %s", self._own, outline_exception(terminal))

@@ -7,6 +7,7 @@ park or the end.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from loom.ids import Instant
 from loom.kernel.events import Event
@@ -39,8 +40,7 @@ class Origin:
     since: Instant
 
 
-@dataclass(frozen=True, slots=True)
-class _At:
+class _At(NamedTuple):
     """Time and trace context of an event."""
 
     at: Instant
@@ -68,8 +68,10 @@ class TraceLog:
             self._trigger, self._park = met, self._suspended
             self._continued = event.kind == EventKind.EXECUTION_STARTED and link > 1
         if event.traceparent is not None:
-            tally = self._traces.setdefault(trace_of(event.traceparent), _tally_before(event))
-            tally.events += 1
+            trace = trace_of(event.traceparent)
+            if trace not in self._traces:
+                self._traces[trace] = _tally_before(event)
+            self._traces[trace].events += 1
 
     def decide_origin(self, now: Instant, continue_ms: int) -> Origin:
         """Return the origin of a segment that begins at `now`, on the store's clock.

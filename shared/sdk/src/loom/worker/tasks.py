@@ -69,6 +69,9 @@ class _Held:
     def __init__(self, coroutine: Coroutine[Any, Any, Any]) -> None:
         self.coroutine: Any = coroutine
 
+    def send(self, value: object) -> object:
+        return self.coroutine.send(value)
+
     def __getattr__(self, name: str) -> Any:
         return getattr(self.coroutine, name)
 
