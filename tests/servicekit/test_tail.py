@@ -83,6 +83,23 @@ async def test_hints_of_this_process_are_handled_once_and_at_once(monkeypatch: p
     await tail.stop()
 
 
+async def test_tail_pauses_only_while_no_other_process_publishes(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Its own hints are in no hurry to come back. Once there are others, none of them waits."""
+    happened: asyncio.Queue[object] = asyncio.Queue()
+    monkeypatch.setattr(tails, "pause", lambda *_: happened.put("pause"))
+    consumer = SlowConsumer()
+    tail = make_tail(consumer, monkeypatch, happened.put)
+    own, other, later = map(make_hint, ("own", "other", "later"))
+    await consumer.polled.wait()
+    await tail.hear(own)
+    await tail.hear(later)
+
+    consumer.records += [make_record(hint, offset) for offset, hint in enumerate((own, other, later, other))]
+
+    assert [await happened.get() for _ in range(5)] == [own, later, "pause", other, other]
+    await tail.stop()
+
+
 async def test_a_consumer_that_closes_slowly_is_closed_completely(monkeypatch: pytest.MonkeyPatch) -> None:
     """Kafka rule 10: half closed, it would request metadata as long as the process lives."""
     consumer = SlowConsumer(stop_s=1)

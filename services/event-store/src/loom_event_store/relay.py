@@ -22,7 +22,7 @@ log = logging.getLogger(__name__)
 
 BATCH = 500
 EVERY_MS = 50
-SOON_S = 0.02
+SOON_S = EVERY_MS / 1000  # as long as the rows of other replicas wait for the next poll
 LATE_S = 0.25  # with less, hints of slow commits wait for a full scan; with more, reads pass more deleted rows
 FULL_SCAN_S = 5.0
 PUBLISH_S = 30.0  # less than the producer's request timeout: a batch that expires in the producer is never retried

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import math
+import time
 from collections.abc import AsyncIterator, Collection, Iterable
 from contextlib import asynccontextmanager
 from random import Random
@@ -26,6 +28,10 @@ log = logging.getLogger(__name__)
 
 START_S = 30.0
 RETRY_CAP_MS = 5_000
+ALONE_S = 60.0
+ECHOES_MS = 150
+"""The pause between polls if no other process has published for ALONE_S. Reading its own hints back one by one would
+cost a process more than publishing them. The first hint of another process may be twice as late."""
 HEARD_MAX = 10_000  # if more of this process's hints are on their way, some are handled twice
 
 
@@ -56,6 +62,7 @@ class Tail:
         self._next: dict[TopicPartition, int] = {}
         self._heard: dict[Hint, None] = {}  # handled, but not yet returned by the brokers; oldest first
         self._stopping = asyncio.Event()
+        self._news_at = -math.inf  # when the last hint of another process came
         self._is_closing = False
         self._task = asyncio.create_task(self._run(), name="tail")
 
@@ -125,6 +132,8 @@ class Tail:
             batches = await consumer.getmany(timeout_ms=POLL_MS)
             for partition, records in batches.items():
                 await self._handle_all(partition, records)
+            if batches and time.monotonic() - self._news_at > ALONE_S:
+                await pause(self._stopping, ECHOES_MS)
 
     async def _handle_all(self, partition: TopicPartition, records: Iterable[ConsumerRecord]) -> None:
         for record in records:
@@ -139,6 +148,7 @@ class Tail:
             if hint in self._heard:
                 del self._heard[hint]
             else:
+                self._news_at = time.monotonic()
                 await self._handle(hint)
 
     async def _handle(self, hint: Hint) -> None:
