@@ -444,15 +444,15 @@ async def test_an_append_whose_response_was_lost_is_retried_with_its_key(
 ) -> None:
     """H23, I3: the append was committed. The retry returns the original response and adds no event."""
     credential = await start_and_claim(store)
-    run, lost = store._database._run, [True]
+    run, lost = store._database._run_prepared, [True]
 
-    async def lose_result(work: Any, deadline: float) -> Any:
-        answer = await run(work, deadline)
+    async def lose_result(connection: Any, work: Any) -> Any:
+        answer = await run(connection, work)
         if lost.pop() if lost else False:
             raise OutcomeUnknown
         return answer
 
-    monkeypatch.setattr(store._database, "_run", lose_result)
+    monkeypatch.setattr(store._database, "_run_prepared", lose_result)
 
     answer = await store.ask(append(credential))
 
@@ -464,13 +464,13 @@ async def test_a_resume_whose_response_was_lost_is_not_retried(
 ) -> None:
     """H23: a resume has no key, so a retry could not be recognised. The caller reads the park again."""
     resume = await park_on_due_timer(store)
-    run = store._database._run
+    run = store._database._run_prepared
 
-    async def lose_result(work: Any, deadline: float) -> Any:
-        await run(work, deadline)
+    async def lose_result(connection: Any, work: Any) -> Any:
+        await run(connection, work)
         raise OutcomeUnknown
 
-    monkeypatch.setattr(store._database, "_run", lose_result)
+    monkeypatch.setattr(store._database, "_run_prepared", lose_result)
     with pytest.raises(StoreUnavailable):
         await store.ask(resume)
     monkeypatch.undo()

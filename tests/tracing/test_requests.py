@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from random import Random
 from typing import Any
 
 import httpx
@@ -238,3 +239,21 @@ async def test_without_tracing_no_trace_context_is_sent_or_stored(store: HttpEve
     assert not tracing.is_on()
     with tracing.client_request("POST", "/v1/x") as headers:
         assert headers == {}
+
+
+async def test_a_service_records_its_share_of_new_traces(
+    spans: Spans, caller: httpx.AsyncClient, store: HttpEventStore, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """It decides without the SDK. The execution keeps the decision either way, so that workers follow it."""
+    monkeypatch.setattr(tracing, "_ratio", 0.5)
+    monkeypatch.setattr(tracing, "_rng", Random(1))
+
+    for number in range(40):
+        start = {"execution_id": f"e{number}", "workflow": "w"}
+        await caller.post("/v1/namespaces/shop/executions", json=start, headers={"Idempotency-Key": "k"})
+
+    kept = {head.traceparent or "" for head in (await store.ask(c.ListExecutions(namespace=SHOP))).items}
+    recorded = {tracing.trace_of(text) for text in kept if not tracing._is_unsampled(text)}
+    assert len(kept) == 40
+    assert recorded == set(spans.traces)
+    assert 10 < len(recorded) < 30

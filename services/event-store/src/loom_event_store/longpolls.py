@@ -23,6 +23,7 @@ LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
 _Place = tuple[str, str, str]  # `claims`, `events`, `end` or `news`; the namespace; the queue or execution
 _Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews
 _Found = c.Claims | c.Log | c.News
+_kind = attrgetter("kind")
 _ENDING = (c.Cancel, c.ContinueAsNew, c.Delete, c.Fail, c.Terminate)
 
 
@@ -97,10 +98,11 @@ class LongPolls:
 
     def notify_written(self, call: Any) -> None:
         """Wake the polls for the executions that `call` has written to. An owner's own writes are no work for it."""
-        for execution_id in [getattr(call, "execution_id", None), *_executions_of(call)]:
+        for write in call.items if isinstance(call, c.AppendBatch) else (call,):
+            execution_id = getattr(write, "execution_id", None)
             if execution_id is not None:
                 self._notify(("events", call.namespace, execution_id))
-                if may_end(call):
+                if ("end", call.namespace, execution_id) in self._queues and may_end(write):
                     self._notify(("end", call.namespace, execution_id))
                 if getattr(call, "credential", None) is None:
                     self._notify(("news", call.namespace, execution_id))
@@ -227,12 +229,8 @@ def _kind_of(call: _Poll, waiter: asyncio.Event) -> Hashable:
     return (call.workflows, call.replay, call.quarantined) if isinstance(call, c.ClaimRunnable) else waiter
 
 
-def _executions_of(call: Any) -> list[str]:
-    return [item.execution_id for item in call.items] if isinstance(call, c.AppendBatch) else []
-
-
 def may_end(call: Any) -> bool:
     """Return whether the call may have ended an execution."""
     if isinstance(call, (c.Append, c.AppendItem)):
-        return not TERMINAL_KINDS.isdisjoint(map(attrgetter("kind"), call.events))
+        return not TERMINAL_KINDS.isdisjoint(map(_kind, call.events))
     return any(map(may_end, call.items)) if isinstance(call, c.AppendBatch) else isinstance(call, _ENDING)

@@ -14,7 +14,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from loom import metrics, tracing
-from loom.errors import Contended, Invalid, Superseded, TooLarge
+from loom.errors import Contended, Superseded, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.guards import SURFACE_OF
 from loom.kernel.limits import Limits
@@ -28,14 +28,20 @@ from loom_event_store.longpolls import LongPolls
 from loom_event_store.overheard import OnWrite
 from loom_event_store.streams import open_stream, wants_stream
 from loom_servicekit.access.gate import admit_call, needs
-from loom_servicekit.bodies import BODY, may_wait, read_json
+from loom_servicekit.bodies import BODY, JSON, may_wait, read_json
+from loom_servicekit.headers import read_only_header
 from loom_servicekit.pieces import PiecewiseResponse
 from loom_servicekit.schemas import operation, responses_of, schema_of
 
 ANSWERING = {c.Append: "no", c.AppendBatch: "no", c.Park: "no", c.Resume: "yes"}
 """The calls measured as appends, and whether they end a park."""
 
-_AS_FILE = {"Content-Disposition": "attachment", "X-Content-Type-Options": "nosniff"}
+_AS_JSON = [(b"content-type", JSON)]
+_AS_FILE = [
+    (b"content-type", BYTES_TYPE.encode()),
+    (b"content-disposition", b"attachment"),
+    (b"x-content-type-options", b"nosniff"),
+]
 """Transcripts have the console's origin, so a browser must not run one as a page."""
 
 Perform = Callable[[Any, Request], Awaitable[Any]]
@@ -80,19 +86,19 @@ def _endpoint(
             path,
             raw_path=request.scope["raw_path"],
             query=request.scope["query_string"],
-            key=_read_header(request, KEY_HEADER),
-            credential=_read_header(request, CREDENTIAL_HEADER) if path.credential_header else None,
+            key=read_only_header(request.scope, KEY_HEADER),
+            credential=read_only_header(request.scope, CREDENTIAL_HEADER) if path.credential_header else None,
             body=_read_body(request, path, limits),
             limits=limits,
         )
         admit_call(request, call)
         tracing.annotate_call(call)
-        if wants_stream(call, request):
+        if path.long_poll and wants_stream(call, request):
             return await open_stream(call, request, polls)
         answer = await perform(call, request)
         if isinstance(answer, c.StoredBytes):
-            return PiecewiseResponse(answer.data, path.status, _AS_FILE, media_type=BYTES_TYPE)
-        return PiecewiseResponse(encode(answer).encode(), path.status, media_type="application/json")
+            return PiecewiseResponse(answer.data, path.status, _AS_FILE)
+        return PiecewiseResponse(encode(answer).encode(), path.status, _AS_JSON)
 
     endpoint.__name__ = path.name
     return needs(path.scope, anywhere=path.anywhere)(endpoint)
@@ -105,13 +111,6 @@ def _read_body(request: Request, path: Path, limits: Limits) -> bytes:
     if len(body) > limits.json_bytes:
         raise TooLarge(f"the body has more than {limits.json_bytes} bytes: send less at a time")
     return body
-
-
-def _read_header(request: Request, name: str) -> str | None:
-    values = request.headers.getlist(name)
-    if len(values) > 1:
-        raise Invalid(f"the request has {len(values)} {name} headers: send one")
-    return values[0] if values else None
 
 
 def _perform(path: Path, store: EventStore, polls: LongPolls, on_write: OnWrite) -> Perform:

@@ -78,7 +78,8 @@ class SqlEventStore:
         if isinstance(call, c.ClaimRunnable):
             wait_s = 0 if decision.answer.items else RECORD_WAIT_S  # an execution should reach its worker at once
             await self._run_beside(self._record_polls(call), wait_s=wait_s)
-        self._refusals.forget(write.head for write in decision.writes if isinstance(write, RemoveRows))
+        if decision.writes:
+            self._refusals.forget(write.head for write in decision.writes if isinstance(write, RemoveRows))
         if isinstance(decision.answer, LoomError):
             raise decision.answer
         answer: A = decision.answer

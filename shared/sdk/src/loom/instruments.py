@@ -5,7 +5,8 @@ They feed OpenTelemetry's API, which does nothing until the process installs a p
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import lru_cache, partial
 from itertools import product
 from threading import Lock
 from typing import ClassVar, Literal
@@ -17,7 +18,11 @@ Role = Literal["event-store", "supervisor", "timers", "retention", "worker"]
 Labels = Mapping[str, frozenset[str] | None]
 """The values that each label may have. None: the templates of a service's routes, which the router bounds."""
 
+Recorder = Callable[[float], None]
+
 OTHER = "other"  # replaces a value that isn't in its set, so that no caller can create an unlimited number of series
+
+SERIES_CACHED = 256
 
 _SUFFIX = {"": "", "s": "_seconds"}
 _meter = metrics.get_meter("loom")
@@ -36,21 +41,19 @@ class Metric:
         self.unit = unit
         self.fed_by = fed_by
         self.labels = labels or {}
+        self._values_of = lru_cache(SERIES_CACHED)(self._bound)
 
     @property
     def dotted(self) -> str:
         """OpenTelemetry's name: exporters to Prometheus append the unit and, to counters, `_total`."""
         return self.name.removesuffix("_total").removesuffix(_SUFFIX[self.unit]).replace("_", ".")
 
-    def _values_of(self, labels: Mapping[str, str]) -> tuple[str, ...]:
+    def _bound(self, **labels: str) -> tuple[str, ...]:
         """Return the value of each label, in the catalogue's order. Never raises: metrics must not break calls."""
-        return tuple(self._bound(labels).values())
-
-    def _bound(self, labels: Mapping[str, str]) -> dict[str, str]:
-        return {
-            label: labels.get(label, OTHER) if allowed is None or labels.get(label) in allowed else OTHER
+        return tuple(
+            labels.get(label, OTHER) if allowed is None or labels.get(label) in allowed else OTHER
             for label, allowed in self.labels.items()
-        }
+        )
 
 
 class _StoredMetric(Metric):
@@ -90,7 +93,7 @@ class Counter(_StoredMetric):
 
     def add(self, number: int = 1, /, **labels: str) -> None:
         """Add `number` to the series of these labels."""
-        values = self._values_of(labels)
+        values = self._values_of(**labels)
         with self._lock:
             self._series[values] = self._series.get(values, 0) + number
 
@@ -113,7 +116,7 @@ class Gauge(_StoredMetric):
 
     def set(self, value: float, /, **labels: str) -> None:
         """Replace the value of the series of these labels."""
-        values = self._values_of(labels)
+        values = self._values_of(**labels)
         with self._lock:
             self._series[values] = value
 
@@ -139,10 +142,13 @@ class Histogram(Metric):
     ) -> None:
         super().__init__(name, help, fed_by=fed_by, unit="s", labels=labels)
         self.buckets = buckets
-        self._histogram = _meter.create_histogram(
-            self.dotted, "s", help, explicit_bucket_boundaries_advisory=self.buckets
-        )
+        histogram = _meter.create_histogram(self.dotted, "s", help, explicit_bucket_boundaries_advisory=buckets)
+        self.feed(lambda values: partial(histogram.record, attributes=dict(zip(self.labels, values, strict=True))))
+
+    def feed(self, open_series: Callable[[tuple[str, ...]], Recorder]) -> None:
+        """From now on, pass each duration to the recorder that `open_series` returns for the values of its labels."""
+        self._recorder_of = lru_cache(SERIES_CACHED)(lambda **labels: open_series(self._bound(**labels)))
 
     def record(self, seconds: float, /, **labels: str) -> None:
         """Add one duration to the series of these labels."""
-        self._histogram.record(seconds, self._bound(labels))
+        self._recorder_of(**labels)(seconds)

@@ -12,13 +12,14 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import Token as Reset
 from dataclasses import dataclass
 from functools import lru_cache
+from random import Random
 from typing import Any, Final
 
 from opentelemetry import context, trace
 from opentelemetry.context import Context
 from opentelemetry.trace import Link, NonRecordingSpan, Span, SpanContext, SpanKind, Status, StatusCode
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
-from opentelemetry.trace.span import TraceState
+from opentelemetry.trace.span import TraceFlags, TraceState
 
 from loom.errors import Contended, LoomError, OwnershipLost, StoreUnavailable, Superseded
 from loom.ids import ExecutionRef, Instant, Token
@@ -53,6 +54,9 @@ OURS: Final = "loom"
 DECIDED: Final = TraceState([(OURS, "1")])
 """The `tracestate` of a trace that began in Loom."""
 
+CHOSEN: Final = context.create_key("loom-chosen")
+"""The key in a context that tells Loom's sampler to record the trace that begins there, see `set_ratio`."""
+
 LENGTH: Final = "loom-length"
 """The entry in `tracestate` with the length of the trace along the starts that led to a request."""
 
@@ -60,20 +64,47 @@ _NEVER_START = ("/events", "/park")
 """The ends of the most frequent paths. Their calls start no execution, so they don't need the trace's length."""
 
 _W3C = TraceContextTextMapPropagator()
+_DECIDED_TEXT = DECIDED.to_header()
+_is_unsampled = re.compile(r"00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-0[02]").fullmatch
+_NO_SPAN = nullcontext(trace.INVALID_SPAN)
+_NO_CONTEXT = Context()
 _LENGTH_FORM = re.compile(r"([0-9]{1,9})\.([0-9]{1,15})")
 _TRACER = trace.get_tracer("loom")
 _NONE: Sequence[tuple[str, str | None]] = ()
 _TALLY = context.create_key("loom-tally")
 _threshold_ms = CONTINUE_MS
+_ratio: float | None = None
+_rng = Random()
 
 
 # Trace contexts, as they are stored in rows, messages and headers.
 
 
+class _Unrecorded(NonRecordingSpan):
+    """Stands for all spans of a trace that Loom has decided not to record. Most traces are such, so it does no work."""
+
+    def __init__(self, traceparent: str) -> None:
+        self.traceparent = traceparent
+
+    def __repr__(self) -> str:
+        return f"NonRecordingSpan({self.traceparent})"
+
+    def get_span_context(self) -> SpanContext:
+        _, trace_id, span_id, flags = (int(part, 16) for part in self.traceparent.split("-"))
+        return SpanContext(trace_id, span_id, True, TraceFlags(flags), DECIDED)
+
+
 def current() -> str | None:
     """Return the current span as a W3C `traceparent` of 55 characters, or None if there is no span."""
-    found = trace.get_current_span().get_span_context()
+    span = trace.get_current_span()
+    if type(span) is _Unrecorded:
+        return span.traceparent
+    found = span.get_span_context()
     return f"00-{found.trace_id:032x}-{found.span_id:016x}-{found.trace_flags:02x}" if found.is_valid else None
+
+
+def _state_of(span: Span) -> TraceState:
+    return DECIDED if type(span) is _Unrecorded else span.get_span_context().trace_state
 
 
 @dataclass(slots=True)
@@ -92,30 +123,41 @@ def current_length() -> TraceLength | None:
     tally = context.get_value(_TALLY)
     if isinstance(tally, Tally):
         return TraceLength(events=tally.events, since=tally.since)
-    found = _LENGTH_FORM.fullmatch(trace.get_current_span().get_span_context().trace_state.get(LENGTH) or "")
+    found = _LENGTH_FORM.fullmatch(_state_of(trace.get_current_span()).get(LENGTH) or "")
     return None if found is None else TraceLength(events=int(found[1]), since=Instant(int(found[2])))
 
 
 def _headers(template: str) -> dict[str, str]:
     """Return the headers that carry the current trace context to this path."""
+    span = trace.get_current_span()
+    length = None if template.endswith(_NEVER_START) else current_length()
+    if type(span) is _Unrecorded and length is None:
+        return {"traceparent": span.traceparent, "tracestate": _DECIDED_TEXT}
     headers: dict[str, str] = {}
     _W3C.inject(headers)
-    length = None if template.endswith(_NEVER_START) else current_length()
     if length is not None:
-        state = trace.get_current_span().get_span_context().trace_state
-        headers["tracestate"] = state.update(LENGTH, f"{length.events}.{length.since}").to_header()
+        headers["tracestate"] = _state_of(span).update(LENGTH, f"{length.events}.{length.since}").to_header()
     return headers
 
 
 def is_on() -> bool:
     """Return whether this process has an OpenTelemetry SDK. Without one, spans are not recorded."""
-    return type(trace.get_tracer_provider()) is not trace.ProxyTracerProvider
+    return _ratio is not None or type(trace.get_tracer_provider()) is not trace.ProxyTracerProvider
 
 
 def set_threshold(continue_ms: int) -> None:
     """Use another time than CONTINUE_MS in this process. Called when the exporter is configured."""
     global _threshold_ms
     _threshold_ms = continue_ms
+
+
+def set_ratio(ratio: float | None) -> None:
+    """Record this share of the traces that requests begin, without asking the SDK about the others.
+
+    Only for processes with Loom's sampler. With None, the SDK decides.
+    """
+    global _ratio
+    _ratio = ratio
 
 
 def threshold_ms() -> int:
@@ -141,13 +183,17 @@ def _stored_context(traceparent: str | None) -> SpanContext | None:
 
 def _child_context(parent: str | None) -> Context:
     """Return the context for a child span of `parent`. If `parent` is None or invalid, the span becomes a root."""
+    if parent is not None and _is_unsampled(parent):
+        return trace.set_span_in_context(_Unrecorded(parent), _NO_CONTEXT)
     found = _stored_context(parent)
     return Context() if found is None else trace.set_span_in_context(NonRecordingSpan(found), Context())
 
 
 def _links(links: Iterable[tuple[str, str | None]]) -> list[Link]:
     """Return a span link for each pair of name and `traceparent`. Leaves out traces that are not recorded."""
-    found = ((name, _stored_context(traceparent)) for name, traceparent in links)
+    found = (
+        (name, _stored_context(traceparent)) for name, traceparent in links if not _is_unsampled(traceparent or "")
+    )
     return [Link(there, {LINK: name}) for name, there in found if there is not None and there.trace_flags.sampled]
 
 
@@ -166,6 +212,8 @@ def _start_span(
 
 def _is_dropped(span: Span) -> bool:
     """Return whether Loom decided not to record the span's trace."""
+    if type(span) is _Unrecorded:
+        return True
     found = span.get_span_context()
     return not found.trace_flags.sampled and OURS in found.trace_state
 
@@ -250,7 +298,7 @@ def _span(
 ) -> AbstractContextManager[Span]:
     """Open a span and make it the current one. Its parent is in `within`, or else the current span."""
     if not is_on() or (within is None and _is_dropped(trace.get_current_span())):
-        return nullcontext(trace.INVALID_SPAN)
+        return _NO_SPAN
     return _CurrentSpan(_start_span(name, within, kind, attributes, _links(links)))
 
 
@@ -295,25 +343,33 @@ def _is_silent(method: str, path: str, held: bool = False) -> bool:
     return method == "POST" and path.endswith(("/claims", "/renew", "/renewals", "/news", "/calls:batch"))
 
 
-@contextmanager
-def client_request(method: str, template: str, *, held: bool = False) -> Iterator[dict[str, str]]:
+def client_request(method: str, template: str, *, held: bool = False) -> AbstractContextManager[dict[str, str]]:
     """Open the span of a request to a server, and yield the headers with its context. A GET has none outside a span."""
     if not is_on() or _is_silent(method, template, held) or (method == "GET" and current() is None):
-        yield {}
-        return
-    attributes = {"http.request.method": method, "url.template": template}
-    with _span(f"{method} {template}", attributes, kind=SpanKind.CLIENT):
+        return nullcontext({})
+    return nullcontext(_headers(template)) if _is_dropped(trace.get_current_span()) else _request(method, template)
+
+
+@contextmanager
+def _request(method: str, template: str) -> Iterator[dict[str, str]]:
+    with _span(f"{method} {template}", {"http.request.method": method, "url.template": template}, kind=SpanKind.CLIENT):
         yield _headers(template)
 
 
 @lru_cache(maxsize=1024)  # the requests of a trace that isn't recorded all have the same headers
-def _read_caller(traceparent: str | None, tracestate: str | None) -> tuple[Context, Span]:
+def _read_caller(traceparent: bytes | None, tracestate: bytes | None) -> tuple[Context, Span]:
     """Return the caller's trace context, and its span."""
-    within = _W3C.extract({"traceparent": traceparent or "", "tracestate": tracestate or ""}, Context())
+    parent, state = (traceparent or b"").decode("latin-1"), (tracestate or b"").decode("latin-1")
+    if state == _DECIDED_TEXT:
+        within = _child_context(parent)
+    else:
+        within = _W3C.extract({"traceparent": parent, "tracestate": state}, _NO_CONTEXT)
     return within, trace.get_current_span(within)
 
 
-def server_request(method: str, path: str, headers: Mapping[str, str]) -> AbstractContextManager[Span | None]:
+def server_request(
+    method: str, path: str, traceparent: bytes | None, tracestate: bytes | None
+) -> AbstractContextManager[Span | None]:
     """Open the span of a received request, and yield it for `annotate_response`. Yield None if there is no span.
 
     The span continues the caller's trace if that is recorded, or if Loom decided not to record it. Otherwise it begins
@@ -322,18 +378,35 @@ def server_request(method: str, path: str, headers: Mapping[str, str]) -> Abstra
     """
     if not is_on() or _is_silent(method, path):
         return nullcontext()
-    within, span = _read_caller(headers.get("traceparent"), headers.get("tracestate"))
-    if _is_dropped(span):
-        return _CurrentSpan(span)
+    within, span = _read_caller(traceparent, tracestate)
+    if traceparent is not None and _is_dropped(span):
+        return _CurrentContext(within)
     caller = span.get_span_context()
-    continues = caller.trace_flags.sampled
-    if method == "GET" and not continues:
-        return nullcontext()
-    links = [] if continues or not caller.is_valid else [Link(caller, {LINK: "caller"})]
-    attributes = {"http.request.method": method}
-    return _CurrentSpan(
-        _TRACER.start_span(method, within if continues else Context(), SpanKind.SERVER, attributes, links)
-    )
+    if caller.trace_flags.sampled:
+        return _CurrentSpan(_TRACER.start_span(method, within, SpanKind.SERVER, {"http.request.method": method}))
+    return nullcontext() if method == "GET" else _begin_trace(method, caller)
+
+
+def _begin_trace(method: str, caller: SpanContext) -> AbstractContextManager[Span | None]:
+    if _ratio is not None and _rng.random() >= _ratio:
+        ids = _rng.getrandbits(192).to_bytes(24).hex("-", -16)  # of the trace and the span
+        return _CurrentContext(trace.set_span_in_context(_Unrecorded(f"00-{ids}-00"), _NO_CONTEXT))
+    within = context.set_value(CHOSEN, _ratio is not None, _NO_CONTEXT)
+    links = [Link(caller, {LINK: "caller"})] if caller.is_valid else []
+    return _CurrentSpan(_TRACER.start_span(method, within, SpanKind.SERVER, {"http.request.method": method}, links))
+
+
+class _CurrentContext:
+    """A trace context that is the current one inside a `with` block."""
+
+    def __init__(self, within: Context) -> None:
+        self._within = within
+
+    def __enter__(self) -> None:
+        self._reset = context.attach(self._within)
+
+    def __exit__(self, kind: object, error: object, traceback: object) -> None:
+        context.detach(self._reset)
 
 
 def annotate_response(span: Span, method: str, template: str, status: int, named: Mapping[str, Any]) -> None:
@@ -386,7 +459,7 @@ class Sends:
 
 
 def _begin_send(envelope: Envelope, now: Instant) -> Span | None:
-    if envelope.traceparent is None:
+    if envelope.traceparent is None or _is_unsampled(envelope.traceparent):
         return None
     topic = envelope.hint.TOPIC
     attributes = {
@@ -509,15 +582,11 @@ class Segment:
         self._reset = context.attach(context.set_value(_TALLY, tally, trace.set_span_in_context(self._span)))
 
 
-@contextmanager
-def step(name: str, command: str, attempt: int) -> Iterator[Span]:
+def step(name: str, command: str, attempt: int) -> AbstractContextManager[Span]:
     """Open the span for one attempt at a step. Spans of the step's own code become its children."""
-    with _span(f"step {name}", {STEP: command, ATTEMPT: attempt}) as span:
-        yield span
+    return _span(f"step {name}", {STEP: command, ATTEMPT: attempt})
 
 
-@contextmanager
-def park(execution: ExecutionRef) -> Iterator[Span]:
+def park(execution: ExecutionRef) -> AbstractContextManager[Span]:
     """Open the span for parking an execution."""
-    with _span("park", _attributes_of(execution)) as span:
-        yield span
+    return _span("park", _attributes_of(execution))

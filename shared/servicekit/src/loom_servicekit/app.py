@@ -10,13 +10,17 @@ import threading
 from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
 from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
+from functools import cached_property
 from importlib.metadata import version
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol, cast
 
 import uvicorn
 from fastapi import APIRouter, Depends, FastAPI
 from fastapi.routing import APIRoute
+from starlette.middleware import Middleware
 from starlette.responses import JSONResponse
+from starlette.types import ASGIApp, Receive, Scope, Send
+from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
 
 from loom.errors import LoomError
 from loom_servicekit import batches
@@ -27,8 +31,7 @@ from loom_servicekit.connections import ClosingResponses, wait_for_clients
 from loom_servicekit.hosts import LoopbackHosts, is_loopback
 from loom_servicekit.pages import assets, login, reference
 from loom_servicekit.problems import add_problem_handlers
-from loom_servicekit.request_spans import RequestSpans
-from loom_servicekit.request_times import RequestTimes
+from loom_servicekit.request_telemetry import RequestTelemetry
 from loom_servicekit.schemas import PROBLEM, PROBLEMS
 from loom_servicekit.shortcuts import Shortcuts
 
@@ -121,6 +124,22 @@ async def _stop(name: str, background: Background) -> None:
         log.log(level, "%s: %s did not stop cleanly: %r", name, type(background).__name__, error, exc_info=bug)
 
 
+class _Application(FastAPI):
+    """An application whose middleware comes before all of FastAPI's own, so that shortcuts skip that, too."""
+
+    @cached_property
+    def _front(self) -> ASGIApp:
+        app: ASGIApp = super().__call__
+        while self.user_middleware:
+            make, args, options = self.user_middleware.pop()
+            app = make(app, *args, **options)
+        return app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        scope["app"] = self
+        await self._front(scope, receive, send)
+
+
 def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate | None = None) -> FastAPI:
     """Return an ASGI application with these services. Its lifespan starts and stops their backgrounds.
 
@@ -130,7 +149,7 @@ def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate |
     own = (_health(life), batches.router, assets.router, reference.router, login.router)
     routers = [*own, *(router for service in services for router in service.routers)]
     document_needs(routers)
-    app = FastAPI(
+    app = _Application(
         title=title,
         version=version("loom-durable"),
         docs_url=None,
@@ -146,6 +165,7 @@ def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate |
     for router in routers:
         app.include_router(router)
     _add_schemas(app, services)
+    app.add_middleware(PlainCookies)
     app.add_middleware(
         Shortcuts,
         routes=[route for router in routers for route in router.routes if isinstance(route, APIRoute)],
@@ -157,9 +177,7 @@ def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate |
         bodies_bytes=max((service.bodies_bytes for service in services), default=BODIES_BYTES),
         knows=None if gate is None else gate.knows,
     )
-    app.add_middleware(RequestSpans)
-    app.add_middleware(RequestTimes)
-    app.add_middleware(PlainCookies)
+    app.add_middleware(RequestTelemetry)
     app.add_middleware(ClosingResponses, is_stopping=lambda: life.stopping)
     return app
 
@@ -168,20 +186,21 @@ def server(app: FastAPI, *, host: str, port: int, log_level: str = "warning") ->
     """Return a server to `run()`, or to `serve()` in a running loop. On loopback it rejects other host names."""
     if is_loopback(host):
         app.add_middleware(LoopbackHosts)
-    return Server(
-        uvicorn.Config(
-            app,
-            host=host,
-            port=port,
-            log_level=log_level,
-            log_config=None,  # use the log of this process
-            access_log=False,
-            timeout_keep_alive=KEEP_ALIVE_S,
-            timeout_graceful_shutdown=DRAIN_S,
-            date_header=False,
-            server_header=False,
-        )
+    config = uvicorn.Config(
+        app,
+        host=host,
+        port=port,
+        log_level=log_level,
+        log_config=None,  # use the log of this process
+        access_log=False,
+        timeout_keep_alive=KEEP_ALIVE_S,
+        timeout_graceful_shutdown=DRAIN_S,
+        date_header=False,
+        server_header=False,
+        proxy_headers=False,  # only pages need them, so they are read behind the shortcuts
     )
+    app.user_middleware.append(Middleware(cast(Any, ProxyHeadersMiddleware), config.forwarded_allow_ips))
+    return Server(config)
 
 
 class Server(uvicorn.Server):

@@ -19,13 +19,16 @@ from loom.kernel.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
 from loom.wire.scanner import scan
 from loom_servicekit.access.gate import needs
-from loom_servicekit.bodies import BODY, read_json, replay
+from loom_servicekit.bodies import BODY, JSON, read_json, replay
+from loom_servicekit.headers import HEADERS
 from loom_servicekit.pieces import send_pieces
 from loom_servicekit.problems import problem_response, respond_to_fault
-from loom_servicekit.request_times import handler_of
+from loom_servicekit.request_telemetry import handler_of
 from loom_servicekit.schemas import responses_of
 
 router = APIRouter(tags=["batches"])
+
+METHOD_CHARS, HEADERS_CHARS = 16, 8_192  # caches of metrics and traces keep these texts after the request
 
 _OWN_HEADERS = frozenset({"idempotency-key", "loom-credential", "traceparent", "tracestate"})
 _COMMON_HEADERS = frozenset({b"host", b"authorization"})
@@ -65,7 +68,10 @@ async def make_calls(request: Request) -> Response:
     Each response is a line, sent as soon as its call ends, so a slow call delays no other.
     """
     calls = _read_batch(read_json(request))
-    return _Responses(handler_of(request), [_scope_of(request, call) for call in calls])
+    common = [*(header for header in request.scope["headers"] if header[0] in _COMMON_HEADERS), (b"content-type", JSON)]
+    blank = {**request.scope, "headers": common, "route": None, "path_params": {}}
+    del blank[HEADERS]
+    return _Responses(handler_of(request), [_scope_of(blank, call) for call in calls])
 
 
 def _read_batch(body: bytes) -> Sequence[BatchedCall]:
@@ -81,28 +87,27 @@ def _read_batch(body: bytes) -> Sequence[BatchedCall]:
     return calls
 
 
-def _scope_of(request: Request, call: BatchedCall) -> Scope:
-    """Return the ASGI scope that the call would have alone, with the caller's key."""
+def _scope_of(blank: Scope, call: BatchedCall) -> Scope:
+    """Return the ASGI scope that the call would have alone. `blank` has what all calls share, such as the key."""
     raw_path, _, query = call.path.partition("?")
     path = unquote(raw_path)
     if not call.path.isascii() or not path.startswith("/v1/") or path == BATCH_PATH:
         raise Invalid(f"{raw_path[:60]!a} can't be in a batch: write the percent-encoded path of a call")
-    if unknown := [name for name in call.headers if name.lower() not in _OWN_HEADERS]:
-        raise Invalid(f"{unknown[0][:60]!a} can't be a header of a call in a batch")
+    if len(call.method) > METHOD_CHARS or sum(map(len, call.headers.values())) > HEADERS_CHARS:
+        raise Invalid("the method or the headers of a call in the batch are too long")
+    headers = [*blank["headers"]]
+    for name, value in call.headers.items():
+        if (key := name.lower()) not in _OWN_HEADERS:
+            raise Invalid(f"{name[:60]!a} can't be a header of a call in a batch")
+        headers.append((key.encode(), value.encode()))
     return {
-        **request.scope,
+        **blank,
         "method": call.method,
         "path": path,
         "raw_path": raw_path.encode(),
         "query_string": query.encode(),
+        "headers": headers,
         BODY: call.body.encode(),
-        "route": None,
-        "path_params": {},
-        "headers": [
-            *(header for header in request.scope["headers"] if header[0] in _COMMON_HEADERS),
-            (b"content-type", b"application/json"),
-            *((name.lower().encode(), value.encode()) for name, value in call.headers.items()),
-        ],
     }
 
 
@@ -118,21 +123,24 @@ class _Responses(Response):
         self._scopes = scopes
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        ended: asyncio.Queue[str] = asyncio.Queue()
+        lines: list[str] = []
+        has_lines = asyncio.Event()
 
         async def make(number: int, scope: Scope) -> None:
             status, body = await _respond(self._app, scope, replay(scope[BODY], receive))
-            ended.put_nowait(encode(BatchedResponse(call=number, status=status, body=body)) + "\n")
+            lines.append(encode(BatchedResponse(call=number, status=status, body=body)) + "\n")
+            has_lines.set()
 
         tasks = [asyncio.create_task(make(number, scope)) for number, scope in enumerate(self._scopes)]
+        await has_lines.wait()  # headers alone would wake the client for nothing
         await send({"type": "http.response.start", "status": 200, "headers": self.raw_headers})
         left = len(tasks)
         while left:
-            lines = [await ended.get()]
-            while not ended.empty():
-                lines.append(ended.get_nowait())
-            left -= len(lines)
-            await send_pieces(send, "".join(lines).encode(), more=left > 0)
+            await has_lines.wait()
+            has_lines.clear()
+            text, left = "".join(lines), left - len(lines)
+            lines.clear()
+            await send_pieces(send, text.encode(), more=left > 0)
 
 
 async def _respond(app: ASGIApp, scope: Scope, receive: Receive) -> tuple[int, str]:
@@ -147,8 +155,8 @@ async def _respond(app: ASGIApp, scope: Scope, receive: Receive) -> tuple[int, s
     try:
         await app(scope, receive, send)
     except Exception as error:
-        fault = respond_to_fault(Request(scope), error)
-        status, body = fault.status_code, bytearray(fault.body)
+        if status != 500:  # otherwise the application has logged it, and responded
+            status, body = 500, bytearray(respond_to_fault(Request(scope), error).body)
     try:
         return status, body.decode()
     except UnicodeDecodeError:

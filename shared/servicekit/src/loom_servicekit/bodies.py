@@ -11,6 +11,8 @@ from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom.errors import Invalid, LoomError, RequestTimeout, TooLarge, Unauthenticated
+from loom_servicekit.arrivals import Arrivals
+from loom_servicekit.headers import read_headers
 from loom_servicekit.problems import problem_response
 from loom_servicekit.room import Room
 
@@ -23,6 +25,7 @@ PATIENCE_S = 1.0
 ARRIVAL_S = 10.0
 LINGER_BYTES = 64 << 20
 LINGER_S = 2.0
+JSON = b"application/json"
 BODY = "loom.body"  # the key of the whole body in the scope of a request
 _SET_ASIDE = "loom.set_aside"
 
@@ -33,8 +36,8 @@ Knows = Callable[[Scope], Awaitable[bool]]
 def read_json(request: Request) -> bytes:
     """Return the body. Its media type must be JSON, which browsers send to other origins only with permission."""
     body: bytes = request.scope[BODY]
-    media_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
-    if body and media_type != "application/json":
+    kind = read_headers(request.scope).get(b"content-type", b"")
+    if body and kind != JSON and kind.partition(b";")[0].strip().lower() != JSON:
         raise Invalid("the body should be sent with the header Content-Type: application/json")
     return body
 
@@ -73,18 +76,18 @@ class BodyLimit:
         self._large = Room(bodies_bytes - bodies_bytes // SMALL_PART - bodies_bytes // WAITING_PART)
         self._knows = knows
         self._patience_s = patience_s
-        self._arrival_s = arrival_s
+        self._arrivals = Arrivals(arrival_s)
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Awaitable[None]:
         if scope["type"] != "http" or _SET_ASIDE in scope:  # a call in a batch, whose bodies are already counted
-            return await self._app(scope, receive, send)
-        incoming = _Incoming(receive)
-        headers = dict(scope["headers"])
-        size = self._read_content_length(headers)
-        room = self._small if size <= SMALL_BYTES else self._large
+            return self._app(scope, receive, send)
+        return self._pass_on(scope, receive, send)
+
+    async def _pass_on(self, scope: Scope, receive: Receive, send: Send) -> None:
+        incoming, headers = _Incoming(receive), read_headers(scope)
         try:
-            _check_framing(headers)
-            self._check(size)
+            size = self._read_length(headers)
+            room = self._small if size <= SMALL_BYTES else self._large
             is_known = not size or self._knows is None or await self._knows(scope)
             if not is_known and size > STRANGER_BYTES:
                 raise Unauthenticated("a request with a body needs a key: send `Authorization: Bearer KEY`")
@@ -98,16 +101,22 @@ class BodyLimit:
         finally:
             scope.pop(BODY, None)  # the server keeps the scope while the connection is idle
 
-    def _read_content_length(self, headers: Mapping[bytes, bytes]) -> int:
-        """Return the length of the body, or the maximum if the headers don't contain it."""
-        unknown = self._body_bytes if b"transfer-encoding" in headers else 0
-        return int(headers.get(b"content-length", unknown))
+    def _read_length(self, headers: Mapping[bytes, bytes]) -> int:
+        """Return the length of the body, or the maximum if the headers don't contain it.
+
+        Reject a body with two lengths, because a proxy may have used the other one.
+        """
+        if b"transfer-encoding" not in headers:
+            return self._check(int(headers.get(b"content-length", 0)))
+        if b"content-length" in headers:
+            raise Invalid("the request has the headers Content-Length and Transfer-Encoding: send only one of them")
+        return self._body_bytes
 
     async def _read(self, incoming: _Incoming) -> bytes | None:
         """Return the whole body, or None if the client disconnected."""
         body = bytearray()
         try:
-            async with asyncio.timeout(self._arrival_s):
+            with self._arrivals:
                 while incoming.more:
                     message = await incoming.receive()
                     if message["type"] == "http.disconnect":
@@ -116,17 +125,13 @@ class BodyLimit:
                     self._check(len(body))
             return bytes(body)
         except TimeoutError:
-            raise RequestTimeout(f"only {len(body)} bytes of the body arrived within {self._arrival_s:g} s") from None
+            limit_s = self._arrivals.limit_s
+            raise RequestTimeout(f"only {len(body)} bytes of the body arrived within {limit_s:g} s") from None
 
-    def _check(self, size: int) -> None:
+    def _check(self, size: int) -> int:
         if size > self._body_bytes:
             raise TooLarge(f"the body has more than {self._body_bytes} bytes: send less at a time")
-
-
-def _check_framing(headers: Mapping[bytes, bytes]) -> None:
-    """Reject a body with two lengths, because a proxy may have used the other one."""
-    if b"content-length" in headers and b"transfer-encoding" in headers:
-        raise Invalid("the request has the headers Content-Length and Transfer-Encoding: send only one of them")
+        return size
 
 
 class _Incoming:

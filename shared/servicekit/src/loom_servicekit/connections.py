@@ -20,13 +20,13 @@ class ClosingResponses:
         self._app = app
         self._is_stopping = is_stopping
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Awaitable[None]:
         def send_last(message: Message) -> Awaitable[None]:
             if message["type"] == "http.response.start" and self._is_stopping():
                 message["headers"] = [*message.get("headers", ()), (b"connection", b"close")]
             return send(message)
 
-        await self._app(scope, receive, send_last if scope["type"] == "http" else send)
+        return self._app(scope, receive, send_last if scope["type"] == "http" else send)
 
 
 async def wait_for_clients(state: ServerState) -> None:

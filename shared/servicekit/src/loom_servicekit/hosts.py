@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import ipaddress
+from collections.abc import Awaitable
 from functools import lru_cache
 from urllib.parse import urlsplit
 
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom.errors import Forbidden
+from loom_servicekit.headers import count_headers, read_headers
 from loom_servicekit.problems import problem_response
 
 
@@ -22,12 +24,11 @@ class LoopbackHosts:
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Awaitable[None]:
         if scope["type"] == "http" and not _is_ours(scope):
             detail = "this service only accepts requests for localhost or 127.0.0.1: use one of them in the URL"
-            await problem_response(Forbidden(detail), scope["path"])(scope, receive, send)
-        else:
-            await self._app(scope, receive, send)
+            return problem_response(Forbidden(detail), scope["path"])(scope, receive, send)
+        return self._app(scope, receive, send)
 
 
 def is_loopback(host: str) -> bool:
@@ -41,8 +42,9 @@ def is_loopback(host: str) -> bool:
 
 
 def _is_ours(scope: Scope) -> bool:
-    hosts = [value for name, value in scope["headers"] if name == b"host"]
-    return len(hosts) == 1 and _names_loopback(hosts[0])
+    headers = read_headers(scope)
+    has_several = len(headers) < len(scope["headers"]) and count_headers(scope, b"host") > 1
+    return not has_several and _names_loopback(headers.get(b"host", b""))
 
 
 @lru_cache(maxsize=8)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import os
+import threading
 from collections.abc import Iterator, Mapping, Set
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
@@ -15,13 +16,14 @@ from typing import TYPE_CHECKING
 
 from opentelemetry import metrics
 
-from loom.instruments import Counter
+from loom.instruments import Counter, Histogram, Recorder
 from loom.metrics import CATALOGUE, LOOP_LAG
 from loom_servicekit.settings import Port, read_settings
 from loom_servicekit.telemetry import TIMEOUT_S, resource_of, shut_down
 
 if TYPE_CHECKING:
     from opentelemetry.sdk.metrics.export import MetricReader
+    from prometheus_client import CollectorRegistry
 
 log = logging.getLogger(__name__)
 
@@ -65,7 +67,9 @@ def export_metrics(
     with ExitStack() as opened:
         readers: list[MetricReader] = []
         if settings.port is not None:
-            readers += opened.enter_context(_serve_prometheus(settings.host, settings.port))
+            readers += opened.enter_context(
+                _serve_prometheus(settings.host, settings.port, is_alone=not is_pushed(environ))
+            )
         if is_pushed(environ):
             readers.append(_make_otlp_reader(environ))
         if readers:
@@ -93,8 +97,11 @@ def _install_provider(service: str, readers: list[MetricReader]) -> Iterator[Non
 
 
 @contextmanager
-def _serve_prometheus(host: str, port: int) -> Iterator[list[MetricReader]]:
-    """Serve scrapes from a thread, so that they work while the loop is blocked. If the port is taken, only log it."""
+def _serve_prometheus(host: str, port: int, *, is_alone: bool) -> Iterator[list[MetricReader]]:
+    """Serve scrapes from a thread, so that they work while the loop is blocked. If the port is taken, only log it.
+
+    `is_alone`: no other exporter needs the metrics.
+    """
     from opentelemetry.exporter.prometheus import PrometheusMetricReader
     from prometheus_client import CollectorRegistry, ProcessCollector, start_http_server
 
@@ -109,12 +116,33 @@ def _serve_prometheus(host: str, port: int) -> Iterator[list[MetricReader]]:
         return
     log.info("metrics on http://%s:%d/metrics", host, server.server_port)
     ProcessCollector(registry=registry)
+    for metric in CATALOGUE:
+        if is_alone and isinstance(metric, Histogram):
+            _feed_prometheus(metric, registry)
     try:
         yield [PrometheusMetricReader(scope_info_enabled=False, registry=registry)]
     finally:
         server.shutdown()
         server.server_close()
         thread.join()
+
+
+def _feed_prometheus(metric: Histogram, registry: CollectorRegistry) -> None:
+    """Record durations with Prometheus' own client, which is several times faster than OpenTelemetry's SDK."""
+    import prometheus_client
+
+    prometheus_client.disable_created_metrics()  # type: ignore[no-untyped-call]
+    histogram = prometheus_client.Histogram(
+        metric.name, metric.help, [*metric.labels], buckets=metric.buckets, registry=None
+    )
+    is_first = threading.Lock()  # never released
+
+    def open_series(values: tuple[str, ...]) -> Recorder:
+        if is_first.acquire(blocking=False):  # not earlier, so that a process exports only its own histograms
+            registry.register(histogram)
+        return (histogram.labels(*values) if values else histogram).observe
+
+    metric.feed(open_series)
 
 
 def _make_otlp_reader(environ: Mapping[str, str]) -> MetricReader:

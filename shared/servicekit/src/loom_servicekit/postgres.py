@@ -10,6 +10,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager, suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 
 import asyncpg
@@ -157,10 +158,11 @@ class Database:
         If the caller is cancelled, the work still runs to its end: a cancelled commit would take effect without waiting
         for the standby (H23). Raises Busy, StoreUnavailable, OutcomeUnknown.
         """
-        call = asyncio.ensure_future(self._run_again_if_unknown(work, again))
+        result: asyncio.Future[_T] = asyncio.get_running_loop().create_future()
+        call = asyncio.ensure_future(self._run_again_if_unknown(work, again, result))
         self._calls.add(call)
-        call.add_done_callback(self._on_done)
-        return await asyncio.shield(call)
+        call.add_done_callback(partial(self._on_done, result))
+        return await result
 
     def count_connections(self) -> dict[str, int]:
         """Count the open connections, used and idle."""
@@ -180,24 +182,29 @@ class Database:
         except TimeoutError:
             self._pool.terminate()
 
-    def _on_done(self, call: asyncio.Task[object]) -> None:
+    def _on_done(self, result: asyncio.Future[Any], call: asyncio.Task[None]) -> None:
         self._calls.discard(call)
-        if not call.cancelled():
-            call.exception()  # or asyncio would log it if the caller is gone
+        if call.cancelled():
+            result.cancel()
+        elif (error := call.exception()) is not None and not result.done():
+            result.set_exception(error)
 
-    async def _run_again_if_unknown(self, work: Work[_T], again: bool) -> _T:
+    async def _run_again_if_unknown(self, work: Work[_T], again: bool, result: asyncio.Future[_T]) -> None:
         deadline = time.monotonic() + self._call_s
         try:
-            return await self._run(work, deadline)
+            await self._run(work, deadline, result)
         except (OutcomeUnknown, CannotWrite):  # the next connection may be to the new primary
             if not again or time.monotonic() >= deadline:
                 raise
-            return await self._run(work, deadline)
+            await self._run(work, deadline, result)
 
-    async def _run(self, work: Work[_T], deadline: float) -> _T:
+    async def _run(self, work: Work[_T], deadline: float, result: asyncio.Future[_T]) -> None:
+        """Set the result before the connection is back in the pool, which takes several turns of the event loop."""
         connection = await self._acquire(deadline)
         try:
-            return await self._run_in_time(connection, work, deadline)
+            made = await self._run_in_time(connection, work, deadline)
+            if not result.cancelled():
+                result.set_result(made)
         except FAULTS as error:
             await self._discard_if_lost(connection, error)
             raise _translate(error, began=True) from error

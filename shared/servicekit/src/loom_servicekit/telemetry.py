@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from opentelemetry import trace
 
-from loom.tracing import CONTINUE_MS, set_threshold
+from loom.tracing import CONTINUE_MS, set_ratio, set_threshold
 from loom_servicekit.settings import read_settings
 
 if TYPE_CHECKING:
@@ -71,11 +71,13 @@ def export_spans(service: str, settings: TracingSettings, environ: Mapping[str, 
         yield
         return
     set_threshold(settings.continue_ms)
+    set_ratio(None if environ.get("OTEL_TRACES_SAMPLER") else settings.ratio)
     provider = open_provider(service, settings, environ)
     trace.set_tracer_provider(provider)
     try:
         yield
     finally:
+        set_ratio(None)
         shut_down(provider)
 
 

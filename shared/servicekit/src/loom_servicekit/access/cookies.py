@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from starlette.types import ASGIApp, Receive, Scope, Send
 
+from loom_servicekit.headers import HEADERS
+
 
 class PlainCookies:
     """Pure ASGI middleware that drops Cookie headers with a backslash. Loom's own cookies have none.
@@ -16,8 +18,15 @@ class PlainCookies:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http" and any(map(_is_slow, scope["headers"])):
-            scope = {**scope, "headers": [header for header in scope["headers"] if not _is_slow(header)]}
+            scope["headers"] = [header for header in scope["headers"] if not _is_slow(header)]
+            scope.pop(HEADERS, None)
         await self._app(scope, receive, send)
+
+
+def read_plain_cookies(scope: Scope) -> str:
+    """Return the first Cookie header that the middleware would keep, for code that runs before it."""
+    kept = (header[1] for header in scope["headers"] if header[0] == b"cookie" and not _is_slow(header))
+    return next(kept, b"").decode("latin-1")
 
 
 def _is_slow(header: tuple[bytes, bytes]) -> bool:

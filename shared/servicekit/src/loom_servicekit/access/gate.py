@@ -6,6 +6,7 @@ import logging
 import time
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from functools import lru_cache
 from http.cookies import CookieError, SimpleCookie
 from typing import Any, TypeVar
 
@@ -17,11 +18,14 @@ from starlette.types import Scope as ASGIScope
 
 from loom import acting, metrics
 from loom.errors import LoomError, RateLimited, Unauthenticated
+from loom.kernel.forms import NEW_ID
 from loom.wire.scopes import Scope
-from loom_servicekit.access.judge import EVERYWHERE, Caller, judge, judge_call
+from loom_servicekit.access.cookies import read_plain_cookies
+from loom_servicekit.access.judge import EVERYWHERE, Caller, is_judged_by_path, judge, judge_call
 from loom_servicekit.access.keys import PREFIX, KeyFile
 from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.access.tokens import Tokens
+from loom_servicekit.headers import read_headers
 from loom_servicekit.settings import SettingsError
 
 audit = logging.getLogger("loom.audit")
@@ -47,7 +51,7 @@ class Undeclared(Exception):
     """A route doesn't declare the scope that it needs."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class Need:
     """The access that a route requires: any one of `scope`, or None if it is open to everybody.
 
@@ -106,37 +110,37 @@ class Gate:
         try:
             if _CALLER not in request.scope:
                 await self.knows(request.scope)
-            self._admit(request, need.scope, anywhere=need.anywhere)
+            self._admit(request, need)
         except LoomError as error:
             metrics.ACCESS_DENIED.add(code=error.code)
             raise
 
     async def knows(self, scope: ASGIScope) -> bool:
         """Identify the caller by the headers alone, and return whether it is known."""
-        scope[_CALLER] = await self._caller_of(Request(scope))
-        return scope[_CALLER] is not None
+        presented, caller = _presented_in(scope), None
+        if presented.startswith(PREFIX):
+            caller = None if self._keys is None else self._keys.caller_of(presented)
+        elif presented and self._tokens is not None:
+            caller = await self._tokens.caller_of(presented)
+        scope[_CALLER] = caller
+        return caller is not None
 
-    def _admit(self, request: Request, scope: Scope, *, anywhere: bool) -> None:
+    def _admit(self, request: Request, need: Need) -> None:
         caller: Caller | None = request.scope[_CALLER]
         if caller is None:
             raise Unauthenticated(_UNKNOWN)
         self._count(caller)
-        namespace = None if anywhere else request.path_params.get("namespace", EVERYWHERE)
-        by_hand = bool(judge(caller, scope, namespace) & _BY_HAND)
+        namespace = None if need.anywhere else request.scope["path_params"].get("namespace", EVERYWHERE)
+        is_name = namespace is None or len(namespace) <= NEW_ID.longest  # others would fill the cache
+        by_hand = (_is_by_hand if is_name else _is_by_hand.__wrapped__)(caller, need, namespace)
         acting.set_operator(caller.name if by_hand else None)
         if by_hand:
             audit.info("%s %s by %s", request.method, request.url.path, caller.name)
 
-    async def _caller_of(self, request: Request) -> Caller | None:
-        presented = _presented_in(request)
-        if presented.startswith(PREFIX):
-            return None if self._keys is None else self._keys.caller_of(presented)
-        return await self._tokens.caller_of(presented) if presented and self._tokens is not None else None
-
     def _count(self, caller: Caller) -> None:
         """Take one request from the caller's bucket, which holds those of `_BURST_S` seconds."""
         rate, now = caller.rate or self._rate, self._clock()
-        left, counted_at = self._left.get(caller.id, (float(rate * _BURST_S), now))
+        left, counted_at = self._left.get(caller.id) or (rate * _BURST_S, now)
         left = min(rate * _BURST_S, left + (now - counted_at) * rate)
         if left < 1:
             raise RateLimited(f"{caller.name} makes more than {rate} requests per second")
@@ -145,10 +149,17 @@ class Gate:
         self._left[caller.id] = (left - 1, now)
 
 
+@lru_cache(maxsize=4096)
+def _is_by_hand(caller: Caller, need: Need, namespace: str | None) -> bool:
+    """Return whether the caller acts as an operator. Raises the errors of `judge`."""
+    assert need.scope is not None
+    return bool(judge(caller, need.scope, namespace) & _BY_HAND)
+
+
 def admit_call(request: Request, call: Any) -> None:
     """Check a call that was read from the request. Does nothing if access control is off."""
     caller: Caller | None = request.scope.get(_CALLER)
-    if caller is None:
+    if caller is None or is_judged_by_path(call):
         return
     try:
         judge_call(caller, call)
@@ -182,13 +193,14 @@ def open_gate(settings: AccessSettings) -> Gate | None:
     return Gate(keys, tokens, rate=settings.rate)
 
 
-def _presented_in(request: Request) -> str:
-    scheme, _, presented = request.headers.get("authorization", "").partition(" ")
+def _presented_in(scope: ASGIScope) -> str:
+    headers = read_headers(scope)
+    scheme, _, presented = headers.get(b"authorization", b"").decode("latin-1").partition(" ")
     if scheme.lower() == "bearer":
         return presented.strip()
-    if request.method == "GET" and "cookie" in request.headers:
+    if scope["method"] == "GET" and b"cookie" in headers:
         try:
-            kept = SimpleCookie(request.headers["cookie"]).get(COOKIE)
+            kept = SimpleCookie(read_plain_cookies(scope)).get(COOKIE)
         except CookieError:
             return ""
         return kept.value if kept else ""

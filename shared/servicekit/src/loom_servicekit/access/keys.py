@@ -127,16 +127,21 @@ class KeyFile:
         self._clock = clock
         self._seen = self._stamp()
         self._keys = read_keys(path.read_text("utf-8"))
+        self._verified: dict[str, Key] = {}  # by their texts, so that each is hashed only once
         self._looked_at = clock()
 
     def caller_of(self, presented: str) -> Caller | None:
         """Return the caller that the key belongs to, or None if it is unknown or has expired."""
         self._look()
+        key = self._verified.get(presented) or self._verify(presented)
+        return key.caller if key and (key.expires_at is None or self._clock() < key.expires_at) else None
+
+    def _verify(self, presented: str) -> Key | None:
         match = _KEY.fullmatch(presented)
         key = self._keys.get(match[1]) if match else None
         if key is None or not hmac.compare_digest(key.hash, _hash(presented)):
             return None
-        return key.caller if key.expires_at is None or self._clock() < key.expires_at else None
+        return self._verified.setdefault(presented, key)
 
     def _look(self) -> None:
         now = self._clock()
@@ -147,6 +152,7 @@ class KeyFile:
             seen = self._stamp()
             if seen != self._seen:
                 self._keys = read_keys(self._path.read_text("utf-8"))
+                self._verified.clear()
                 self._seen = seen
                 log.info("%d keys read from %s", len(self._keys), self._path)
         except (OSError, ValueError) as error:
