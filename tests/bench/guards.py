@@ -18,8 +18,8 @@ from loom_servicekit.tables import read_scripts
 
 _GUARDS = re.compile(
     r"""\n\ +AND\ (?:
-        CASE\ WHEN\ (?:p_|given\.)token\ IS\ NULL\ THEN\ unfenced\ ELSE.*?END  # of the credential
-      | status\ =\ 'parked'\ AND\ park_seq\ =\ p_park_seq(?:\ AND\ token\ =\ p_token)?\ AND\ NOT\ unknown_tail
+        CASE\ WHEN\ given\.token\ IS\ NULL\ THEN\ unfenced\ ELSE.*?END  # of the credential
+      | status\ =\ 'parked'\ AND\ (?:h\.)?park_seq\ =[^\n]*\ AND\ NOT\ unknown_tail
     )""",
     re.DOTALL | re.VERBOSE,
 )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from typing import Any
 
 import asyncpg
@@ -17,14 +18,14 @@ from loom.ids import Credential, ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.parks import Timer, TimerWait
-from loom_event_store.postgres.batches import BYTES_MAX, ITEMS_MAX, Batches
+from loom_event_store.postgres.batches import BYTES_MAX, ITEMS_MAX, LANES, SPLIT_FROM, Batches
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.tables import read_scripts
 
 NAMESPACE = Namespace("n")
 LOCK = "SELECT 1 FROM event_store.heads WHERE execution_id = $1 FOR UPDATE"
-WAITING = "SELECT count(*) FROM pg_stat_activity WHERE cardinality(pg_blocking_pids(pid)) > 0"
-MANY = 40
+WAITING = "SELECT count(*) FROM pg_locks WHERE NOT granted"
+MANY = SPLIT_FROM
 
 
 @pytest.fixture
@@ -85,14 +86,24 @@ def park(owner: Credential) -> c.Park:
     return c.Park(**name_of(owner), credential=owner, batch_id="park", waits=waits)
 
 
+def renew(owner: Credential) -> c.Renew:
+    """Renew the lease."""
+    return c.Renew(**name_of(owner), credential=owner, ttl_ms=60_000)
+
+
+def send(owner: Credential) -> c.Send:
+    """Send a message to the owner's execution."""
+    return c.Send(**name_of(owner), chain="*", message_id="m", name="go")
+
+
 def name_of(owner: Credential) -> dict[str, Any]:
     """Return the fields that name the owner's execution."""
     return {"namespace": owner.namespace, "execution_id": owner.execution_id}
 
 
-async def wait_for_a_waiting_session(connection: asyncpg.Connection[Any]) -> None:
+async def wait_for_a_waiting_session(connection: asyncpg.Connection[Any], more_than: int = 0) -> None:
     """Return once a session waits for a lock."""
-    while not await connection.fetchval(WAITING):  # noqa: ASYNC110 - another process has no event
+    while await connection.fetchval(WAITING) <= more_than:  # noqa: ASYNC110 - another process has no event
         await asyncio.sleep(0.01)
 
 
@@ -126,7 +137,7 @@ async def test_children_that_several_parents_start_at_once_have_their_own_sequen
     assert [item and item.seq for each in started for item in each.items] == [2, 2, 2]
 
 
-@pytest.mark.parametrize("make", [append, park])
+@pytest.mark.parametrize("make", [append, park, renew, send])
 async def test_a_locked_execution_delays_only_its_own_call(
     make: Any, store: PostgresEventStore, database: EventStoreDatabase
 ) -> None:
@@ -142,10 +153,26 @@ async def test_a_locked_execution_delays_only_its_own_call(
     await asyncio.gather(*calls)
 
 
+async def test_messages_to_a_locked_execution_do_not_delay_others(
+    store: PostgresEventStore, database: EventStoreDatabase
+) -> None:
+    """Single messages must not wait for the lock in the lanes, of which there are only two."""
+    busy, other = await own(store, 2)
+    waiting: list[asyncio.Future[c.Sent]] = []
+    async with locked(database, "e0") as connection, asyncio.timeout(10):
+        for number in range(LANES):
+            waiting.append(asyncio.ensure_future(store.ask(replace(send(busy), message_id=str(number)))))
+            await wait_for_a_waiting_session(connection, more_than=number)
+
+        await store.ask(send(other))
+
+    await asyncio.gather(*waiting)
+
+
 async def test_waiting_for_locks_would_delay_all(store: PostgresEventStore, database: EventStoreDatabase) -> None:
     """Negative control: if the function waits for the locked head, nobody gets a response."""
     owners = await own(store)
-    text = read_scripts("loom_event_store.postgres", "functions")["append_v2"]
+    text = read_scripts("loom_event_store.postgres", "functions")["free_v1"]
     connection = await asyncpg.connect(database.owner)
     await connection.execute(text.replace("FOR NO KEY UPDATE SKIP LOCKED", "FOR NO KEY UPDATE"))
     await connection.close()
@@ -213,18 +240,48 @@ async def add_all(batches: Batches[str, str], items: Sequence[str], size: int = 
 
 
 async def test_items_only_wait_for_batches_in_progress() -> None:
-    """One alone is written at once. Those that come meanwhile share the next batch, up to its limits."""
+    """One alone is written at once. Those that come meanwhile share the next batches, half of them at a time."""
     writer = Writer()
     batches = Batches(writer.write)
-    first = [*await add_all(batches, ["a"]), *await add_all(batches, ["b"])]
-    later = await add_all(batches, [f"item {nth}" for nth in range(ITEMS_MAX + 1)])
-    assert writer.batches == [["a"], ["b"]]
+    first = await add_all(batches, ["a"])
+    assert writer.batches == [["a"]]
+    later = await add_all(batches, [f"item {nth}" for nth in range(2 * SPLIT_FROM)])
 
     writer.may_write.set()
 
-    assert await asyncio.gather(*first) == ["A", "B"]
-    await asyncio.gather(*later)
-    assert [len(batch) for batch in writer.batches] == [1, 1, ITEMS_MAX, 1]
+    await asyncio.gather(*first, *later)
+    assert [len(batch) for batch in writer.batches] == [1, SPLIT_FROM, SPLIT_FROM]
+
+
+async def test_a_backlog_is_written_in_two_lanes_of_full_batches() -> None:
+    """Otherwise slow commits would limit the rate."""
+    writer = Writer()
+    tasks = await add_all(Batches(writer.write), [f"item {nth}" for nth in range(4 * ITEMS_MAX)])
+
+    assert [len(batch) for batch in writer.batches] == [ITEMS_MAX, ITEMS_MAX]
+    writer.may_write.set()
+    await asyncio.gather(*tasks)
+
+
+async def test_a_batch_that_hangs_does_not_stop_later_items() -> None:
+    """They go in the second lane, again and again, also those that arrive while it is in use."""
+    may_end = asyncio.Event()
+
+    async def write(items: Sequence[str]) -> Sequence[str]:
+        if items == ["hangs"]:
+            await may_end.wait()
+        if items == ["a"]:
+            meanwhile.extend(await add_all(batches, ["b"]))
+        return items
+
+    batches: Batches[str, str] = Batches(write)
+    meanwhile: list[asyncio.Task[str | None]] = []
+    (hanging,) = await add_all(batches, ["hangs"])
+
+    async with asyncio.timeout(5):
+        assert [await batches.add("a", "a", 1), await meanwhile[0], await batches.add("c", "c", 1)] == ["a", "b", "c"]
+    may_end.set()
+    await hanging
 
 
 async def test_item_that_arrives_while_all_batches_end_is_written() -> None:

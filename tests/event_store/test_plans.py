@@ -23,7 +23,8 @@ INSERT INTO event_store.heads (
          number, 0, 0, 0, 0, CASE WHEN $1 = 'running' THEN 'grant' || number END,
          CASE WHEN $1 = 'running' THEN 'me' END,
          CASE WHEN $1 = 'running' THEN event_store.instant() + 3600000 END, CASE WHEN $1 = 'parked' THEN 2 END,
-         CASE WHEN $1 = 'parked' THEN '[{"id": "nap", "timer": {"wake_at": 0}}]'::jsonb END
+         CASE WHEN $1 = 'parked' THEN
+             '[{"id": "nap", "timer": {"wake_at": 0}}, {"id": "kid", "child": {"key": "child"}}]'::jsonb END
     FROM generate_series($2::bigint, $3::bigint) AS number
 """
 BESIDE = """
@@ -32,7 +33,7 @@ SELECT head, 1, 'EXECUTION_STARTED', '{}', 0, true, 0 FROM event_store.heads ON 
 INSERT INTO event_store.edges (
     parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status, on_parent_close,
     scope, ignored
-) SELECT head, incarnation, 'child', 'n', 'child' || head, -head, 'completed', 'cancel', 'run', false
+) SELECT head, incarnation, 'child', 'n', execution_id, incarnation, 'completed', 'cancel', 'run', false
     FROM event_store.heads ON CONFLICT DO NOTHING;
 INSERT INTO event_store.inbox (head, message_id, inbox_seq, name, payload, sent_at, resumed)
 SELECT head, 'first', 1, 'm', '1', 0, false FROM event_store.heads ON CONFLICT DO NOTHING;
@@ -42,25 +43,28 @@ SELECT head, 1, 'claim', 0 FROM event_store.heads ON CONFLICT DO NOTHING;
 
 TOKEN = "(event_store.epoch() << 32) + 1"
 OWNED = "'n', 'running1', 1, TOKEN, 'grant1'"
-APPEND = """append_v2('{n}', '{running1}', '{1}', ARRAY[TOKEN], '{grant1}', '{b}', '{d}', '{NULL}', '{NULL}', '{NULL}',
-    '{t}', '{STATUS}', '{NULL}', '{1}', '{1}', '{NULL}', '{1}', '{1}', '{STEP}', '{1}', '{NULL}', '{t}', 1000)"""
+APPEND = """append_v3(ARRAY[(OWNED, 'b', 'd', NULL, NULL, NULL, true, STATUS, NULL, '{"(STEP,1,,t)"}', 1, 1000, NULL
+    )::event_store.append_call_v3])"""
 CALLS = {
-    "start": "start_v1('n', 'new', 999999999, 'w', '0', 'q', '{}', NULL, NULL, 'b', 'd')",
+    "start": """start_v2('{"(n,new,999999999,w,0,q,{},,,b,d,)"}')""",
     "start child": """start_children_v1(OWNED, '{new}', '{999999999}', '{new}', '{w}', '{0}', '{NULL}', '{NULL}',
         '{NULL}', '{cancel}', '{run}', '{d}', '{b}', '{d}', '{s}', '{p}', '{p}', 1000, 1000, NULL)""",
     "claim": "claim_v1('n', 'pending100001', NULL, TOKEN, 'mine', 'me', 1000)",
     "claims": "claims_v1('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
     "append": APPEND.replace("STATUS", "NULL"),
-    "complete": APPEND.replace("STATUS", "completed"),
-    "renew": "renew_v1(OWNED, 1000)",
-    "renew batch": "renew_batch_v1('n', '{running1}', '{1}', ARRAY[TOKEN], '{grant1}', 1000)",
+    "complete": APPEND.replace("STATUS", "'completed'"),
+    "consume": "consume_v1(ARRAY[(OWNED, 'b', 'd', NULL, 'first', 'w', 1000, NULL)::event_store.consume_call_v1])",
+    "renew": "renew_v2(ARRAY[(OWNED, 1000)::event_store.renew_call_v2])",
     "release": "release_v1(OWNED, NULL)",
-    "park": """park_v1(OWNED, ARRAY['{"id":"nap","timer":{"wake_at":0,"delay_ms":null}}'], '{NULL}', '{timer}', '{}',
-        '{}', '{}', NULL, 'b', 'd', 1000)""",
-    "resume": "resume_v1('n', 'parked200001', NULL, 2, 'nap', '{}', NULL, NULL, 'b', 'd')",
+    "park": """park_v2(ARRAY[(OWNED, ARRAY['{"id":"nap","timer":{"wake_at":0,"delay_ms":null}}'], '{NULL}', '{timer}',
+        '{child}', '{other}', '{NULL}', NULL, 'b', 'd', 1000, NULL)::event_store.park_call_v2])""",
+    "resume": """resume_v2('{"(n,parked200001,,2,nap,{},,,b,d,)"}')""",
+    "resume by a child": """resume_v2('{"(n,parked200001,,2,kid,{child},,,b,d,)"}')""",
     "acquire": "acquire_if_parked_v1('n', 'parked200001', NULL, 2, TOKEN, 'mine', 'me', 1000)",
     "send": "send_v1('n', 'running1', NULL, 'second', 'm', NULL, '1', NULL, NULL, NULL, NULL, NULL, 1000)",
     "read head": "heads_named_v1('{n}', '{running1}')",
+    "read inbox": "heads_named_v1('{n}', '{running1}') AS h WHERE event_store.short_inbox_v1(h) IS NOT NULL",
+    "read last event": "heads_named_v1('{n}', '{running1}') AS h, event_store.last_event_v1(h)",
     "read log": "logs_v1('{1}', ARRAY[TOKEN])",
     "read park": """heads_named_v1('{n}', '{running1}') AS h WHERE event_store.awaited_edges_v1(
         jsonb_populate_record(h, '{"waits": [{"child": {"key": "child"}}]}')) IS NOT NULL""",

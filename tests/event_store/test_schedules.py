@@ -140,12 +140,12 @@ def test_marks_do_not_change_the_found_variable() -> None:
 
 @pytest.mark.asyncio(loop_scope="module")
 async def test_explore_runs_every_interleaving_once(schedule_server: Server) -> None:
-    """H33: an append's two statements and one move of the clock have three interleavings, counted by hand."""
+    """H33: an append's three statements and one move of the clock have four interleavings, counted by hand."""
     found = await explore(
         schedule_server, Meeting(scenarios.two_running_executions, (Move("append", 0), Move("tick", 0)))
     )
 
-    assert (found.schedules, found.blocked, found.bounded, found.violations) == (3, 0, False, [])
+    assert (found.schedules, found.blocked, found.bounded, found.violations) == (4, 0, False, [])
 
 
 def test_schedules_distinguish_reads_from_writes() -> None:

@@ -15,7 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.hints import ExecutionParked, Hint
 
 ALL = 10_000
-FEW = 120
+FEW = 400
 """Schedules to run with three sessions: those that differ from the first one in its last steps."""
 
 Order = tuple[tuple[str, bool], ...]

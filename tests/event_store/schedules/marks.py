@@ -40,7 +40,8 @@ _BODY = re.compile(r"(LANGUAGE plpgsql.*?AS \$\$)(.*?)(\$\$;)", re.DOTALL)
 _SQL_BODY = re.compile(r"(LANGUAGE sql.*?AS \$\$)(.*?)(\$\$;?)", re.DOTALL)
 _STATEMENT = re.compile(
     r"(?:^|(?<=;)|(?<=\bTHEN)|(?<=\bELSE)|(?<=\bLOOP)|(?<=\bBEGIN))(\s*)"
-    r"(?=(UPDATE|INSERT|DELETE|SELECT|PERFORM|WITH|RETURN QUERY|FOR \w+ IN|IF\b[^;]*?\bEXISTS)\b)"
+    r"(?=(UPDATE|INSERT|DELETE|SELECT|PERFORM|WITH|RETURN QUERY|FOR \w+ IN"
+    r"|\w+ := (?:lock_free|ARRAY)|IF\b[^;]*?\bEXISTS)\b)"
 )
 
 
@@ -61,6 +62,8 @@ def _mark_statements(statements: str) -> str:
     quiet = _blank_out(statements)
     found = [at for at in _STATEMENT.finditer(quiet) if not _is_case(quiet, at) and not _is_plain(quiet, at)]
     marked = statements
+    if "RETURN QUERY WITH" in quiet:  # its last statement writes, and rivals must meet those rows before the commit
+        marked = f"{statements.rstrip().removesuffix('END')}{_STOP}\nEND\n"
     for at in reversed(found[1:]):
         start = at.end()
         marked = f"{marked[:start]}{_STOP} {marked[start:]}"
@@ -73,7 +76,7 @@ def _is_case(text: str, at: re.Match[str]) -> bool:
 
 
 def _is_plain(text: str, at: re.Match[str]) -> bool:
-    return text[at.end() :].startswith("PERFORM check_isolation()")
+    return text[at.end() :].startswith(("PERFORM check_isolation()", "PERFORM limit_waits("))
 
 
 def _mark_sql(match: re.Match[str]) -> str:

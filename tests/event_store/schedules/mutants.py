@@ -6,11 +6,12 @@ import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from event_store.schedules import scenarios
 from event_store.schedules.offers import calls_of_port
-from event_store.schedules.oracle import Meeting, Move
+from event_store.schedules.oracle import Meeting, Move, meetings_of
 from event_store.schedules.plays import explore, run_server, share_statements
 from event_store.schedules.sessions import Gated, StatementHook
 from fixtures.postgres import Postgres
@@ -134,10 +135,10 @@ def _start_children_without_lock(text: str) -> str:
     return _replace_in(text, "FOR UPDATE;", ";", of="start_children_v1")
 
 
-def _append_without_grant(text: str) -> str:
+def _drop_grant(text: str, of: str) -> str:
     """Compare only the token, which a release leaves as it is."""
-    text = _replace_in(text, " AND h.grant_hash = given.grant_hash", "", of="append_v2")
-    return _replace_in(text, "AND lease_until > now", "", of="append_v2")
+    text = _replace_in(text, " AND h.grant_hash = given.grant_hash", "", of=of)
+    return _replace_in(text, "AND lease_until > now", "", of=of)
 
 
 def _share_without_locks(text: str) -> str:
@@ -147,7 +148,7 @@ def _share_without_locks(text: str) -> str:
 
 def _drop_traceparent(text: str) -> str:
     """Make the outbox forget the trace of a call."""
-    return _replace_in(text, ")::text, p_traceparent, at", ")::text, NULL, at", of="hint_parked")
+    return _replace_in(text, "hint.*, traceparent, now", "hint.*, NULL, now", of="park_v2")
 
 
 def _replace_in(text: str, what: str, by: str, *, of: str) -> str:
@@ -229,7 +230,27 @@ MUTANTS = (
     Mutant(
         "shared appends compare only the token",
         (_make_meeting(scenarios.two_running_executions, ("append", 0), ("release", 0)),),
-        functions=_append_without_grant,
+        functions=partial(_drop_grant, of="append_v3"),
+    ),
+    Mutant(
+        "shared parks compare only the token",
+        (_make_meeting(scenarios.two_running_executions, ("park", 0), ("release", 0)),),
+        functions=partial(_drop_grant, of="park_v2"),
+    ),
+    Mutant(
+        "shared renewals compare only the token",
+        (_make_meeting(scenarios.two_running_executions, ("renew", 0), ("release", 0)),),
+        functions=partial(_drop_grant, of="renew_v2"),
+    ),
+    Mutant(
+        "shared resumes without the lock of the head",
+        (_make_meeting(scenarios.parked_with_live_lease, ("resume", 0), ("terminate", 0)),),
+        functions=partial(_replace_in, what="FOR NO KEY UPDATE SKIP LOCKED", by="", of="lock_free"),
+    ),
+    Mutant(
+        "candidates claimed together without their locks",
+        tuple(meetings_of("claim_runnable", "claim_runnable", 3)),
+        functions=partial(_replace_in, what="FOR UPDATE SKIP LOCKED", by="", of="claims_v1"),
     ),
     Mutant(
         "shared statement without locks",

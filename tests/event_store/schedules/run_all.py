@@ -30,9 +30,7 @@ MEETINGS = 3
 OF_READS = 100
 """Schedules of a race with a read. A read takes one snapshot, so these place it before and after each step."""
 TRIPLE_SWITCHES = 2
-SHARING = frozenset(
-    {"start", "start_child", "start_children", "claim", "renew", "release", "park", "resume", "acquire_if_parked"}
-)
+SHARING = frozenset({"start_child", "start_children", "claim", "release", "acquire_if_parked"})
 """Calls that use another statement if they wait together. Their first race also runs with that one."""
 
 Pair = tuple[str, str]

@@ -1,10 +1,8 @@
-"""Appends of ordinary events. One SQL function makes all that wait together."""
+"""The appends that have an SQL function: those of ordinary events, and those that consume one message."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from operator import attrgetter
-from typing import Any, NamedTuple
+from typing import Any
 
 from loom.kernel import calls as c
 from loom.kernel.decisions.appending import is_next_position
@@ -12,61 +10,40 @@ from loom.kernel.decisions.sizes import size_of
 from loom.kernel.digests import digest_of, digest_of_text
 from loom.kernel.events import NewEvent
 from loom.kernel.heads import Status
-from loom.kernel.kinds import EventKind, is_progress, kind_of
+from loom.kernel.kinds import BEGINNING_KINDS, EventKind, kind_of
 from loom.kernel.legality import LEGAL
 from loom.kernel.limits import Limits
 from loom.kernel.values import has_references
 from loom.tracing import current
-from loom_event_store.postgres.calls import fits, identify_writer, read_pending_work
-from loom_event_store.postgres.statements import Statements, return_row
+from loom_event_store.postgres.calls import FunctionCall, fits, identify_writer, read_pending_work
 from loom_event_store.rows import Row
-from loom_servicekit.postgres import Connection
 
-_EVENT_COLUMNS = ("item", "number", "kind", "payload", "position", "kernel")
-_CONTENT = attrgetter("kind", "payload", "position")
 _NOT_WORK = frozenset(kind for kind in EventKind if LEGAL[kind] != LEGAL[None])
 """An owner may write all other kinds while running, and late while parked."""
-_ENDS = {EventKind.EXECUTION_COMPLETED: Status.COMPLETED, EventKind.EXECUTION_FAILED: Status.FAILED}
+_ENDS: dict[str, Status] = {EventKind.EXECUTION_COMPLETED: Status.COMPLETED, EventKind.EXECUTION_FAILED: Status.FAILED}
 
 
-class PlainAppend(NamedTuple):
-    """An append that `append_v2` can make."""
-
-    parameters: dict[str, Any]
-    events: tuple[NewEvent, ...]
-
-
-def plain_append(call: c.Append, limits: Limits) -> PlainAppend | None:
-    """Return the append for `append_all`, or None if only the kernel can decide it.
-
-    It must have nothing but events that are ordinary work, perhaps with an end after them, within the limits.
-    """
-    if not _has_only_events(call):
+def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] | None:
+    """Return the function for an append, or None if only the kernel can decide it."""
+    if not _has_only_events(call) or len(call.events) > limits.append_events:
         return None
-    kinds, payloads, all_positions = zip(*map(_CONTENT, call.events), strict=True)
-    sizes, positions = [*map(size_of, payloads)], [position for position in all_positions if position is not None]
-    final_status = _ENDS.get(kinds[-1])
-    is_work = _NOT_WORK.isdisjoint(kinds[:-1] if final_status else kinds) and not any(map(has_references, payloads))
-    is_in_order = all(map(is_next_position, positions, positions[1:]))
-    if not (is_work and is_in_order and _are_within(limits, sizes, ends=final_status is not None)):
+    if call.events[0].message_id is None:
+        function, parameters = "append_v3", _describe_work(call.events, limits)
+    else:
+        function, parameters = "consume_v1", _describe_message(*call.events)
+    if parameters is None:
         return None
-    parameters = {
-        "namespace": call.namespace,
-        "execution_id": call.execution_id,
-        "batch_id": call.batch_id,
-        "digest": digest_of(call),
-        "expected_seq": call.expected_seq,
-        "first_position": positions[0] if positions else None,
-        "last_position": positions[-1] if positions else None,
-        "completes": any(map(is_progress, kinds)),
-        "final_status": final_status,
-        "result_digest": digest_of_text(payloads[-1]) if final_status else None,
-        "events": len(kinds),
-        "bytes": sum(sizes),
-        "traceparent": current(),
-        **identify_writer(call),
-    }
-    return PlainAppend(parameters, call.events)
+    parameters.update(
+        identify_writer(call),
+        namespace=call.namespace,
+        execution_id=call.execution_id,
+        batch_id=call.batch_id,
+        digest=digest_of(call),
+        expected_seq=call.expected_seq,
+        room=limits.log_events - limits.log_reserved,
+        traceparent=current(),
+    )
+    return FunctionCall(function, parameters, _appended_from, True, (), parameters.get("bytes", 0))
 
 
 def _has_only_events(call: c.Append) -> bool:
@@ -77,28 +54,33 @@ def _has_only_events(call: c.Append) -> bool:
     )
 
 
-def _are_within(limits: Limits, sizes: list[int], *, ends: bool) -> bool:
-    if len(sizes) > limits.append_events or max(sizes) > limits.event_bytes or sum(sizes) > limits.append_bytes:
-        return False
-    return not ends or sizes[-1] <= limits.result_bytes
+def _describe_work(events: tuple[NewEvent, ...], limits: Limits) -> dict[str, Any] | None:
+    """Return the parameters for ordinary work, perhaps with an end after it. None for other or too large events."""
+    final_status = _ENDS.get(events[-1].kind)
+    end = len(events) - 1 if final_status else None
+    rows, positions, total, completes = [], [], 0, False
+    for number, event in enumerate(events):
+        kind, payload, size = event.kind, event.payload, size_of(event.payload)
+        is_plain = size <= limits.result_bytes if number == end else kind not in _NOT_WORK
+        if not is_plain or size > limits.event_bytes or has_references(payload):
+            return None
+        if event.position is not None:
+            positions.append(event.position)
+        rows.append((kind, payload, event.position, kind_of(kind) is not None))
+        total, completes = total + size, completes or kind not in BEGINNING_KINDS
+    if total > limits.append_bytes or (positions and not all(map(is_next_position, positions, positions[1:]))):
+        return None
+    parameters = {"events": rows, "bytes": total, "completes": completes}  # missing ones are null
+    if positions:
+        parameters.update(first_position=positions[0], last_position=positions[-1])
+    if final_status:
+        parameters.update(final_status=final_status, result_digest=digest_of_text(events[-1].payload))
+    return parameters
 
 
-async def append_all(connection: Connection, appends: Sequence[PlainAppend], limits: Limits) -> list[c.Appended | None]:
-    """Make appends to different executions in one transaction. Return None for each that the kernel must decide."""
-    events = [
-        (item, number, *_CONTENT(event), kind_of(event.kind) is not None)
-        for item, append in enumerate(appends, 1)
-        for number, event in enumerate(append.events, 1)
-    ]
-    rows = await Statements(connection).call(
-        "append_v2",
-        return_row,
-        **{name: [append.parameters[name] for append in appends] for name in appends[0].parameters},
-        **dict(zip(_EVENT_COLUMNS, map(list, zip(*events, strict=True)), strict=True)),
-        room=limits.log_events - limits.log_reserved,
-    )
-    made = {row["item"]: _appended_from(row) for row in rows}
-    return [made.get(item) for item in range(1, len(appends) + 1)]
+def _describe_message(event: NewEvent, *others: NewEvent) -> dict[str, Any] | None:
+    is_plain = not others and event.payload == "null" and event.position is None
+    return {"message_id": event.message_id, "wait": event.wait} if is_plain else None
 
 
 def _appended_from(row: Row) -> c.Appended:

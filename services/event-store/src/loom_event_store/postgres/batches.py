@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import time
 from collections.abc import Awaitable, Callable, Hashable, Sequence
 from dataclasses import dataclass
 from itertools import islice
@@ -10,6 +11,11 @@ from typing import Generic, TypeVar
 
 LANES = 2
 """The greatest number of batches in progress. New items wait for one of them to end."""
+PATIENCE_S = 0.02
+"""A second batch begins only if the first takes longer than this, or if a full one is waiting. Otherwise both would end
+at about the same time, and this process and the database would take turns at being idle."""
+SPLIT_FROM = 32
+"""If more items wait, a batch takes this many, or half of all. Their responses are sent while the rest is written."""
 ITEMS_MAX = 64
 BYTES_MAX = 256 * 1024
 
@@ -17,7 +23,7 @@ T = TypeVar("T")
 R = TypeVar("R")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class _Entry(Generic[T, R]):
     item: T
     size: int
@@ -33,7 +39,8 @@ class Batches(Generic[T, R]):
     def __init__(self, write: Callable[[Sequence[T]], Awaitable[Sequence[R | None]]]) -> None:
         self._write = write
         self._waiting: dict[Hashable, _Entry[T, R]] = {}
-        self._lanes: set[asyncio.Task[None]] = set()
+        self._lanes: dict[asyncio.Task[None] | None, float] = {}  # each with the time when its batch began
+        self._patience: asyncio.TimerHandle | None = None
 
     async def add(self, key: Hashable, item: T, size: int) -> R | None:
         """Write the item with the next batch, even if the caller is cancelled meanwhile. `size`: in bytes.
@@ -44,36 +51,61 @@ class Batches(Generic[T, R]):
             return None
         entry: _Entry[T, R] = _Entry(item, size, asyncio.get_running_loop().create_future())
         self._waiting[key] = entry
-        if len(self._lanes) < LANES:
-            self._lanes.add(asyncio.create_task(self._run_lane()))
+        if not self._lanes or len(self._waiting) > ITEMS_MAX:
+            self._open_lane()
+        elif self._patience is None:
+            self._renew_patience()
         return await entry.result
 
-    async def _run_lane(self) -> None:
-        try:
-            await self._write_waiting()
-        finally:  # not in a callback of the task: until that runs, new items would wait for a lane that has ended
-            self._lanes.discard(asyncio.current_task())
+    def _open_lane(self) -> None:
+        if len(self._lanes) < LANES:
+            self._lanes[asyncio.create_task(self._run_lane())] = time.monotonic()
 
-    async def _write_waiting(self) -> None:
-        while self._waiting:
-            batch = self._take_batch()
-            try:
-                results = await self._write([entry.item for entry in batch])
-            except Exception as error:
-                for entry in batch:
-                    if not entry.result.cancelled():
-                        entry.result.set_exception(error)
-            else:
-                for entry, result in zip(batch, results, strict=True):
-                    if not entry.result.cancelled():
-                        entry.result.set_result(result)
+    def _renew_patience(self) -> None:
+        """If items wait, open another lane when the oldest batch has taken PATIENCE_S."""
+        if self._patience is not None:
+            self._patience.cancel()
+            self._patience = None
+        if self._waiting and self._lanes:
+            left_s = min(self._lanes.values()) + PATIENCE_S - time.monotonic()
+            self._patience = asyncio.get_running_loop().call_later(max(0, left_s), self._open_lane)
+
+    async def _run_lane(self) -> None:
+        lane = asyncio.current_task()
+        try:
+            while self._waiting:
+                self._lanes[lane] = time.monotonic()
+                await self._write_next()
+                if len(self._lanes) > 1 and len(self._waiting) <= ITEMS_MAX:
+                    break  # the other lane goes on
+        finally:  # not in a callback of the task: until that runs, new items would wait for a lane that has ended
+            del self._lanes[lane]
+            self._renew_patience()
+
+    async def _write_next(self) -> None:
+        batch = self._take_batch()
+        self._renew_patience()
+        try:
+            results = await self._write([entry.item for entry in batch])
+        except Exception as error:
+            for entry in batch:
+                if not entry.result.cancelled():
+                    entry.result.set_exception(error)
+        else:  # callers continue after the next statement has left, so that the database works meanwhile
+            asyncio.get_running_loop().call_soon(_set_results, [*zip(batch, results, strict=True)])
 
     def _take_batch(self) -> list[_Entry[T, R]]:
         batch: list[_Entry[T, R]] = []
-        size = 0
-        for key in list(islice(self._waiting, ITEMS_MAX)):
+        size, count = 0, min(ITEMS_MAX, max(SPLIT_FROM, len(self._waiting) // 2))
+        for key in list(islice(self._waiting, count)):
             size += self._waiting[key].size
             if batch and size > BYTES_MAX:
                 break
             batch.append(self._waiting.pop(key))
         return batch
+
+
+def _set_results(results: Sequence[tuple[_Entry[T, R], R | None]]) -> None:
+    for entry, result in results:
+        if not entry.result.cancelled():
+            entry.result.set_result(result)

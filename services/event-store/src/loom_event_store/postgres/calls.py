@@ -24,7 +24,7 @@ from loom.kernel.raw_json import encode
 from loom.kernel.values import has_references
 from loom.tracing import current, current_length
 from loom_event_store import rows
-from loom_event_store.postgres.statements import Statements, return_row
+from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import GREATEST, Row
 from loom_servicekit.postgres import Connection
@@ -36,7 +36,7 @@ A = TypeVar("A")
 _Parameters = dict[str, Any]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class FunctionCall(Generic[A]):
     """A call as its SQL function takes it. `read` makes the response from the function's row."""
 
@@ -45,17 +45,7 @@ class FunctionCall(Generic[A]):
     read: Callable[[Row], A]
     is_recognised: bool
     incarnations: tuple[Incarnation, ...] = ()  # of the executions that it starts
-
-    @property
-    def execution(self) -> tuple[str, str]:
-        """The namespace and id of the execution."""
-        return self.parameters["namespace"], self.parameters["execution_id"]
-
-    @property
-    def size(self) -> int:
-        """The length of its payloads."""
-        payload: str | list[str] = self.parameters.get("payload", "")
-        return len(payload) if isinstance(payload, str) else sum(map(len, payload))
+    size: int = 0  # of its payloads
 
 
 def is_recognised(call: c.Call[Any]) -> bool:
@@ -96,7 +86,9 @@ def _make(
     **parameters: Any,
 ) -> FunctionCall[A]:
     address = {"namespace": call.namespace, "execution_id": call.execution_id}
-    return FunctionCall(function, {**address, **parameters}, read, is_recognised(call), incarnations)
+    payload: str | list[str] = parameters.get("payload") or parameters.get("waits") or ""
+    size = len(payload) if isinstance(payload, str) else sum(map(len, payload))
+    return FunctionCall(function, {**address, **parameters}, read, is_recognised(call), incarnations, size)
 
 
 def identify_writer(call: c.Append | c.Park) -> _Parameters:
@@ -109,8 +101,8 @@ def identify_writer(call: c.Append | c.Park) -> _Parameters:
 
 def _grant(credential: Credential) -> _Parameters:
     return {
-        "incarnation": int(credential.incarnation),
-        "token": int(credential.token),
+        "incarnation": credential.incarnation,
+        "token": credential.token,
         "grant_hash": grant_hash(credential.grant_secret),
     }
 
@@ -132,9 +124,9 @@ def prepare_start(
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
     return _make(
-        "start_v1",
+        "start_v2",
         call,
-        _started_from,
+        lambda row: _build_started(call, incarnation),
         (incarnation,),
         incarnation=incarnation,
         **described,
@@ -149,12 +141,9 @@ def prepare_start(
     )
 
 
-def _started_from(row: Row) -> c.Started:
-    started = ExecutionRef(
-        namespace=row["namespace"], execution_id=row["execution_id"], incarnation=Incarnation(row["incarnation"])
-    )
-    chain, token, status = Chain(row["chain"]), Token(row["token"]), Status(row["status"])
-    return c.Started(execution=started, chain=chain, token=token, status=status, created=True)
+def _build_started(call: c.Start, incarnation: Incarnation) -> c.Started:
+    started = ExecutionRef(namespace=call.namespace, execution_id=call.execution_id, incarnation=incarnation)
+    return c.Started(execution=started, chain=Chain(incarnation), token=Token(0), status=Status.PENDING, created=True)
 
 
 def _start_child(call: c.StartChild, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.ChildStarted] | None:
@@ -264,7 +253,7 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
         return None
     messages = [wait.message for wait in call.waits if isinstance(wait, MessageWait)]
     return _make(
-        "park_v1",
+        "park_v2",
         call,
         lambda row: c.Parked(park_seq=row["park_seq"], token=Token(row["token"])),
         **identify_writer(call),
@@ -297,7 +286,7 @@ def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> Funct
         return None  # the function doesn't record the actor
     unowned = {"incarnation": _number_or_none(call.incarnation), "token": None, "grant_hash": None}
     return _make(
-        "resume_v1",
+        "resume_v2",
         call,
         lambda row: c.Resumed(resumed_seq=row["resumed_seq"], token=Token(row["token"])),
         **(unowned if shown is None else _grant(shown)),
@@ -334,26 +323,20 @@ def _acquire(call: c.AcquireIfParked, limits: Limits, incarnations: Incarnations
 
 def _renew(call: c.Renew, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Renewed] | None:
     parameters = {**_grant(call.credential), "ttl_ms": call.ttl_ms}
-    return _make("renew_v1", call, lambda row: _read_renewal(row, call.ttl_ms), **parameters)
+    return _make("renew_v2", call, lambda row: _read_renewal(row, call.ttl_ms), **parameters)
 
 
 async def renew_batch(connection: Connection, call: c.RenewBatch) -> c.BatchRenewed | None:
     """Renew these leases. Return None if the kernel must decide."""
     if not fits(call):
         return None
-    grants = [_grant(credential) for credential in call.credentials]
-    found = await Statements(connection).call(
-        "renew_batch_v1",
-        return_row,
-        namespace=call.namespace,
-        ids=[credential.execution_id for credential in call.credentials],
-        incarnations=[grant["incarnation"] for grant in grants],
-        tokens=[grant["token"] for grant in grants],
-        grant_hashes=[grant["grant_hash"] for grant in grants],
-        ttl_ms=call.ttl_ms,
-    )
-    renewed = {row["execution_id"]: _read_renewal(row, call.ttl_ms) for row in found}
-    return c.BatchRenewed(items=tuple(renewed.get(credential.execution_id) for credential in call.credentials))
+    renewals = [
+        {"namespace": own.namespace, "execution_id": own.execution_id, **_grant(own), "ttl_ms": call.ttl_ms}
+        for own in call.credentials
+    ]
+    found = await Statements(connection).call_each("renew_v2", renewals)
+    renewed = {number: _read_renewal(row, call.ttl_ms) for number, row in found.items()}
+    return c.BatchRenewed(items=tuple(map(renewed.get, range(len(renewals)))))
 
 
 def read_pending_work(row: Row) -> c.PendingWork:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
+from functools import cache, partial
 from itertools import chain
 from typing import Any
 
@@ -13,18 +13,18 @@ from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.decisions.starting import VERSION_SEEN_MS
 from loom.kernel.limits import Limits
-from loom_event_store.postgres.appends import PlainAppend, append_all, plain_append
+from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.calls import FunctionCall, prepare, prepare_start
-from loom_event_store.postgres.statements import Statements, return_row
+from loom_event_store.postgres.statements import Statements, return_row, takes_sets
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import Row
 from loom_servicekit.postgres import Connection, Database
 
-_ALONE = frozenset({"send_v1"})
-"""Functions that lock a second execution, or fail for a retry."""
 SHARED_FROM = 2
-"""The least number of calls that share a statement. A call on its own waits for locks instead."""
+"""The least number of calls that share a statement, if their function takes one at a time. A lone call waits."""
+_SEND = "send_v1"
+"""Many messages may go to one execution. They wait for its lock outside the lanes, where they delay nobody else."""
 
 
 class FrequentCalls:
@@ -34,23 +34,25 @@ class FrequentCalls:
         self._database = database
         self._limits = limits
         self._incarnations = incarnations
-        self._appends = Batches(self._append_all)
-        self._others: dict[str, Batches[FunctionCall[Any], Row]] = {}  # by function
+        self._batches_of = cache(lambda function: Batches(partial(self._call_all, function)))
 
-    async def make(self, call: c.Call[Any]) -> Any:
+    async def make(self, call: Any) -> Any:
         """Make the call and return its response, or None if the kernel must decide."""
+        prepared: FunctionCall[Any] | None
         if isinstance(call, c.Append):
-            append = plain_append(call, self._limits)
-            return append and await self._appends.add(
-                (call.namespace, call.execution_id), append, append.parameters["bytes"]
-            )
-        if isinstance(call, c.Start) and call.code_version is None and call.queue is not None:
+            prepared = prepare_append(call, self._limits)
+        elif isinstance(call, c.Start) and call.code_version is None and call.queue is not None:
             prepared = prepare_start(call, await self._choose_version(call), self._limits, self._incarnations)
         else:
             prepared = prepare(call, self._limits, self._incarnations)
         if prepared is None:
             return None
-        row = await self._call(prepared)
+        row = None
+        if getattr(call, "sender", None) is None:  # otherwise it locks a second execution
+            batches = self._batches_of(prepared.function)
+            row = await batches.add((call.namespace, call.execution_id), prepared, prepared.size)
+        if row is None and prepared.function == _SEND:
+            (row,) = await self._call_all(prepared.function, [prepared], waits=True)
         return None if row is None else prepared.read(row)
 
     async def _choose_version(self, call: c.Start) -> str:
@@ -64,33 +66,17 @@ class FrequentCalls:
 
         return await self._database.run(work)
 
-    async def _call(self, prepared: FunctionCall[Any]) -> Row | None:
-        if prepared.function in _ALONE:
-            (row,) = await self._call_all(prepared.function, [prepared])
-            return row
-        batches = self._others.get(prepared.function)
-        if batches is None:
-            batches = self._others[prepared.function] = Batches(partial(self._call_all, prepared.function))
-        return await batches.add(prepared.execution, prepared, prepared.size)
-
-    async def _append_all(self, appends: Sequence[PlainAppend]) -> Sequence[c.Appended | None]:
-        def work(connection: Connection) -> Any:
-            return append_all(connection, appends, self._limits)
-
-        try:
-            made: Sequence[c.Appended | None] = await self._database.run(work, again=True)
-            return made
-        except (Busy, asyncpg.PostgresError):
-            return [None] * len(appends)  # nothing was written; the kernel decides each of them on its own
-
-    async def _call_all(self, function: str, calls: Sequence[FunctionCall[Any]]) -> Sequence[Row | None]:
+    async def _call_all(
+        self, function: str, calls: Sequence[FunctionCall[Any]], *, waits: bool = False
+    ) -> Sequence[Row | None]:
+        waits = waits or (len(calls) < SHARED_FROM and function != _SEND and not takes_sets(function))
         runs = 0
 
         async def work(connection: Connection) -> list[Row | None]:
             nonlocal runs
             runs += 1
             at = Statements(connection)
-            if len(calls) < SHARED_FROM:
+            if waits:
                 return [*await at.call(function, return_row, **calls[0].parameters)] or [None]
             made = await at.call_each(function, [call.parameters for call in calls])
             return [made.get(number) for number in range(len(calls))]
@@ -98,10 +84,10 @@ class FrequentCalls:
         try:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))
         except (Busy, asyncpg.PostgresError) as error:
-            if len(calls) == 1 and not isinstance(error, asyncpg.UniqueViolationError):
+            if len(calls) == 1 and isinstance(error, Busy):
                 raise
             return [None] * len(calls)  # nothing was written; the kernel decides each call on its own
-        if runs == 1:  # otherwise, a run of unknown outcome may have used them
+        if runs == 1 and None in made:  # otherwise, a run of unknown outcome may have used them
             unused = (call.incarnations for call, row in zip(calls, made, strict=True) if row is None)
             self._incarnations.put_back(chain.from_iterable(unused))
         return made

@@ -48,14 +48,22 @@ class Statements:
         return tuple(map(of, rows))
 
     async def call_each(self, function: str, items: Sequence[Parameters]) -> dict[int, Row]:
-        """Call a function once for each item, in one transaction. `items` name the same parameters.
+        """Make a call for each item, in one transaction. `items` name the same parameters.
 
         Return the rows by the numbers of their items, from 0. Leaves out items whose execution is locked.
         """
+        if takes_sets(function):
+            return {row["item"] - 1: row for row in await self.connection.fetch(_call_of(function, ("calls",)), items)}
         names = tuple(items[0])
         columns = [_column_of([item[name] for item in items], type) for name, type in _types_of(function, names)]
         rows = await self.connection.fetch(_calls_of(function, names), *chain.from_iterable(columns))
         return {row["item"] - 1: row for row in rows}
+
+
+@cache
+def takes_sets(function: str) -> bool:
+    """Return whether the function takes an array of calls. Others run once for each call."""
+    return f"{function}(p_calls " in read_scripts(__package__, "functions")[function]
 
 
 def _column_of(values: list[Any], type: str) -> list[Any]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 from random import Random, SystemRandom
-from typing import Any, TypeVar, cast
+from typing import Any, TypeVar
 
 from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
@@ -53,8 +53,7 @@ class PostgresEventStore(SqlEventStore):
         self._database = database
         self._incarnations = Incarnations(rng or SystemRandom())
         self._frequent = FrequentCalls(database, self._limits, self._incarnations)
-        self._ends = SharedReads(database, self._limits, "heads_with_ends")
-        self._parks = SharedReads(database, self._limits, "heads_with_edges")
+        self._reads = SharedReads(database, self._limits)
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue
 
     @classmethod
@@ -99,10 +98,9 @@ class PostgresEventStore(SqlEventStore):
 
     async def _answer(self, call: c.Query[A]) -> A:
         """Answer a query from one snapshot of the primary (H32)."""
-        if isinstance(call, c.ReadEvents) and call.from_seq == c.END and call.after_report is None:
-            return cast(A, await self._ends.answer(call))
-        if isinstance(call, c.ReadPark):
-            return cast(A, await self._parks.answer(call))
+        found: A | None = await self._reads.answer(call)
+        if found is not None:
+            return found
 
         async def work(connection: Connection) -> A:
             if type(call) in ONE_STATEMENT:

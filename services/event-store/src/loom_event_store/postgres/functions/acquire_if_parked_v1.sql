@@ -20,7 +20,7 @@ BEGIN
        AND status = 'parked' AND park_seq = p_park_seq AND token = p_token AND NOT unknown_tail
     RETURNING * INTO h;
     IF FOUND THEN
-        PERFORM record_grant(h, 'acquire-if-parked', h.lease_until - p_ttl_ms);
+        PERFORM record_grants(ARRAY[h], 'acquire-if-parked', h.lease_until - p_ttl_ms);
         RETURN NEXT h;
     END IF;
 END

@@ -24,7 +24,7 @@ BEGIN
        AND (not_before IS NULL OR not_before <= instant())
     RETURNING * INTO h;
     IF FOUND THEN
-        PERFORM record_grant(h, 'claim', h.lease_until - p_ttl_ms);
+        PERFORM record_grants(ARRAY[h], 'claim', h.lease_until - p_ttl_ms);
         RETURN NEXT h;
     END IF;
 END

@@ -1,24 +1,26 @@
 -- Claim up to p_max executions without an owner, of the workflows in p_workflows (name@version), oldest first. If the
 -- same poll was sent before, return what it still owns instead. If it is sent twice at once, the advisory lock on
 -- p_grant_hash makes the second one wait.
--- Locking: candidates are read without a lock, then claimed one by one if they haven't changed. Skips locked ones. But
--- if it would return nothing because of that, it waits for the first of them. Nobody announces again that it is runnable.
--- Only one poll waits for each execution, or a stuck transaction would soon use up the connections of all calls.
+-- Locking: candidates are read without a lock, then locked one by one if they haven't changed, and claimed together.
+-- Skips locked ones. But if it would return nothing because of that, it waits for the first of them. Nobody announces
+-- again that it is runnable. Only one poll waits for each execution, or a stuck transaction would soon use up the
+-- connections of all calls.
 
 CREATE OR REPLACE FUNCTION event_store.claims_v1(
     p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint,
     p_replay integer DEFAULT NULL, p_quarantined boolean DEFAULT false
 ) RETURNS SETOF event_store.heads
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
 DECLARE
-    h heads;
+    generation bigint := epoch();
     seen record;
     now bigint;
     seen_at bigint := 0; -- the last candidate read is (seen_at, seen_head)
     seen_head bigint := 0;
     looked integer;
-    claimed integer := 0;
+    locked bigint[] := '{}';
+    claimed heads[];
     missed record;
 BEGIN
     PERFORM check_isolation();
@@ -26,7 +28,7 @@ BEGIN
     now := instant();
     RETURN QUERY SELECT * FROM heads
      WHERE grant_hash = p_grant_hash AND namespace = p_namespace AND queue = p_queue AND status = 'running'
-       AND lease_until > now AND token >= epoch() << 32
+       AND lease_until > now AND token >= generation << 32
      ORDER BY head;
     IF FOUND THEN
         RETURN;
@@ -54,33 +56,35 @@ BEGIN
             looked := looked + 1;
             seen_at := seen.at;
             seen_head := seen.head;
-            UPDATE heads SET
-                token = next_token(token), grant_hash = p_grant_hash, owner = p_owner, lease_until = now + p_ttl_ms,
-                lease_ms = p_ttl_ms,
-                status = 'running', status_at = CASE WHEN status = 'running' THEN status_at ELSE now END,
-                claims_without_progress = claims_without_progress + 1, not_before = NULL
-             WHERE head = (
-                SELECT head FROM heads
-                 WHERE head = seen.head AND incarnation = seen.incarnation AND token = seen.token
-                   AND status IN ('pending', 'running') AND grant_hash IS NULL
-                   FOR UPDATE SKIP LOCKED
-             )
-            RETURNING * INTO h;
+            PERFORM 1 FROM heads
+             WHERE head = seen.head AND incarnation = seen.incarnation AND token = seen.token
+               AND status IN ('pending', 'running') AND grant_hash IS NULL AND head <> ALL (locked)
+               FOR UPDATE SKIP LOCKED;
             IF FOUND THEN
-                PERFORM record_grant(h, 'claim', now);
-                RETURN NEXT h;
-                claimed := claimed + 1;
+                locked := locked || seen.head;
             ELSIF missed IS NULL THEN
                 missed := seen;
             END IF;
-            EXIT WHEN claimed = p_max;
+            EXIT WHEN cardinality(locked) = p_max;
         END LOOP;
-        EXIT WHEN claimed = p_max OR looked < p_max;
+        EXIT WHEN cardinality(locked) = p_max OR looked < p_max;
     END LOOP;
-    IF claimed > 0 OR missed IS NULL THEN
+    IF cardinality(locked) > 0 THEN
+        WITH changed AS (
+            UPDATE heads AS h SET
+                token = next_token(token, generation), grant_hash = p_grant_hash, owner = p_owner,
+                lease_until = now + p_ttl_ms, lease_ms = p_ttl_ms,
+                status = 'running', status_at = CASE WHEN status = 'running' THEN status_at ELSE now END,
+                claims_without_progress = claims_without_progress + 1, not_before = NULL
+             WHERE head = ANY (locked)
+            RETURNING h, array_position(locked, head) AS place
+        )
+        SELECT array_agg(h ORDER BY place) INTO claimed FROM changed;
+        PERFORM record_grants(claimed, 'claim', now);
+        RETURN QUERY SELECT * FROM unnest(claimed);
+    ELSIF missed IS NULL THEN
         RETURN;
-    END IF;
-    IF pg_try_advisory_xact_lock(missed.head) THEN
+    ELSIF pg_try_advisory_xact_lock(missed.head) THEN
         BEGIN
             PERFORM set_config('lock_timeout', '1s', true);
             RETURN QUERY SELECT * FROM claim_v1(

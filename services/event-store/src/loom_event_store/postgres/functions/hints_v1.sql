@@ -1,5 +1,32 @@
 -- Write hints to the outbox, with the same JSON as the kernel's, in the trace of the call.
--- These functions are in PL/pgSQL, because Postgres would plan the statements of an SQL function at each call.
+-- Functions that write are in PL/pgSQL, because Postgres would plan the statements of an SQL function at each call.
+
+-- Return the first columns of the outbox row for `hint_resume`. Postgres inlines this function, and the next two.
+CREATE OR REPLACE FUNCTION event_store.resume_hint(h event_store.heads, queue text, reason text)
+RETURNS TABLE (head bigint, topic text, key text, body text)
+LANGUAGE sql STABLE AS $$
+    SELECT h.head, 'loom.notify-resume.v1', h.namespace || '/' || h.execution_id, json_build_object(
+        'namespace', h.namespace, 'execution', h.execution_id, 'incarnation', h.incarnation::text,
+        'queue', queue, 'workflow', h.workflow, 'reason', reason, 'sequence', h.last_seq
+    )::text
+$$;
+
+-- Return those for an execution that has become runnable. None in unfenced mode, where no worker claims it.
+CREATE OR REPLACE FUNCTION event_store.runnable_hint(h event_store.heads, reason text)
+RETURNS TABLE (head bigint, topic text, key text, body text)
+LANGUAGE sql STABLE AS $$
+    SELECT * FROM event_store.resume_hint(h, h.queue, reason) WHERE h.queue IS NOT NULL AND NOT h.unfenced
+$$;
+
+-- Return those for an execution that has parked.
+CREATE OR REPLACE FUNCTION event_store.parked_hint(h event_store.heads, wait_kinds text[])
+RETURNS TABLE (head bigint, topic text, key text, body text)
+LANGUAGE sql STABLE AS $$
+    SELECT h.head, 'loom.execution-parked.v1', h.namespace || '/' || h.execution_id, json_build_object(
+        'namespace', h.namespace, 'execution', h.execution_id, 'incarnation', h.incarnation::text,
+        'park_seq', h.park_seq, 'wait_kinds', wait_kinds
+    )::text
+$$;
 
 -- Notify the workers that poll `queue`, or the execution's owner if `queue` is null.
 CREATE OR REPLACE FUNCTION event_store.hint_resume(
@@ -8,25 +35,18 @@ CREATE OR REPLACE FUNCTION event_store.hint_resume(
 LANGUAGE plpgsql VOLATILE AS $$
 BEGIN
     INSERT INTO event_store.outbox (head, topic, key, body, traceparent, created_at)
-    VALUES (
-        h.head, 'loom.notify-resume.v1', h.namespace || '/' || h.execution_id,
-        json_build_object(
-            'namespace', h.namespace, 'execution', h.execution_id, 'incarnation', h.incarnation::text,
-            'queue', queue, 'workflow', h.workflow, 'reason', reason, 'sequence', h.last_seq
-        )::text, p_traceparent, at
-    );
+    SELECT *, p_traceparent, at FROM event_store.resume_hint(h, queue, reason);
 END
 $$;
 
--- Announce that an execution is runnable, except in unfenced mode, where no worker claims it.
+-- Announce that an execution is runnable.
 CREATE OR REPLACE FUNCTION event_store.hint_runnable(
     h event_store.heads, reason text, at bigint, p_traceparent text
 ) RETURNS void
 LANGUAGE plpgsql VOLATILE AS $$
 BEGIN
-    IF h.queue IS NOT NULL AND NOT h.unfenced THEN
-        PERFORM event_store.hint_resume(h, h.queue, reason, at, p_traceparent);
-    END IF;
+    INSERT INTO event_store.outbox (head, topic, key, body, traceparent, created_at)
+    SELECT *, p_traceparent, at FROM event_store.runnable_hint(h, reason);
 END
 $$;
 
@@ -49,13 +69,7 @@ CREATE OR REPLACE FUNCTION event_store.hint_parked(
 LANGUAGE plpgsql VOLATILE AS $$
 BEGIN
     INSERT INTO event_store.outbox (head, topic, key, body, traceparent, created_at)
-    VALUES (
-        h.head, 'loom.execution-parked.v1', h.namespace || '/' || h.execution_id,
-        json_build_object(
-            'namespace', h.namespace, 'execution', h.execution_id, 'incarnation', h.incarnation::text,
-            'park_seq', h.park_seq, 'wait_kinds', wait_kinds
-        )::text, p_traceparent, at
-    );
+    SELECT *, p_traceparent, at FROM event_store.parked_hint(h, wait_kinds);
 END
 $$;
 
@@ -73,15 +87,20 @@ BEGIN
 END
 $$;
 
--- Record a new token that comes without an event. Keeps the newest 1000 of an execution.
-CREATE OR REPLACE FUNCTION event_store.record_grant(h event_store.heads, rule text, at bigint) RETURNS void
+-- Record new tokens that come without an event. Keeps the newest 1000 of an execution.
+CREATE OR REPLACE FUNCTION event_store.record_grants(p_heads event_store.heads[], rule text, at bigint) RETURNS void
 LANGUAGE plpgsql VOLATILE AS $$
+DECLARE
+    h event_store.heads;
 BEGIN
-    INSERT INTO event_store.grants (head, token, rule, owner, at) VALUES (h.head, h.token, rule, h.owner, at);
-    DELETE FROM event_store.grants
-     WHERE head = h.head AND token <= (
-        SELECT token FROM event_store.grants WHERE head = h.head ORDER BY token DESC LIMIT 1 OFFSET 1000
-     );
+    INSERT INTO event_store.grants (head, token, rule, owner, at) SELECT head, token, rule, owner, at FROM unnest(p_heads);
+    FOREACH h IN ARRAY p_heads LOOP
+        CONTINUE WHEN h.token & 4294967295 <= 1000; -- the counter grows with each grant
+        DELETE FROM event_store.grants
+         WHERE head = h.head AND token <= (
+            SELECT token FROM event_store.grants WHERE head = h.head ORDER BY token DESC LIMIT 1 OFFSET 1000
+         );
+    END LOOP;
 END
 $$;
 

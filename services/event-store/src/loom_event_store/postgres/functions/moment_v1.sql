@@ -15,9 +15,14 @@ BEGIN
 END
 $$;
 
+CREATE OR REPLACE FUNCTION event_store.next_token(token bigint, epoch bigint) RETURNS bigint
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT (greatest(epoch, token >> 32) << 32) | ((token & 4294967295) + 1)
+$$;
+
 CREATE OR REPLACE FUNCTION event_store.next_token(token bigint) RETURNS bigint
 LANGUAGE sql VOLATILE AS $$
-    SELECT (greatest(event_store.epoch(), token >> 32) << 32) | ((token & 4294967295) + 1)
+    SELECT event_store.next_token(token, event_store.epoch())
 $$;
 
 -- Return the set of replay rules for a new log.

@@ -15,7 +15,7 @@ END
 $$;
 
 -- Return the edges that a head's waits name, without their outcomes, as a JSON array. Null if there are none.
--- Waits of an unknown form name none. See edges_v1 for the comparison of keys.
+-- Waits of an unknown form name none.
 CREATE OR REPLACE FUNCTION event_store.awaited_edges_v1(h event_store.heads) RETURNS json
 LANGUAGE plpgsql STABLE
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
@@ -29,11 +29,8 @@ BEGIN
             SELECT h.namespace AS parent_namespace, h.execution_id AS parent_id, parent_incarnation, child_key,
                    child_namespace, child_id, child_incarnation, status, NULL AS outcome, on_parent_close, scope, ignored,
                    consumed_at_seq, workflow, input_digest, judged
-              FROM edges
-             WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key >= wanted.key COLLATE "C"
-             ORDER BY child_key LIMIT 1
+              FROM edge_named(h.head, h.incarnation, wanted.key)
          ) AS awaited
-         WHERE awaited.child_key = wanted.key
     );
 END
 $$;
@@ -48,6 +45,28 @@ BEGIN
          WHERE h.ended_at IS NOT NULL AND head = h.head
            AND kind IN ('EXECUTION_COMPLETED', 'EXECUTION_FAILED', 'EXECUTION_CANCELLED', 'EXECUTION_CONTINUED')
          ORDER BY seq DESC LIMIT 1
+    );
+END
+$$;
+
+-- Return the last event of a head as a JSON object. Null if it is large, and would delay the reads beside it.
+CREATE OR REPLACE FUNCTION event_store.last_event_v1(h event_store.heads) RETURNS json
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    RETURN (SELECT to_json(events) FROM events WHERE head = h.head AND seq = h.last_seq AND octet_length(payload) <= 16384);
+END
+$$;
+
+-- Return all waiting messages of a head as a JSON array, oldest first. Null if they are many or large.
+CREATE OR REPLACE FUNCTION event_store.short_inbox_v1(h event_store.heads) RETURNS json
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    RETURN (
+        SELECT coalesce(json_agg(waiting ORDER BY inbox_seq) FILTER (WHERE octet_length(payload) <= 16384), '[]')
+          FROM (SELECT * FROM inbox WHERE head = h.head AND consumed_at_seq IS NULL ORDER BY name LIMIT 8) AS waiting
+        HAVING count(*) < 8 AND coalesce(sum(octet_length(payload)), 0) <= 16384
     );
 END
 $$;

@@ -1,7 +1,6 @@
 -- Put a message into the inbox, or answer the park that waits for it. p_sender_*: null, or the sender's credential,
 -- which is checked first. Returns no row, so that the kernel decides, if the receiver has ended, belongs to another chain
--- or has a full inbox, or if the credential is invalid. A second message with the same id violates the primary key; then
--- the kernel looks up the first.
+-- or has a full inbox, if the credential is invalid, or if a message with this id was sent before.
 -- Locking: locks receiver and sender in order of `head`, after waiting for transactions that write them. Separate
 -- statements then read the locked rows, because the chain may have continued meanwhile: the id then has a new run.
 -- Without sequential scans, because they look cheaper for two rows if the plan is made when the table is empty (H56).
@@ -64,12 +63,13 @@ BEGIN
         h.head, p_message_id, next_seq, p_name, p_key, p_payload, p_sender_id || '@' || p_sender_incarnation, now,
         wait IS NOT NULL, CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END,
         CASE WHEN wait IS NOT NULL THEN now END
-    );
+    ) ON CONFLICT (head, message_id) DO NOTHING;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
     IF wait IS NOT NULL THEN
         answered := h.park_seq;
-        consumed := '{"message_id":' || to_json(p_message_id)::text || ',"name":' || to_json(p_name)::text || ',"key":'
-            || coalesce(to_json(p_key)::text, 'null') || ',"payload":' || p_payload || ',"wait":' || to_json(wait)::text
-            || '}';
+        consumed := consumed_payload(p_message_id, p_name, p_key, p_payload, wait);
         answer := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"send"}';
         PERFORM hint_unparked(h, wait, now, p_traceparent);
         UPDATE heads SET

@@ -18,10 +18,8 @@ SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
 SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
 DECLARE
     parent heads;
-    child heads;
     now bigint;
     rules integer;
-    payload text;
     n integer := cardinality(p_id);
 BEGIN
     PERFORM check_isolation();
@@ -35,8 +33,7 @@ BEGIN
          WHERE num_nonnulls(
             (SELECT head FROM heads WHERE namespace = p_namespace AND execution_id = new.id),
             (SELECT seq FROM events WHERE head = parent.head AND batch_id = new.batch),
-            (SELECT edge FROM edges
-              WHERE parent_head = parent.head AND parent_incarnation = parent.incarnation AND child_key = new.key)
+            (SELECT edge FROM edge_named(parent.head, parent.incarnation, new.key))
          ) > 0
     ) OR p_open_max < n + (
         SELECT count(*) FROM edges
@@ -46,33 +43,41 @@ BEGIN
     END IF;
     now := instant();
     rules := replay_rules();
-    FOR i IN 1 .. n LOOP
-        child.queue := coalesce(p_queue[i], parent.queue);
-        payload := p_described[i] || ',"queue":' || coalesce(to_json(child.queue)::text, 'null') || ',' || p_payload[i];
-        INSERT INTO heads (
+    WITH given AS (
+        SELECT i, queue,
+               p_described[i] || ',"queue":' || coalesce(to_json(queue)::text, 'null') || ',' || p_payload[i] AS payload
+          FROM generate_subscripts(p_id, 1) AS i, coalesce(p_queue[i], parent.queue) AS queue
+    ), inserted AS (
+        INSERT INTO heads AS h (
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
             workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
             claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms
-        ) VALUES (
-            p_namespace, p_id[i], p_child_incarnation[i], p_child_incarnation[i], 1, child.queue IS NULL, 0, 'pending',
-            1, false, p_workflow[i], p_code_version[i], child.queue, now + p_delay_ms[i], now + p_timeout_ms[i],
+        ) SELECT
+            p_namespace, p_id[i], p_child_incarnation[i], p_child_incarnation[i], 1, queue IS NULL, 0, 'pending',
+            1, false, p_workflow[i], p_code_version[i], queue, now + p_delay_ms[i], now + p_timeout_ms[i],
             parent.head, parent.incarnation, p_key[i], parent.root, 0, octet_length(payload), now, now, p_traceparent,
             rules, p_delay_ms[i]
-        ) RETURNING * INTO child;
+          FROM given
+        RETURNING h, head, array_position(p_child_incarnation, incarnation) AS i
+    ), logged AS (
         INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
-        VALUES
-            (child.head, 1, 'EXECUTION_STARTED', payload, 0, true, NULL, NULL, p_traceparent, now),
-            (parent.head, parent.last_seq + i, 'CHILD_STARTED', p_started[i], parent.token, true, p_batch_id[i],
-             p_digest[i], p_traceparent, now);
+        SELECT head, 1, 'EXECUTION_STARTED', payload, 0, true, NULL, NULL, p_traceparent, now
+          FROM inserted JOIN given USING (i)
+         UNION ALL
+        SELECT parent.head, parent.last_seq + i, 'CHILD_STARTED', p_started[i], parent.token, true, p_batch_id[i],
+               p_digest[i], p_traceparent, now
+          FROM given
+    ), linked AS (
         INSERT INTO edges (
             parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
             on_parent_close, scope, ignored, workflow, input_digest
-        ) VALUES (
-            parent.head, parent.incarnation, p_key[i], p_namespace, p_id[i], child.incarnation, 'open',
+        ) SELECT
+            parent.head, parent.incarnation, p_key[i], p_namespace, p_id[i], p_child_incarnation[i], 'open',
             p_on_parent_close[i], p_scope[i], false, p_workflow[i] || '@' || p_code_version[i], p_input_digest[i]
-        );
-        PERFORM hint_runnable(child, 'started', now, p_traceparent);
-    END LOOP;
+          FROM given
+    )
+    INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+    SELECT hint.*, p_traceparent, now FROM inserted, runnable_hint(h, 'started') AS hint;
     UPDATE heads SET
         last_seq = last_seq + n, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
         log_bytes = log_bytes + (SELECT sum(octet_length(started)) FROM unnest(p_started) AS started)

@@ -22,6 +22,12 @@ SELECT h.*, own.awaited_edges_v1(h) AS edges FROM own.heads_named_v1(:namespaces
 -- name: heads_with_ends
 SELECT h.*, own.terminal_event_v1(h) AS terminal_event FROM own.heads_named_v1(:namespaces, :ids) AS h;
 
+-- name: heads_with_last_events
+SELECT h.*, own.last_event_v1(h) AS last_event FROM own.heads_named_v1(:namespaces, :ids) AS h;
+
+-- name: heads_with_inboxes
+SELECT h.*, own.short_inbox_v1(h) AS inbox FROM own.heads_named_v1(:namespaces, :ids) AS h;
+
 -- name: next_heads
 -- the row ids of new heads
 SELECT nextval(pg_get_serial_sequence('own.heads', 'head')) AS id FROM generate_series(1, :count::integer);

@@ -1,20 +1,26 @@
 -- Append events of owners, of kinds that depend on no other row. The last event of an append may end its execution.
--- Up to p_traceparent, each parameter has an element for each append. All of them are for different executions. The
--- others have an element for each event: p_item is the number of its append, p_number its own in there, both from 1.
--- p_token: null in unfenced mode. p_completes: the events count as progress. p_room: how many events a log may have,
--- without the one that ends it. Returns a row for each append that was made. The kernel decides about the others.
+-- All calls are for different executions. Returns a row for each append that was made, with its number from 1. The
+-- kernel decides about the others.
 -- Locking: takes the heads and edges that are free, and leaves out the appends that need others. So it waits for nobody,
 -- and none of the appends delays the others. The next statements see what was committed before the locks were taken.
 -- Whatever the tables held when the statements were planned, they find a head by its unique index (H56).
 
-CREATE OR REPLACE FUNCTION event_store.append_v2(
-    p_namespace text[], p_execution_id text[], p_incarnation bigint[], p_token bigint[], p_grant_hash text[],
-    p_batch_id text[], p_digest text[], p_expected_seq bigint[], p_first_position bigint[], p_last_position bigint[],
-    p_completes boolean[], p_final_status text[], p_result_digest text[], p_events integer[], p_bytes bigint[],
-    p_traceparent text[],
-    p_item integer[], p_number integer[], p_kind text[], p_payload text[], p_position bigint[], p_kernel boolean[],
-    p_room bigint
-) RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+DO $$ BEGIN
+    CREATE TYPE event_store.new_event_v3 AS (kind text, payload text, position bigint, kernel boolean);
+    CREATE TYPE event_store.append_call_v3 AS (
+        namespace text, execution_id text, incarnation bigint,
+        token bigint, -- null in unfenced mode
+        grant_hash text, batch_id text, digest text, expected_seq bigint, first_position bigint, last_position bigint,
+        completes boolean, -- the events count as progress
+        final_status text, result_digest text, events event_store.new_event_v3[], bytes bigint,
+        room bigint, -- how many events the log may have, without the one that ends it
+        traceparent text
+    );
+EXCEPTION WHEN duplicate_object THEN NULL;
+END $$;
+
+CREATE OR REPLACE FUNCTION event_store.append_v3(p_calls event_store.append_call_v3[])
+RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
 SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
@@ -25,25 +31,20 @@ DECLARE
     edges_free bigint[];
     with_edges bigint[];
     busy bigint[] := '{}';
+    ended bigint[];
     least_token bigint := epoch() << 32;
     now bigint;
     done record;
 BEGIN
     PERFORM check_isolation();
-    free_heads := ARRAY(
-        SELECT coalesce(free.head, 0)
-          FROM unnest(p_namespace, p_execution_id) WITH ORDINALITY AS given (namespace, execution_id, item)
-          LEFT JOIN LATERAL (
-            SELECT head FROM heads WHERE namespace = given.namespace AND execution_id = given.execution_id
-               FOR NO KEY UPDATE SKIP LOCKED
-          ) AS free ON true
-         ORDER BY item
-    );
-    IF num_nonnulls(VARIADIC p_final_status) > 0 THEN
+    free_heads := lock_free(p_calls);
+    IF EXISTS (SELECT 1 FROM unnest(p_calls) WHERE final_status IS NOT NULL) THEN
         SELECT array_agg(needed.edge), array_agg(given.head) INTO edges_needed, with_edges
-          FROM unnest(free_heads, p_final_status) AS given (head, final_status)
+          FROM unnest(free_heads, p_calls) AS given (head)
          CROSS JOIN LATERAL edges_of_end(given.head) AS needed
          WHERE final_status IS NOT NULL;
+    END IF;
+    IF edges_needed IS NOT NULL THEN
         edges_free := ARRAY(SELECT edge FROM edges WHERE edge = ANY (edges_needed) FOR UPDATE SKIP LOCKED);
         busy := ARRAY(
             SELECT head FROM unnest(edges_needed, with_edges) AS needed (edge, head) WHERE edge <> ALL (edges_free)
@@ -51,17 +52,9 @@ BEGIN
     END IF;
     now := instant();
     FOR done IN
-        WITH given AS MATERIALIZED (
-            SELECT * FROM unnest(
-                free_heads, p_incarnation, p_token, p_grant_hash, p_batch_id, p_digest, p_expected_seq, p_first_position,
-                p_last_position, p_completes, p_final_status, p_result_digest, p_events, p_bytes, p_traceparent
-            ) WITH ORDINALITY AS given (
-                head, incarnation, token, grant_hash, batch_id, digest, expected_seq, first_position,
-                last_position, completes, final_status, result_digest, events, bytes, traceparent, item
-            )
-        ), changed AS (
+        WITH changed AS (
             UPDATE heads AS h SET
-                last_seq = h.last_seq + events,
+                last_seq = h.last_seq + cardinality(events),
                 last_position = coalesce(given.last_position, h.last_position),
                 log_bytes = log_bytes + bytes,
                 claims_without_progress = CASE WHEN completes THEN 0 ELSE claims_without_progress END,
@@ -79,7 +72,7 @@ BEGIN
                 final_status = given.final_status,
                 ended_at = CASE WHEN given.final_status IS NOT NULL THEN now END,
                 result_digest = given.result_digest
-              FROM given
+              FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
              WHERE h.head = given.head AND h.head <> ALL (busy)
                AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
                AND CASE WHEN given.token IS NULL THEN unfenced ELSE
@@ -92,37 +85,39 @@ BEGIN
                AND (given.first_position IS NULL OR h.last_position IS NULL AND given.first_position >= 0
                     OR given.first_position > h.last_position
                     AND given.first_position::numeric - h.last_position <= 2147483648)
-               AND h.last_seq + events - (given.final_status IS NOT NULL)::integer <= p_room
+               AND h.last_seq + cardinality(events) - (given.final_status IS NOT NULL)::integer <= room
                AND batch_id IS DISTINCT FROM (
                    SELECT e.batch_id FROM events AS e
                     WHERE e.head = h.head AND e.batch_id >= given.batch_id ORDER BY e.batch_id LIMIT 1
                ) -- otherwise it is a retry
             RETURNING
-                h.head, h.incarnation, h.token, h.last_seq, h.cancel_seq, h.final_status, item, events, batch_id, digest,
-                given.traceparent
+                h.head, h.incarnation, h.token, h.last_seq, h.cancel_seq, h.final_status, ordinality AS item, events,
+                h.last_seq - cardinality(events) + 1 AS first_seq, batch_id, digest, given.traceparent
         ), logged AS (
             INSERT INTO events (
                 head, seq, kind, payload, position, fence, kernel, batch_id, batch_digest, traceparent, recorded_at
             ) SELECT
-                head, last_seq - events + number, kind, payload, position, token, kernel,
+                head, first_seq + number - 1, kind, payload, position, token, kernel,
                 CASE WHEN number = 1 THEN batch_id END, CASE WHEN number = 1 THEN digest END, traceparent, now
-              FROM unnest(p_item, p_number, p_kind, p_payload, p_position, p_kernel)
-                AS event (item, number, kind, payload, position, kernel)
-              JOIN changed USING (item)
+              FROM changed, unnest(events) WITH ORDINALITY AS event (kind, payload, position, kernel, number)
         )
-        SELECT changed.*, pending.* FROM changed CROSS JOIN LATERAL pending_work(head, incarnation) AS pending
+        SELECT head, final_status, item, first_seq, last_seq, cancel_seq, pending.*
+          FROM changed CROSS JOIN LATERAL pending_work(head, incarnation) AS pending
     LOOP
         IF done.final_status IS NOT NULL AND done.head = ANY (with_edges) THEN
-            PERFORM end_edges(done.head, done.traceparent);
+            ended := ended || done.head;
         END IF;
         item := done.item;
-        first_seq := done.last_seq - done.events + 1;
+        first_seq := done.first_seq;
         last_seq := done.last_seq;
         messages := done.messages;
         outcomes := done.outcomes;
         cancel_seq := done.cancel_seq;
         RETURN NEXT;
     END LOOP;
+    IF ended IS NOT NULL THEN
+        PERFORM end_edges(ended);
+    END IF;
 END
 $$;
 
@@ -135,31 +130,38 @@ LANGUAGE sql STABLE AS $$
      WHERE h.head = p_head
 $$;
 
--- Write a child's outcome to its edges, which are locked, and a hint for each parent. The hint has the trace of the
--- child's last run, not of the call that ended it, which would otherwise continue in the parent.
-CREATE OR REPLACE FUNCTION event_store.end_edges(p_head bigint, p_traceparent text) RETURNS void
+-- Write the outcomes of ended executions to their edges, which are locked, and a hint for each parent. The hint has the
+-- trace of the child's last run, not of the call that ended it, which would otherwise continue in the parent.
+CREATE OR REPLACE FUNCTION event_store.end_edges(p_heads bigint[]) RETURNS void
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
-DECLARE
-    h heads;
 BEGIN
-    SELECT * INTO h FROM heads WHERE head = p_head;
-    PERFORM orphan_edges(h.head, h.incarnation);
-    WITH ended AS (
-        UPDATE edges SET status = h.final_status, outcome = (
-            SELECT payload FROM events WHERE head = h.head AND seq = h.last_seq
-        )
-         WHERE child_incarnation = h.incarnation AND child_namespace = h.namespace AND child_id = h.execution_id
-        RETURNING edge, parent_head, parent_incarnation, child_key
+    PERFORM orphan_edges(head, incarnation) FROM heads AS h
+     WHERE head = ANY (p_heads) AND (
+        SELECT true FROM edges WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND status = 'open' LIMIT 1
+     );
+    WITH children AS MATERIALIZED (
+        SELECT h.*, last.payload, coalesce(h.traceparent, last.traceparent) AS trace, ARRAY(
+            SELECT edge FROM edges
+             WHERE child_incarnation = h.incarnation AND child_namespace = h.namespace AND child_id = h.execution_id
+        ) AS edges
+          FROM heads AS h
+         CROSS JOIN LATERAL (SELECT * FROM events WHERE head = h.head AND seq = h.last_seq LIMIT 1) AS last
+         WHERE h.head = ANY (p_heads)
+    ), ended AS (
+        UPDATE edges AS e SET status = final_status, outcome = payload
+          FROM children, unnest(children.edges) AS own (edge)
+         WHERE e.edge = own.edge
+        RETURNING e.*, head, last_seq, ended_at, trace
     )
     INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
-    SELECT h.head, 'loom.child-done.v1', parent.namespace || '/' || parent.execution_id,
+    SELECT ended.head, 'loom.child-done.v1', parent.namespace || '/' || parent.execution_id,
            json_build_object(
                'namespace', parent.namespace, 'parent', parent.execution_id,
                'parent_incarnation', ended.parent_incarnation::text, 'child_key', ended.child_key,
-               'child', h.execution_id, 'child_incarnation', h.incarnation::text,
-               'status', h.final_status, 'sequence', h.last_seq
-           )::text, coalesce(h.traceparent, p_traceparent), h.ended_at
-      FROM ended JOIN heads AS parent ON parent.head = ended.parent_head
+               'child', child_id, 'child_incarnation', child_incarnation::text,
+               'status', ended.status, 'sequence', ended.last_seq
+           )::text, trace, ended.ended_at
+      FROM ended CROSS JOIN LATERAL (SELECT * FROM heads WHERE head = ended.parent_head LIMIT 1) AS parent
      ORDER BY ended.edge;
 END
 $$;

@@ -1,0 +1,61 @@
+-- Let the owners of different executions consume a short message each. Returns the rows of append_v3, which checks and
+-- writes the events. The kernel decides about the other calls.
+-- Locking: leaves out the calls whose head is locked. The next statement reads the inboxes.
+
+DO $$ BEGIN
+    CREATE TYPE event_store.consume_call_v1 AS (
+        namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text, batch_id text, digest text,
+        expected_seq bigint, message_id text, wait text, room bigint, traceparent text
+    );
+EXCEPTION WHEN duplicate_object THEN NULL;
+END $$;
+
+CREATE OR REPLACE FUNCTION event_store.consume_v1(p_calls event_store.consume_call_v1[])
+RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+LANGUAGE plpgsql VOLATILE SECURITY DEFINER
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+#variable_conflict use_column
+DECLARE
+    free_heads bigint[];
+    items integer[];
+    places tid[]; -- of the messages
+    appends append_call_v3[];
+    done record;
+BEGIN
+    PERFORM check_isolation();
+    free_heads := lock_free(p_calls);
+    SELECT array_agg(ordinality), array_agg(place), array_agg((
+               namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq, NULL, NULL, true,
+               NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true)::new_event_v3], octet_length(consumed), room,
+               traceparent
+           )::append_call_v3)
+      INTO items, places, appends
+      FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+     CROSS JOIN LATERAL (
+        SELECT ctid AS place, message_id, name, key, consumed_at_seq,
+               CASE WHEN octet_length(payload) <= 16384 THEN payload END AS payload -- larger ones would delay the others
+          FROM inbox WHERE head = given.head AND message_id >= given.message_id ORDER BY message_id LIMIT 1
+     ) AS m
+     CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait) AS consumed
+     WHERE m.message_id = given.message_id AND consumed_at_seq IS NULL AND strpos(payload, '{"loom.value":"') = 0
+       AND (SELECT status FROM heads WHERE head = given.head) = 'running';
+    FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v3(appends) LOOP
+        UPDATE inbox SET consumed_at_seq = done.last_seq, consumed_at = (
+            SELECT recorded_at FROM events WHERE head = done.head AND seq = done.last_seq
+        )
+         WHERE ctid = places[done.item];
+        RETURN QUERY SELECT done.number, done.first_seq, done.last_seq, messages, done.outcomes, done.cancel_seq
+          FROM pending_work(done.head, NULL);
+    END LOOP;
+END
+$$;
+
+-- Return the payload of MESSAGE_CONSUMED.
+CREATE OR REPLACE FUNCTION event_store.consumed_payload(message_id text, name text, key text, payload text, wait text)
+RETURNS text
+LANGUAGE sql STABLE AS $$
+    SELECT '{"message_id":' || to_json(message_id)::text || ',"name":' || to_json(name)::text || ',"key":'
+        || coalesce(to_json(key)::text, 'null') || ',"payload":' || payload || ',"wait":'
+        || coalesce(to_json(wait)::text, 'null') || '}'
+$$;

@@ -1,0 +1,110 @@
+-- Park different executions. Returns a row for each park that was made, with its number from 1. The kernel decides about
+-- the others: if the owner may not park, if a wait is satisfied already, or if an edge must change.
+-- Locking: leaves out the calls whose head is locked. The next statement reads the heads, edges and inboxes.
+
+DO $$ BEGIN
+    CREATE TYPE event_store.park_call_v2 AS (
+        namespace text, execution_id text, incarnation bigint,
+        token bigint, -- null in unfenced mode
+        grant_hash text,
+        waits text[], -- as JSON
+        delays bigint[], -- for each wait: the milliseconds until a timer that counts from now, else null
+        kinds text[],
+        keys text[], -- of the children waited for
+        names text[], message_keys text[], -- of the messages waited for
+        seen_cancel_seq bigint, batch_id text, digest text,
+        room bigint, -- how many events the log may have
+        traceparent text
+    );
+EXCEPTION WHEN duplicate_object THEN NULL;
+END $$;
+
+CREATE OR REPLACE FUNCTION event_store.park_v2(p_calls event_store.park_call_v2[])
+RETURNS TABLE (item integer, park_seq bigint, token bigint)
+LANGUAGE plpgsql VOLATILE SECURITY DEFINER
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+#variable_conflict use_column
+DECLARE
+    free_heads bigint[];
+    generation bigint := epoch();
+    now bigint;
+BEGIN
+    PERFORM check_isolation();
+    free_heads := lock_free(p_calls);
+    now := instant();
+    RETURN QUERY WITH given AS MATERIALIZED (
+        SELECT given.*, stamped::jsonb AS stored,
+               '{"waits":' || stamped || ',"seen_cancel_seq":' || coalesce(seen_cancel_seq::text, 'null') || '}' AS payload
+          FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+         CROSS JOIN LATERAL (
+            SELECT '[' || string_agg(CASE WHEN delay IS NULL THEN wait ELSE replace(
+                wait, '"wake_at":null,"delay_ms":' || delay, '"wake_at":' || now + delay || ',"delay_ms":null'
+            ) END, ',' ORDER BY number) || ']'
+              FROM unnest(waits, delays) WITH ORDINALITY AS w (wait, delay, number)
+         ) AS waits (stamped)
+    ), parked AS (
+        UPDATE heads AS h SET
+            last_seq = last_seq + 1, status = 'parked', park_seq = last_seq + 1, waits = stored,
+            wake_at = (SELECT min((w->'timer'->>'wake_at')::bigint) FROM jsonb_array_elements(stored) AS w),
+            unknown_tail = false, owner = NULL,
+            claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+            log_bytes = log_bytes + octet_length(payload), status_at = now
+          FROM given
+         WHERE h.head = given.head
+           AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
+           AND CASE WHEN given.token IS NULL THEN unfenced ELSE
+                   h.token = given.token AND h.grant_hash = given.grant_hash AND h.token >= generation << 32
+                   AND lease_until > now
+               END
+           AND (status = 'running' OR given.token IS NULL AND status = 'pending')
+           AND (cancel_seq IS NULL OR cancel_seq = seen_cancel_seq)
+           AND last_seq < room
+           AND batch_id IS DISTINCT FROM (
+               SELECT e.batch_id FROM events AS e
+                WHERE e.head = h.head AND e.batch_id >= given.batch_id ORDER BY e.batch_id LIMIT 1
+           ) -- otherwise it is a retry
+           AND must_wait(h, stored, keys, names, message_keys)
+        RETURNING h, h.head, park_seq, h.token, ordinality, payload, kinds, batch_id, digest, given.traceparent
+    ), logged AS (
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
+        SELECT head, park_seq, 'EXECUTION_SUSPENDED', payload, token, true, batch_id, digest, traceparent, now FROM parked
+    ), hinted AS (
+        INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+        SELECT hint.*, traceparent, now FROM parked, parked_hint(h, kinds) AS hint
+    )
+    SELECT ordinality::integer, park_seq, token FROM parked;
+END
+$$;
+
+-- Return true if no wait is satisfied yet, and the edges of the children in p_keys can stay as they are. Call it with the
+-- head locked.
+CREATE OR REPLACE FUNCTION event_store.must_wait(
+    h event_store.heads, p_waits jsonb, p_keys text[], p_names text[], p_message_keys text[]
+) RETURNS boolean
+LANGUAGE plpgsql VOLATILE AS $$
+DECLARE
+    strange boolean;
+    consumed boolean;
+BEGIN
+    IF cardinality(p_keys) > 0 THEN
+        SELECT bool_or(edge IS NULL OR ignored OR judged), bool_or(consumed_at_seq IS NOT NULL) INTO strange, consumed
+          FROM unnest(p_keys) AS wanted (key) LEFT JOIN LATERAL edge_named(h.head, h.incarnation, wanted.key) ON true;
+        IF strange OR consumed AND EXISTS (
+            SELECT 1 FROM jsonb_array_elements(p_waits) AS w WHERE is_met(h, w, members_of(w), '{}')
+        ) THEN
+            RETURN false;
+        END IF;
+    END IF;
+    FOR i IN 1 .. cardinality(p_names) LOOP
+        IF EXISTS (
+            SELECT 1 FROM inbox
+             WHERE head = h.head AND name = p_names[i] AND consumed_at_seq IS NULL
+               AND (p_message_keys[i] IS NULL OR key = p_message_keys[i])
+        ) THEN
+            RETURN false;
+        END IF;
+    END LOOP;
+    RETURN true;
+END
+$$;
