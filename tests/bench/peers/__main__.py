@@ -19,7 +19,7 @@ from pathlib import Path
 from bench.peers.document import keep
 from bench.peers.machine import describe_run
 from bench.peers.marks import SPANS, read_latencies
-from bench.peers.protocol import CHILDREN, POINTS
+from bench.peers.protocol import POINTS
 from bench.peers.results import Results
 from bench.peers.systems import SYSTEMS
 from bench.peers.tables import NAMES, SHAPES, format_latencies, format_throughput
@@ -54,10 +54,9 @@ def main(options: argparse.Namespace) -> None:
 def measure_rates(
     turn: Turn, results: Results, of: tuple[str, int], shapes: Sequence[str], options: argparse.Namespace
 ) -> None:
-    """Measure many workflows at a time. Children count, too."""
+    """Measure many workflows at a time."""
     for shape in [shape for shape in SHAPES if shape in shapes]:
-        in_flight = options.in_flight // (CHILDREN + 1) if shape == "children" else options.in_flight
-        found = turn.measure(shape, seconds=options.seconds, in_flight=in_flight)
+        found = turn.measure(shape, seconds=options.seconds, in_flight=options.in_flight)
         results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
 
 

@@ -75,6 +75,7 @@ async def append_too_often(bench: Bench) -> AsyncIterator[Round]:
     async with postgres_store(bench.server, size=CONNECTIONS) as store:
 
         async def run_round() -> None:
+            await bench.server.execute("CHECKPOINT")  # recycles WAL files; creating one stops all commits for 20 ms
             owners = cycle(await start_many(store, 1024))
             rate = OVERLOAD * bench.series["single append, 64 at a time"].values[-1]
             took, waiting = await send_at(rate, bench.seconds, store, owners)
@@ -103,7 +104,8 @@ async def send_at(
     async with asyncio.TaskGroup() as sending:
         for number in range(int(rate * seconds)):
             due = began + number / rate
-            await asyncio.sleep(max(0, due - time.perf_counter()))
+            if (early_s := due - time.perf_counter()) > 0:  # late ones arrive together, as from the sockets of a server
+                await asyncio.sleep(early_s)
             sending.create_task(send(due))
         waiting = number + 1 - len(took)
     return took, waiting

@@ -36,7 +36,7 @@ class Target:
 
 
 TARGETS = (
-    Target(id="T1", measured="append over REST", beside="pgbench, 64 at a time", floor=0.3),
+    Target(id="T1", measured="append over REST", beside="pgbench, 64 at a time", floor=0.3, in_short=True),
     Target(id="T1", measured="append in batches over REST", beside="pgbench, 64 at a time", floor=0.3, in_short=True),
     Target(id="T1", measured="µs of the service per append", floor=150, is_ceiling=True),
     Target(id="T1", measured="µs of Postgres per append", floor=75, is_ceiling=True),
