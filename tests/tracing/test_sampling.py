@@ -57,5 +57,5 @@ def test_sampling_depends_only_on_the_trace_id(id: int, taken: bool) -> None:
 
 def test_sampler_records_a_trace_that_the_service_has_chosen() -> None:
     """If it chose again, the share would be the square of the ratio."""
-    assert decide(HALF, Context({CHOSEN: True})).decision.is_sampled()  # type: ignore[no-untyped-call]
-    assert not decide(HALF, Context({CHOSEN: False})).decision.is_sampled()  # type: ignore[no-untyped-call]
+    assert decide(HALF, Context({CHOSEN: True})).decision.is_sampled()
+    assert not decide(HALF, Context({CHOSEN: False})).decision.is_sampled()
