@@ -747,3 +747,18 @@ async def test_finding_the_ended_children_of_a_large_group_reads_each_once(
 
     assert plan[0]["Plan"]["Actual Rows"] == CHILDREN
     assert plan[0]["Plan"]["Shared Hit Blocks"] < 16 * CHILDREN
+
+
+async def test_busy_callers_take_turns_at_the_only_connection(database: EventStoreDatabase) -> None:
+    """A caller that has just got its result must not take the connection away from one that waits."""
+    pool, served = await open_pool(database.application, size=1), []
+
+    async def call_often(name: str) -> None:
+        for _ in range(5):
+            await pool.run(_pid)
+            served.append(name)
+
+    await asyncio.gather(call_often("a"), call_often("b"))
+    await pool.close()
+
+    assert served == ["a", "b"] * 5

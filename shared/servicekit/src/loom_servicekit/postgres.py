@@ -182,29 +182,35 @@ class Database:
         except TimeoutError:
             self._pool.terminate()
 
-    def _on_done(self, result: asyncio.Future[Any], call: asyncio.Task[None]) -> None:
+    def _on_done(self, result: asyncio.Future[Any], call: asyncio.Task[Any]) -> None:
         self._calls.discard(call)
         if call.cancelled():
             result.cancel()
         elif (error := call.exception()) is not None and not result.done():
             result.set_exception(error)
+        elif not result.done():
+            result.set_result(call.result())
 
-    async def _run_again_if_unknown(self, work: Work[_T], again: bool, result: asyncio.Future[_T]) -> None:
+    async def _run_again_if_unknown(self, work: Work[_T], again: bool, result: asyncio.Future[_T]) -> _T:
         deadline = time.monotonic() + self._call_s
         try:
-            await self._run(work, deadline, result)
+            return await self._run(work, deadline, result)
         except (OutcomeUnknown, CannotWrite):  # the next connection may be to the new primary
             if not again or time.monotonic() >= deadline:
                 raise
-            await self._run(work, deadline, result)
+            return await self._run(work, deadline, result)
 
-    async def _run(self, work: Work[_T], deadline: float, result: asyncio.Future[_T]) -> None:
-        """Set the result before the connection is back in the pool, which takes several turns of the event loop."""
+    async def _run(self, work: Work[_T], deadline: float, result: asyncio.Future[_T]) -> _T:
+        """Set the result before the connection is back in the pool, which takes several turns of the event loop.
+
+        Not if others wait for a connection: the caller's next call would overtake them, again and again.
+        """
         connection = await self._acquire(deadline)
         try:
             made = await self._run_in_time(connection, work, deadline)
-            if not result.cancelled():
+            if not result.cancelled() and len(self._calls) <= self._pool.get_max_size():
                 result.set_result(made)
+            return made
         except FAULTS as error:
             await self._discard_if_lost(connection, error)
             raise _translate(error, began=True) from error
