@@ -30,7 +30,7 @@ from bench.targets.sustained import fill_empty_store
 from fixtures.postgres import DURABLE, running_postgres
 from loom_cli.__main__ import GC_THRESHOLDS
 
-SETTINGS = {**DURABLE, "max_connections": "500", "min_wal_size": "1GB"}
+SETTINGS = {**DURABLE, "max_connections": "500"}
 SHORT = (insert_rows, call_over_rest, append_at_once, resume_parks)
 SHORT_S = 0.7
 FULL = (*SHORT, acquire_parks, run_executions, append_too_often, append_through_fastapi, use_long_log, fill_empty_store)

@@ -75,7 +75,6 @@ async def append_too_often(bench: Bench) -> AsyncIterator[Round]:
     async with postgres_store(bench.server, size=CONNECTIONS) as store:
 
         async def run_round() -> None:
-            await bench.server.execute("CHECKPOINT")  # recycles WAL files; creating one stops all commits for 20 ms
             owners = cycle(await start_many(store, 1024))
             rate = OVERLOAD * bench.series["single append, 64 at a time"].values[-1]
             took, waiting = await send_at(rate, bench.seconds, store, owners)
