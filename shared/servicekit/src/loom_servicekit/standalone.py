@@ -65,6 +65,6 @@ async def serve_until_stopped(services: Sequence[Service], settings: Listening, 
     log.info("%s on http://%s:%d", title, settings.host, settings.port)
     name = services[-1].name
     with export_metrics(name, {name}, settings.metrics), export_spans(name, settings.tracing):
-        gc.freeze()  # all that exists now stays, and looking through it would stop the service for 100 ms
+        gc.freeze()  # all that exists now stays, so collections need not stop the service to look through it
         await server(app, host=settings.host, port=settings.port).serve()
     log.info("%s has stopped", title)

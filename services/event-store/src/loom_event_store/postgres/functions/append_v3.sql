@@ -137,7 +137,8 @@ LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
     PERFORM orphan_edges(head, incarnation) FROM heads AS h
      WHERE head = ANY (p_heads) AND (
-        SELECT true FROM edges WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND status = 'open' LIMIT 1
+        SELECT true FROM edges
+         WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND status = 'open' LIMIT 1
      );
     WITH children AS MATERIALIZED (
         SELECT h.*, last.payload, coalesce(h.traceparent, last.traceparent) AS trace, ARRAY(

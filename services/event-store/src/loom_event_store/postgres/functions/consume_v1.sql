@@ -4,8 +4,8 @@
 
 DO $$ BEGIN
     CREATE TYPE event_store.consume_call_v1 AS (
-        namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text, batch_id text, digest text,
-        expected_seq bigint, message_id text, wait text, room bigint, traceparent text
+        namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text, batch_id text,
+        digest text, expected_seq bigint, message_id text, wait text, room bigint, traceparent text
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
@@ -26,15 +26,15 @@ BEGIN
     PERFORM check_isolation();
     free_heads := lock_free(p_calls);
     SELECT array_agg(ordinality), array_agg(place), array_agg((
-               namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq, NULL, NULL, true,
-               NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true)::new_event_v3], octet_length(consumed), room,
-               traceparent
+               namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq,
+               NULL, NULL, true, NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true)::new_event_v3],
+               octet_length(consumed), room, traceparent
            )::append_call_v3)
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
      CROSS JOIN LATERAL (
         SELECT ctid AS place, message_id, name, key, consumed_at_seq,
-               CASE WHEN octet_length(payload) <= 16384 THEN payload END AS payload -- larger ones would delay the others
+               CASE WHEN octet_length(payload) <= 16384 THEN payload END AS payload -- larger ones would delay others
           FROM inbox WHERE head = given.head AND message_id >= given.message_id ORDER BY message_id LIMIT 1
      ) AS m
      CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait) AS consumed

@@ -1,5 +1,6 @@
--- The edge with this key, by one lookup in the unique index, which is ordered by key. With a plain equality, Postgres may
--- read all edges of a parent for each of its keys, which takes quadratic time for large groups. Postgres inlines it.
+-- The edge with this key, by one lookup in the unique index, which is ordered by key. With a plain equality, Postgres
+-- may read all edges of a parent for each of its keys, which takes quadratic time for large groups. Postgres inlines
+-- it.
 
 CREATE OR REPLACE FUNCTION event_store.edge_named(p_head bigint, p_incarnation bigint, p_key text)
 RETURNS SETOF event_store.edges

@@ -25,8 +25,8 @@ BEGIN
 END
 $$;
 
--- Lock the heads that these calls name by `namespace` and `execution_id`, without waiting for any. Return their row ids in
--- the order of the calls, and 0 for a head that is locked or doesn't exist. Later statements see what was committed
+-- Lock the heads that these calls name by `namespace` and `execution_id`, without waiting for any. Return their row ids
+-- in the order of the calls, and 0 for a head that is locked or doesn't exist. Later statements see what was committed
 -- before the locks were taken.
 CREATE OR REPLACE FUNCTION event_store.lock_free(p_calls anyarray) RETURNS bigint[]
 LANGUAGE plpgsql VOLATILE AS $$

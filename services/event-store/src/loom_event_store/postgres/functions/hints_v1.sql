@@ -93,7 +93,8 @@ LANGUAGE plpgsql VOLATILE AS $$
 DECLARE
     h event_store.heads;
 BEGIN
-    INSERT INTO event_store.grants (head, token, rule, owner, at) SELECT head, token, rule, owner, at FROM unnest(p_heads);
+    INSERT INTO event_store.grants (head, token, rule, owner, at)
+    SELECT head, token, rule, owner, at FROM unnest(p_heads);
     FOREACH h IN ARRAY p_heads LOOP
         CONTINUE WHEN h.token & 4294967295 <= 1000; -- the counter grows with each grant
         DELETE FROM event_store.grants

@@ -1,5 +1,5 @@
--- Park different executions. Returns a row for each park that was made, with its number from 1. The kernel decides about
--- the others: if the owner may not park, if a wait is satisfied already, or if an edge must change.
+-- Park different executions. Returns a row for each park that was made, with its number from 1. The kernel decides
+-- about the others: if the owner may not park, if a wait is satisfied already, or if an edge must change.
 -- Locking: leaves out the calls whose head is locked. The next statement reads the heads, edges and inboxes.
 
 DO $$ BEGIN
@@ -35,7 +35,8 @@ BEGIN
     now := instant();
     RETURN QUERY WITH given AS MATERIALIZED (
         SELECT given.*, stamped::jsonb AS stored,
-               '{"waits":' || stamped || ',"seen_cancel_seq":' || coalesce(seen_cancel_seq::text, 'null') || '}' AS payload
+               '{"waits":' || stamped || ',"seen_cancel_seq":' || coalesce(seen_cancel_seq::text, 'null') || '}'
+                   AS payload
           FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
          CROSS JOIN LATERAL (
             SELECT '[' || string_agg(CASE WHEN delay IS NULL THEN wait ELSE replace(
@@ -68,7 +69,8 @@ BEGIN
         RETURNING h, h.head, park_seq, h.token, ordinality, payload, kinds, batch_id, digest, given.traceparent
     ), logged AS (
         INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
-        SELECT head, park_seq, 'EXECUTION_SUSPENDED', payload, token, true, batch_id, digest, traceparent, now FROM parked
+        SELECT head, park_seq, 'EXECUTION_SUSPENDED', payload, token, true, batch_id, digest, traceparent, now
+          FROM parked
     ), hinted AS (
         INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
         SELECT hint.*, traceparent, now FROM parked, parked_hint(h, kinds) AS hint
@@ -77,8 +79,8 @@ BEGIN
 END
 $$;
 
--- Return true if no wait is satisfied yet, and the edges of the children in p_keys can stay as they are. Call it with the
--- head locked.
+-- Return true if no wait is satisfied yet, and the edges of the children in p_keys can stay as they are. Call it with
+-- the head locked.
 CREATE OR REPLACE FUNCTION event_store.must_wait(
     h event_store.heads, p_waits jsonb, p_keys text[], p_names text[], p_message_keys text[]
 ) RETURNS boolean

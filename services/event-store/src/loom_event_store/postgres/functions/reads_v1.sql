@@ -54,7 +54,9 @@ CREATE OR REPLACE FUNCTION event_store.last_event_v1(h event_store.heads) RETURN
 LANGUAGE plpgsql STABLE
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
 BEGIN
-    RETURN (SELECT to_json(events) FROM events WHERE head = h.head AND seq = h.last_seq AND octet_length(payload) <= 16384);
+    RETURN (
+        SELECT to_json(events) FROM events WHERE head = h.head AND seq = h.last_seq AND octet_length(payload) <= 16384
+    );
 END
 $$;
 

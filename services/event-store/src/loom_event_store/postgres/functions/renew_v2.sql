@@ -1,5 +1,5 @@
--- Renew leases of different executions: of owners, or of workers that acquired a park. The worker that parked an execution
--- can't renew. Returns a row for each lease that was renewed, with its number from 1.
+-- Renew leases of different executions: of owners, or of workers that acquired a park. The worker that parked an
+-- execution can't renew. Returns a row for each lease that was renewed, with its number from 1.
 -- Locking: leaves out the calls whose head is locked.
 
 DO $$ BEGIN
@@ -32,6 +32,7 @@ BEGIN
            AND (status = 'running' OR status = 'parked' AND owner IS NOT NULL)
         RETURNING ordinality, h.head, h.incarnation, lease_until, cancel_seq
     )
-    SELECT ordinality::integer, lease_until, messages, outcomes, cancel_seq FROM renewed, pending_work(head, incarnation);
+    SELECT ordinality::integer, lease_until, messages, outcomes, cancel_seq
+      FROM renewed, pending_work(head, incarnation);
 END
 $$;

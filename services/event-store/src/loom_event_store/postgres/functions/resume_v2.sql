@@ -30,7 +30,8 @@ BEGIN
     now := instant();
     RETURN QUERY WITH parked AS MATERIALIZED (
         SELECT given.*, h::heads AS before, form,
-               CASE WHEN given.token IS NOT NULL OR unfenced THEN h.token ELSE next_token(h.token, generation) END AS fence,
+               CASE WHEN given.token IS NOT NULL OR unfenced THEN h.token ELSE next_token(h.token, generation) END
+                   AS fence,
                CASE WHEN given.token IS NULL AND (wait IS NULL OR form ? 'operator') THEN 'operator' ELSE 'resume' END
                    AS whose
           FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
@@ -50,7 +51,8 @@ BEGIN
     ), resumed AS (
         UPDATE heads AS h SET
             token = fence, grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL,
-            waits = NULL, wake_at = NULL, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+            waits = NULL, wake_at = NULL,
+            claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
             not_before = NULL, last_seq = last_seq + outcomes + 1, status_at = now, traceparent = answered.traceparent,
             log_bytes = log_bytes + bytes + octet_length(answer)
           FROM answered

@@ -1,5 +1,5 @@
--- Start executions under new, different ids. Returns the number of each call that was made, from 1. If an id is or was in
--- use, the kernel decides under the lock.
+-- Start executions under new, different ids. Returns the number of each call that was made, from 1. If an id is or was
+-- in use, the kernel decides under the lock.
 -- Locking: inserts in the order of the names, and waits for a transaction that inserts the same one.
 
 DO $$ BEGIN
@@ -24,12 +24,12 @@ BEGIN
     RETURN QUERY WITH inserted AS (
         INSERT INTO heads AS h (
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
-            workflow, code_version, queue, not_before, deadline_at, root, claims_without_progress, log_bytes, created_at,
-            status_at, traceparent, replay, delay_ms
+            workflow, code_version, queue, not_before, deadline_at, root, claims_without_progress, log_bytes,
+            created_at, status_at, traceparent, replay, delay_ms
         ) SELECT
             namespace, execution_id, incarnation, incarnation, 1, queue IS NULL, 0, 'pending', 1, false,
-            workflow, code_version, queue, now + delay_ms, now + timeout_ms, incarnation, 0, octet_length(payload), now,
-            now, traceparent, rules, delay_ms
+            workflow, code_version, queue, now + delay_ms, now + timeout_ms, incarnation, 0, octet_length(payload),
+            now, now, traceparent, rules, delay_ms
           FROM unnest(p_calls) AS given
          WHERE (SELECT head FROM heads WHERE namespace = given.namespace AND execution_id = given.execution_id) IS NULL
          ORDER BY namespace, execution_id
