@@ -29,7 +29,7 @@ from loom_event_store.overheard import OnWrite
 from loom_event_store.streams import open_stream, wants_stream
 from loom_servicekit.access.gate import admit_call, needs
 from loom_servicekit.bodies import BODY, JSON, may_wait, read_json
-from loom_servicekit.headers import read_only_header
+from loom_servicekit.headers import read_single_header
 from loom_servicekit.pieces import PiecewiseResponse
 from loom_servicekit.schemas import operation, responses_of, schema_of
 
@@ -86,8 +86,8 @@ def _endpoint(
             path,
             raw_path=request.scope["raw_path"],
             query=request.scope["query_string"],
-            key=read_only_header(request.scope, KEY_HEADER),
-            credential=read_only_header(request.scope, CREDENTIAL_HEADER) if path.credential_header else None,
+            key=read_single_header(request.scope, KEY_HEADER),
+            credential=read_single_header(request.scope, CREDENTIAL_HEADER) if path.credential_header else None,
             body=_read_body(request, path, limits),
             limits=limits,
         )

@@ -94,7 +94,7 @@ def _scope_of(blank: Scope, call: BatchedCall) -> Scope:
     if not call.path.isascii() or not path.startswith("/v1/") or path == BATCH_PATH:
         raise Invalid(f"{raw_path[:60]!a} can't be in a batch: write the percent-encoded path of a call")
     if len(call.method) > METHOD_CHARS or sum(map(len, call.headers.values())) > HEADERS_CHARS:
-        raise Invalid("the method or the headers of a call in the batch are too long")
+        raise Invalid("the method or the headers of a call are too long for a batch: send this call alone")
     headers = [*blank["headers"]]
     for name, value in call.headers.items():
         if (key := name.lower()) not in _OWN_HEADERS:
@@ -145,7 +145,7 @@ class _Responses(Response):
 
 async def _respond(app: ASGIApp, scope: Scope, receive: Receive) -> tuple[int, str]:
     """Return the status and body of the application's response."""
-    status, body = 500, bytearray()
+    status, body = 0, bytearray()
 
     async def send(message: Message) -> None:
         nonlocal status

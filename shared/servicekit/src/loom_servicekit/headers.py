@@ -24,7 +24,7 @@ def count_headers(scope: Scope, name: bytes) -> int:
     return [each for each, _ in scope["headers"]].count(name)
 
 
-def read_only_header(scope: Scope, name: str) -> str | None:
+def read_single_header(scope: Scope, name: str) -> str | None:
     """Return the value of a header, or None if it is missing. Raises Invalid if the request has it several times."""
     headers, key = read_headers(scope), name.lower().encode()
     if len(headers) < len(scope["headers"]) and (count := count_headers(scope, key)) > 1:

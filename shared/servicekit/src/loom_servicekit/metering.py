@@ -128,7 +128,7 @@ def _serve_prometheus(host: str, port: int, *, is_alone: bool) -> Iterator[list[
 
 
 def _feed_prometheus(metric: Histogram, registry: CollectorRegistry) -> None:
-    """Record durations with Prometheus' own client, which is several times faster than OpenTelemetry's SDK."""
+    """Record durations with Prometheus' own client, which is faster than OpenTelemetry's SDK."""
     import prometheus_client
 
     prometheus_client.disable_created_metrics()  # type: ignore[no-untyped-call]

@@ -19,7 +19,7 @@ class Room:
 
     async def take(self, size: int, *, patience_s: float) -> Share:
         """Hold `size` bytes until the share's `with` block ends. Raises Busy if there is no room in `patience_s`."""
-        if self._turn.locked() or self.held_bytes + size > self._room_bytes:
+        if self._turn.locked() or not self.fits(size):
             await self._wait_for(size, patience_s)
         self.held_bytes += size
         return Share(self, size)

@@ -31,7 +31,7 @@ RETRY_CAP_MS = 5_000
 ALONE_S = 60.0
 ECHOES_MS = 150
 """The pause between polls if no other process has published for ALONE_S. Reading its own hints back one by one would
-cost a process more than publishing them. The first hint of another process may be twice as late."""
+cost a process more than publishing them. The first hint of another process may wait for two pauses."""
 HEARD_MAX = 10_000  # if more of this process's hints are on their way, some are handled twice
 
 
