@@ -226,10 +226,11 @@ async def behind_pgbouncer(name: str, isolation: str) -> AsyncIterator[Subject]:
 async def postgres_pgbouncer(folder: Path) -> AsyncIterator[Subject]:
     """Yield a store whose server defaults to REPEATABLE READ, which its role must override.
 
-    It makes each call with the statement that calls share, as if others were waiting, too.
+    It makes each call with the statement that calls share, as if others were waiting, too. Calls for one execution
+    don't take turns, so they race in Postgres as those of several replicas do.
     """
     async with behind_pgbouncer("postgres-pgbouncer", "repeatable read") as subject:
-        with patch.object(frequent, "SHARED_FROM", 1):
+        with patch.object(frequent, "SHARED_FROM", 1), patch("loom_event_store.postgres.store.IN_TURN", ()):
             yield subject
 
 

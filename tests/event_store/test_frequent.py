@@ -7,13 +7,14 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
+from unittest.mock import patch
 
 import asyncpg
 import pytest
 
 from fixtures.event_stores import EventStoreDatabase, migrated_database
 from fixtures.postgres import Postgres
-from loom.errors import LoomError, Stale
+from loom.errors import Busy, LoomError, Stale
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
@@ -26,6 +27,7 @@ NAMESPACE = Namespace("n")
 LOCK = "SELECT 1 FROM event_store.heads WHERE execution_id = $1 FOR UPDATE"
 WAITING = "SELECT count(*) FROM pg_locks WHERE NOT granted"
 MANY = SPLIT_FROM
+POOL = 6
 
 
 @pytest.fixture
@@ -38,7 +40,7 @@ async def database(postgres: Postgres) -> AsyncIterator[EventStoreDatabase]:
 @pytest.fixture
 async def store(database: EventStoreDatabase) -> AsyncIterator[PostgresEventStore]:
     """Open a store that waits for a lock as long as a test holds it."""
-    store = await PostgresEventStore.open(f"{database.application}?lock_timeout=60s", size=6)
+    store = await PostgresEventStore.open(f"{database.application}?lock_timeout=60s", size=POOL)
     yield store
     await store.close()
 
@@ -153,20 +155,77 @@ async def test_a_locked_execution_delays_only_its_own_call(
     await asyncio.gather(*calls)
 
 
-async def test_messages_to_a_locked_execution_do_not_delay_others(
+async def test_messages_to_locked_executions_do_not_delay_others(
     store: PostgresEventStore, database: EventStoreDatabase
 ) -> None:
     """Single messages must not wait for the lock in the lanes, of which there are only two."""
-    busy, other = await own(store, 2)
+    *busy, other = await own(store, LANES + 1)
     waiting: list[asyncio.Future[c.Sent]] = []
-    async with locked(database, "e0") as connection, asyncio.timeout(10):
-        for number in range(LANES):
-            waiting.append(asyncio.ensure_future(store.ask(replace(send(busy), message_id=str(number)))))
+    async with locked(database, "e0") as connection, locked(database, "e1"), asyncio.timeout(10):
+        for number, owner in enumerate(busy):
+            waiting.append(asyncio.ensure_future(store.ask(send(owner))))
             await wait_for_a_waiting_session(connection, more_than=number)
 
         await store.ask(send(other))
 
     await asyncio.gather(*waiting)
+
+
+def repeat(call: Any, times: int) -> list[Any]:
+    """Return appends or messages that differ only in their keys."""
+    key = "message_id" if isinstance(call, c.Send) else "batch_id"
+    return [replace(call, **{key: str(number)}) for number in range(times)]
+
+
+@pytest.mark.parametrize("make", [append, send])
+async def test_many_calls_for_a_locked_execution_leave_the_pool_to_others(
+    make: Any, store: PostgresEventStore, database: EventStoreDatabase
+) -> None:
+    """Only the first one waits in Postgres."""
+    busy, other = await own(store, 2)
+    async with locked(database, "e0") as connection:
+        waiting = asyncio.gather(*map(store.ask, repeat(make(busy), 2 * POOL)))
+        await wait_for_a_waiting_session(connection)
+
+        await store.ask(make(other))
+
+        assert await connection.fetchval(WAITING) == 1
+    await waiting
+
+
+@pytest.mark.parametrize("make", [append, send])
+async def test_without_turns_one_execution_would_take_all_connections(
+    make: Any, store: PostgresEventStore, database: EventStoreDatabase, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Negative control."""
+    monkeypatch.setattr("loom_event_store.postgres.store.IN_TURN", ())
+    (busy,) = await own(store, 1)
+    async with locked(database, "e0") as connection, asyncio.timeout(10):
+        waiting = asyncio.gather(*map(store.ask, repeat(make(busy), 2 * POOL)))
+
+        await wait_for_a_waiting_session(connection, more_than=POOL - 1)
+
+    await waiting
+
+
+async def test_a_backlog_of_the_same_executions_still_shares_transactions(store: PostgresEventStore) -> None:
+    """Regression: the kernel decided each further append of an execution, so a backlog made the store much slower."""
+    appends = [each for owner in await own(store) for each in repeat(append(owner), 10)]
+
+    with patch.object(store, "_decide_on", side_effect=AssertionError("decided alone")):
+        made = await asyncio.gather(*map(store.ask, appends))
+
+    assert [each.last_seq for each in made] == [*range(2, 12)] * MANY
+
+
+async def test_calls_of_a_batch_that_got_no_connection_do_not_ask_for_one_each(store: PostgresEventStore) -> None:
+    """That would multiply the queue at a pool that is already full."""
+    owners = await own(store)
+
+    with patch.object(store._database, "_acquire", side_effect=Busy("the pool is full")) as acquire:
+        errors = await asyncio.gather(*map(store.ask, map(append, owners)), return_exceptions=True)
+
+    assert ({type(error) for error in errors}, acquire.call_count) == ({Busy}, 1)
 
 
 async def test_waiting_for_locks_would_delay_all(store: PostgresEventStore, database: EventStoreDatabase) -> None:
@@ -323,6 +382,20 @@ async def test_second_item_of_a_key_is_left_to_its_caller() -> None:
 
     writer.may_write.set()
     assert await asyncio.gather(*first, *waiting) == ["A", "B", "C"]
+
+
+async def test_item_that_has_waited_too_long_is_busy_and_never_written() -> None:
+    """Otherwise new calls would wait behind a backlog that nobody waits for any more."""
+    writer = Writer()
+    writer.may_write.set()
+    batches = Batches(writer.write, wait_s=0)
+
+    first, late = await add_all(batches, ["a", "b"], size=BYTES_MAX)
+
+    with pytest.raises(Busy):
+        await late
+    assert [await first, await batches.add("c", "c", 1)] == ["A", "C"]
+    assert writer.batches == [["a"], ["c"]]
 
 
 async def test_cancelled_caller_does_not_stop_the_batch() -> None:

@@ -6,8 +6,10 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable, Hashable, Sequence
 from dataclasses import dataclass
-from itertools import islice
+from itertools import islice, takewhile
 from typing import Generic, TypeVar
+
+from loom.errors import Busy
 
 LANES = 2
 """The greatest number of batches in progress. New items wait for one of them to end."""
@@ -18,6 +20,8 @@ SPLIT_FROM = 32
 """If more items wait, a batch takes this many, or half of all. Their responses are sent while the rest is written."""
 ITEMS_MAX = 64
 BYTES_MAX = 256 * 1024
+QUEUED_S = 4.0
+"""The longest wait for a batch, and for the turn of an execution. Together they are shorter than a client's timeout."""
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -27,6 +31,7 @@ R = TypeVar("R")
 class _Entry(Generic[T, R]):
     item: T
     size: int
+    added_at: float
     result: asyncio.Future[R | None]
 
 
@@ -36,8 +41,10 @@ class Batches(Generic[T, R]):
     An item never waits for more to come, only for batches in progress. If `write` fails, it fails for the whole batch.
     """
 
-    def __init__(self, write: Callable[[Sequence[T]], Awaitable[Sequence[R | None]]]) -> None:
+    def __init__(self, write: Callable[[Sequence[T]], Awaitable[Sequence[R | None]]], wait_s: float = QUEUED_S) -> None:
         self._write = write
+        self._wait_s = wait_s
+        self._loop = asyncio.get_running_loop()
         self._waiting: dict[Hashable, _Entry[T, R]] = {}
         self._lanes: dict[asyncio.Task[None] | None, float] = {}  # each with the time when its batch began
         self._patience: asyncio.TimerHandle | None = None
@@ -45,11 +52,12 @@ class Batches(Generic[T, R]):
     async def add(self, key: Hashable, item: T, size: int) -> R | None:
         """Write the item with the next batch, even if the caller is cancelled meanwhile. `size`: in bytes.
 
-        A batch has one item for each key. If another one waits already, return None at once.
+        A batch has one item for each key. If another one waits already, return None at once. Raises Busy if a batch
+        ends and the item has waited for `wait_s`. It is then never written.
         """
         if key in self._waiting:
             return None
-        entry: _Entry[T, R] = _Entry(item, size, asyncio.get_running_loop().create_future())
+        entry: _Entry[T, R] = _Entry(item, size, time.monotonic(), self._loop.create_future())
         self._waiting[key] = entry
         if not self._lanes or len(self._waiting) > ITEMS_MAX:
             self._open_lane()
@@ -68,7 +76,7 @@ class Batches(Generic[T, R]):
             self._patience = None
         if self._waiting and self._lanes:
             left_s = min(self._lanes.values()) + PATIENCE_S - time.monotonic()
-            self._patience = asyncio.get_running_loop().call_later(max(0, left_s), self._open_lane)
+            self._patience = self._loop.call_later(max(0, left_s), self._open_lane)
 
     async def _run_lane(self) -> None:
         lane = asyncio.current_task()
@@ -76,6 +84,7 @@ class Batches(Generic[T, R]):
             while self._waiting:
                 self._lanes[lane] = time.monotonic()
                 await self._write_next()
+                self._refuse_overdue()
                 if len(self._lanes) > 1 and len(self._waiting) <= ITEMS_MAX:
                     break  # the other lane goes on
         finally:  # not in a callback of the task: until that runs, new items would wait for a lane that has ended
@@ -92,7 +101,15 @@ class Batches(Generic[T, R]):
                 if not entry.result.cancelled():
                     entry.result.set_exception(error)
         else:  # callers continue after the next statement has left, so that the database works meanwhile
-            asyncio.get_running_loop().call_soon(_set_results, [*zip(batch, results, strict=True)])
+            self._loop.call_soon(_set_results, [*zip(batch, results, strict=True)])
+
+    def _refuse_overdue(self) -> None:
+        """Shorten a backlog, so that new calls don't wait behind calls whose clients have given up."""
+        overdue_at = time.monotonic() - self._wait_s
+        for key, entry in list(takewhile(lambda pair: pair[1].added_at <= overdue_at, self._waiting.items())):
+            del self._waiting[key]
+            if not entry.result.cancelled():
+                entry.result.set_exception(Busy(f"the database was busy for more than {self._wait_s:g} s: try again"))
 
     def _take_batch(self) -> list[_Entry[T, R]]:
         batch: list[_Entry[T, R]] = []

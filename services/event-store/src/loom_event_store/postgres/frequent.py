@@ -84,7 +84,7 @@ class FrequentCalls:
         try:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))
         except (Busy, asyncpg.PostgresError) as error:
-            if len(calls) == 1 and isinstance(error, Busy):
+            if isinstance(error, Busy) and (len(calls) == 1 or not runs):  # a full pool has no room for single calls
                 raise
             return [None] * len(calls)  # nothing was written; the kernel decides each call on its own
         if runs == 1 and None in made:  # otherwise, a run of unknown outcome may have used them

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from functools import partial
 from random import Random, SystemRandom
 from typing import Any, TypeVar
 
@@ -19,6 +20,7 @@ from loom.kernel.limits import Limits
 from loom_event_store import rows
 from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
 from loom_event_store.levels import Levels, count_from, levels_from
+from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
 from loom_event_store.postgres.claims import claim_runnable, free_expired
@@ -26,6 +28,7 @@ from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
 from loom_event_store.postgres.shared_reads import SharedReads
 from loom_event_store.postgres.statements import Statements
+from loom_event_store.postgres.turns import Turns
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
 from loom_event_store.postgres.view import PostgresView, Unread
 from loom_event_store.sql_store import SqlEventStore
@@ -38,6 +41,9 @@ POLL_BYTES = 2_600
 ONE_STATEMENT = frozenset({c.ReadHead, c.ListExecutions, c.CountExecutions, c.ListNamespaces, c.ReadLeaderLease})
 """Queries of one statement. It sees one snapshot anyway, so they save the round trips of a transaction."""
 
+IN_TURN = (c.Append, c.Send)
+"""Calls of which one execution may get many at once. At its lock, they would take all connections of the pool."""
+
 A = TypeVar("A")
 
 
@@ -45,7 +51,7 @@ class PostgresEventStore(SqlEventStore):
     """`EventStore`, `Outbox` and `TestHook` in Postgres. Any number of processes can share the database.
 
     A write that waits for a lock longer than the role's `lock_timeout` raises Busy, a resume ResumeContended. If you
-    cancel a call, it still runs to its end. Make the call again to learn its outcome.
+    cancel a call, it may still take effect. Make the call again to learn its outcome.
     """
 
     def __init__(self, database: Database, *, limits: Limits | None = None, rng: Random | None = None) -> None:
@@ -53,6 +59,7 @@ class PostgresEventStore(SqlEventStore):
         self._database = database
         self._incarnations = Incarnations(rng or SystemRandom())
         self._frequent = FrequentCalls(database, self._limits, self._incarnations)
+        self._turns = Turns(QUEUED_S)
         self._reads = SharedReads(database, self._limits)
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue
 
@@ -73,17 +80,23 @@ class PostgresEventStore(SqlEventStore):
         return cls(await open_pool(url, pooler=pooler, size=size), limits=limits, rng=rng)
 
     async def close(self) -> None:
-        """Finish the calls in progress, then close the connections."""
+        """Finish the statements in progress, then close the connections. Queued calls raise StoreUnavailable."""
         if self._records:
             await asyncio.wait(self._records)
         await self._database.close()
 
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
         """Decide a call. If the connection is lost, make it again, provided that the store recognises the retry."""
-        answer = await self._frequent.make(call)
-        if answer is not None:
-            return Change((), answer)
-        return await self._database.run(lambda connection: self._decide_on(connection, call), again=is_recognised(call))
+        turn = (type(call), call.namespace, call.execution_id) if isinstance(call, IN_TURN) else None
+        if turn:
+            await self._turns.take(turn)
+        try:
+            if (answer := await self._frequent.make(call)) is not None:
+                return Change((), answer)
+            return await self._database.run(partial(self._decide_on, call=call), again=is_recognised(call))
+        finally:
+            if turn:
+                self._turns.end(turn)
 
     async def _decide_on(self, connection: Connection, call: c.Call[Any]) -> Change | Refusal:
         if isinstance(call, c.ClaimRunnable):
