@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import AsyncIterator
 from typing import Any
 
@@ -14,11 +15,12 @@ from fixtures.postgres import Postgres
 from loom_event_store.postgres.statements import STATEMENTS
 
 ROOM = 2  # allowed growth in pages for the same list, since the indexes of large tables are deeper
+READS_OTHERS = re.compile("Rows Removed by Filter: [1-9]")
 HEADS = """
 INSERT INTO event_store.heads (
     namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail, workflow,
     code_version, root, claims_without_progress, log_bytes, created_at, status_at
-) SELECT 'n', 'e' || number, number, number, 1, false, 0, $1, 1, false, $2, '0', number, 0, 0, 0, 0
+) SELECT 'n', md5(number::text), number, number, 1, false, 0, $1, 1, false, $2, '0', number, 0, 0, 0, 0
     FROM generate_series($3::bigint, $4::bigint) AS number
 """
 METAS = """
@@ -79,3 +81,18 @@ async def test_cost_grows_without_the_indexes(connection: asyncpg.Connection) ->
 
     assert many["a rare status"] > 10 * few["a rare status"]
     assert many["counts"] > 10 * few["counts"]
+
+
+async def test_list_by_prefix_skips_the_rows_of_other_executions(connection: asyncpg.Connection) -> None:
+    """The index has the ids. The negative control is an index without them."""
+    await connection.execute(HEADS, "completed", "w", 101, 30_000)
+    await connection.execute("ANALYZE event_store.heads")
+    lists = STATEMENTS["executions"]
+    page = dict.fromkeys(lists.names) | {"namespace": "n", "before": 2**62, "limit": 10, "id_prefix": "5"}
+    explain = (f"EXPLAIN (ANALYZE, FORMAT YAML) {lists.text}", *lists.bind(page))
+
+    assert not READS_OTHERS.search(await connection.fetchval(*explain))
+
+    await connection.execute("DROP INDEX event_store.heads_by_status")
+    await connection.execute("CREATE INDEX ON event_store.heads (namespace, status, (-head)) WHERE head > 0")
+    assert READS_OTHERS.search(await connection.fetchval(*explain))

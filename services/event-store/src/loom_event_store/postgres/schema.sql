@@ -60,7 +60,7 @@ CREATE TABLE event_store.heads (
 -- Don't index columns that every append or renewal changes: this would prevent heap-only updates (see fillfactor).
 -- list_executions, count_executions. `head > 0` is always true: it keeps these indexes out of the plans of statements
 -- that look for one execution, which may have been made when the table was empty (H56)
-CREATE INDEX heads_by_status ON event_store.heads (namespace, status, (-head)) WHERE head > 0;
+CREATE INDEX heads_by_status ON event_store.heads (namespace, status, (-head), execution_id) WHERE head > 0;
 CREATE INDEX heads_by_workflow ON event_store.heads (namespace, workflow, status, (-head)) WHERE head > 0;
 -- list_needs: by queue, the longest wait first
 CREATE INDEX heads_runnable ON event_store.heads (namespace, queue, status_at, head)

@@ -59,6 +59,7 @@ SELECT * FROM own.heads WHERE head IN (
 
 -- name: executions
 -- newest first; every filter is null or a value. Reads the newest of each status, then the newest of these.
+-- All characters of ids are below 127. Postgres estimates the rows of a range much better than those of `starts_with`.
 SELECT found.* FROM unnest(coalesce(:statuses::text[], ARRAY[
     'pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted'
 ])) AS wanted (status)
@@ -66,7 +67,7 @@ SELECT found.* FROM unnest(coalesce(:statuses::text[], ARRAY[
     SELECT * FROM own.heads
      WHERE namespace = :namespace AND status = wanted.status AND head > 0 AND -head > -:before::bigint
        AND (:workflow::text IS NULL OR workflow = :workflow)
-       AND (:id_prefix::text IS NULL OR starts_with(execution_id, :id_prefix))
+       AND (:id_prefix::text IS NULL OR execution_id >= :id_prefix AND execution_id < :id_prefix || chr(127))
        AND (:ended_before::bigint IS NULL
             OR ended_at < :ended_before AND status IN ('completed', 'failed', 'cancelled', 'continued'))
      ORDER BY -head LIMIT :limit
