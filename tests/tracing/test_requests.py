@@ -6,7 +6,7 @@ from typing import Any
 
 import httpx
 import pytest
-from opentelemetry.trace import SpanKind, StatusCode
+from opentelemetry.trace import SpanKind, StatusCode, get_tracer
 
 from fixtures.over_httpx import OverHttpx
 from fixtures.ports import keepable_ports
@@ -23,6 +23,7 @@ from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.deferred_spans import DeferredSpans
 
 SHOP = Namespace("shop")
 START = "POST /v1/namespaces/{namespace}/executions"
@@ -245,13 +246,15 @@ async def test_a_service_records_its_share_of_new_traces(
     spans: Spans, caller: httpx.AsyncClient, store: HttpEventStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It decides without the SDK. The execution keeps the decision either way, so that workers follow it."""
-    monkeypatch.setattr(tracing, "_ratio", 0.5)
+    deferred = DeferredSpans(get_tracer("loom"))
+    monkeypatch.setattr(tracing, "_sampling", tracing.Sampling(0.5, deferred.start))
     monkeypatch.setattr(tracing, "_rng", Random(1))
 
     for number in range(40):
         start = {"execution_id": f"e{number}", "workflow": "w"}
         await caller.post("/v1/namespaces/shop/executions", json=start, headers={"Idempotency-Key": "k"})
 
+    deferred.flush()
     kept = {head.traceparent or "" for head in (await store.ask(c.ListExecutions(namespace=SHOP))).items}
     recorded = {tracing.trace_of(text) for text in kept if not tracing._is_unsampled(text)}
     assert len(kept) == 40

@@ -7,7 +7,7 @@ Health checks, polls, renewals, leader leases, heartbeats and reads outside any 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import Token as Reset
 from dataclasses import dataclass
@@ -55,7 +55,7 @@ DECIDED: Final = TraceState([(OURS, "1")])
 """The `tracestate` of a trace that began in Loom."""
 
 CHOSEN: Final = context.create_key("loom-chosen")
-"""The key in a context that tells Loom's sampler to record the trace that begins there, see `set_ratio`."""
+"""The key in a context that tells Loom's sampler to record the trace that begins there, see `set_sampling`."""
 
 LENGTH: Final = "loom-length"
 """The entry in `tracestate` with the length of the trace along the starts that led to a request."""
@@ -68,12 +68,13 @@ _DECIDED_TEXT = DECIDED.to_header()
 _is_unsampled = re.compile(r"00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-0[02]").fullmatch
 _NO_SPAN = nullcontext(trace.INVALID_SPAN)
 _NO_CONTEXT = Context()
+_CHOSEN_CONTEXT = Context({CHOSEN: True})
 _LENGTH_FORM = re.compile(r"([0-9]{1,9})\.([0-9]{1,15})")
 _TRACER = trace.get_tracer("loom")
 _NONE: Sequence[tuple[str, str | None]] = ()
 _TALLY = context.create_key("loom-tally")
 _threshold_ms = CONTINUE_MS
-_ratio: float | None = None
+_sampling: Sampling | None = None
 _rng = Random()
 
 
@@ -142,7 +143,7 @@ def _headers(template: str) -> dict[str, str]:
 
 def is_on() -> bool:
     """Return whether this process has an OpenTelemetry SDK. Without one, spans are not recorded."""
-    return _ratio is not None or type(trace.get_tracer_provider()) is not trace.ProxyTracerProvider
+    return _sampling is not None or type(trace.get_tracer_provider()) is not trace.ProxyTracerProvider
 
 
 def set_threshold(continue_ms: int) -> None:
@@ -151,13 +152,21 @@ def set_threshold(continue_ms: int) -> None:
     _threshold_ms = continue_ms
 
 
-def set_ratio(ratio: float | None) -> None:
-    """Record this share of the traces that requests begin, without asking the SDK about the others.
+@dataclass(frozen=True, slots=True)
+class Sampling:
+    """The share of new traces to record, and the function that starts the span of a request in a recorded trace."""
 
-    Only for processes with Loom's sampler. With None, the SDK decides.
+    ratio: float
+    start_span: Callable[[str, Context, Sequence[Link]], Span]
+
+
+def set_sampling(sampling: Sampling | None) -> None:
+    """Decide which requests to record without asking the SDK. Only for processes with Loom's sampler.
+
+    With None, the SDK decides.
     """
-    global _ratio
-    _ratio = ratio
+    global _sampling
+    _sampling = sampling
 
 
 def threshold_ms() -> int:
@@ -357,9 +366,9 @@ def _request(method: str, template: str) -> Iterator[dict[str, str]]:
 
 
 @lru_cache(maxsize=1024)  # the requests of a trace that isn't recorded all have the same headers
-def _read_caller(traceparent: bytes | None, tracestate: bytes | None) -> tuple[Context, Span]:
+def _read_caller(traceparent: bytes, tracestate: bytes | None) -> tuple[Context, Span]:
     """Return the caller's trace context, and its span."""
-    parent, state = (traceparent or b"").decode("latin-1"), (tracestate or b"").decode("latin-1")
+    parent, state = traceparent.decode("latin-1"), (tracestate or b"").decode("latin-1")
     if state == _DECIDED_TEXT:
         within = _child_context(parent)
     else:
@@ -378,22 +387,28 @@ def server_request(
     """
     if not is_on() or _is_silent(method, path):
         return nullcontext()
+    if traceparent is None:
+        return _begin_trace(method, ())
     within, span = _read_caller(traceparent, tracestate)
-    if traceparent is not None and _is_dropped(span):
+    if _is_dropped(span):
         return _CurrentContext(within)
     caller = span.get_span_context()
-    if caller.trace_flags.sampled:
-        return _CurrentSpan(_TRACER.start_span(method, within, SpanKind.SERVER, {"http.request.method": method}))
-    return nullcontext() if method == "GET" else _begin_trace(method, caller)
+    if not caller.trace_flags.sampled:
+        return _begin_trace(method, [Link(caller, {LINK: "caller"})] if caller.is_valid else ())
+    if _sampling is not None and OURS in caller.trace_state:
+        return _CurrentSpan(_sampling.start_span(method, within, ()))
+    return _CurrentSpan(_TRACER.start_span(method, within, SpanKind.SERVER))
 
 
-def _begin_trace(method: str, caller: SpanContext) -> AbstractContextManager[Span | None]:
-    if _ratio is not None and _rng.random() >= _ratio:
-        ids = _rng.getrandbits(192).to_bytes(24).hex("-", -16)  # of the trace and the span
-        return _CurrentContext(trace.set_span_in_context(_Unrecorded(f"00-{ids}-00"), _NO_CONTEXT))
-    within = context.set_value(CHOSEN, _ratio is not None, _NO_CONTEXT)
-    links = [Link(caller, {LINK: "caller"})] if caller.is_valid else []
-    return _CurrentSpan(_TRACER.start_span(method, within, SpanKind.SERVER, {"http.request.method": method}, links))
+def _begin_trace(method: str, links: Sequence[Link]) -> AbstractContextManager[Span | None]:
+    if method == "GET":
+        return nullcontext()
+    if _sampling is None:
+        return _CurrentSpan(_TRACER.start_span(method, _NO_CONTEXT, SpanKind.SERVER, links=links))
+    if _rng.random() < _sampling.ratio:
+        return _CurrentSpan(_sampling.start_span(method, _CHOSEN_CONTEXT, links))
+    ids = _rng.getrandbits(192).to_bytes(24).hex("-", -16)  # of the trace and the span
+    return _CurrentContext(trace.set_span_in_context(_Unrecorded(f"00-{ids}-00"), _NO_CONTEXT))
 
 
 class _CurrentContext:
@@ -412,7 +427,7 @@ class _CurrentContext:
 def annotate_response(span: Span, method: str, template: str, status: int, named: Mapping[str, Any]) -> None:
     """Name a request's span after the template of its path, and add the status of the response."""
     span.update_name(f"{method} {template}")
-    span.set_attributes({"http.route": template, "http.response.status_code": status})
+    span.set_attributes({"http.request.method": method, "http.route": template, "http.response.status_code": status})
     if "execution_id" in named:
         span.set_attributes({NAMESPACE: named["namespace"], EXECUTION: named["execution_id"]})
     if status == 500:
