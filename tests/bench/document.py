@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import os
+import platform
 import re
 import subprocess
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
+
+from bench.peers.machine import describe_cpu
 
 ROOT = Path(__file__).resolve().parents[2]
 DOCUMENT = ROOT / "docs" / "benchmarks.md"
@@ -26,11 +29,14 @@ def write_sections(texts: Mapping[str, str], document: Path = DOCUMENT) -> None:
 
 
 def describe_run() -> str:
-    """Return a sentence with the date, the commit and the load of a run that begins now."""
+    """Return the date, the commit, the load and the machine of a run that begins now."""
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=ROOT, capture_output=True, text=True).stdout
     load = os.getloadavg()[0]
     busy = "\nOther programs kept the machine busy, so the rates are too low." if load > QUIET_LOAD else ""
-    return f"Measured on {time.strftime('%Y-%m-%d')} at commit {commit.strip()}. Load before the run: {load:.1f}.{busy}"
+    return (
+        f"Measured on {time.strftime('%Y-%m-%d')} at commit {commit.strip()}. Load before the run: {load:.1f}.\n"
+        f"Python {platform.python_version()} on {describe_cpu()}.{busy}"
+    )
 
 
 def format_table(heads: Sequence[str], rows: Iterable[Iterable[str]]) -> str:

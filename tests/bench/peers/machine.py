@@ -27,7 +27,7 @@ def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
         "date": time.strftime("%Y-%m-%d", time.gmtime()),
         "command": f"`make bench-peers{options}`",
         "commit": _run("git", "-C", str(ROOT), "rev-parse", "--short", "HEAD"),
-        "CPU": f"{os.cpu_count()} cores, {_find('/proc/cpuinfo', 'model name') or platform.machine()}",
+        "CPU": describe_cpu(),
         "memory": f"{int(_find('/proc/meminfo', 'MemTotal').split()[0]) / 2**20:.0f} GiB",
         "fdatasync of 8 KiB": f"{measure_sync_ms(folder):.2f} ms (median)",
         LOAD: f"{os.getloadavg()[0]:.1f}",
@@ -36,6 +36,11 @@ def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
         "Postgres": re.sub(r"^\D+| .*", "", _run(locate("postgres"), "--version")),
         "other systems": ", ".join([*_list_peers(), _find_restate()]),
     }
+
+
+def describe_cpu() -> str:
+    """Return the number of cores and their model."""
+    return f"{os.cpu_count()} cores, {_find('/proc/cpuinfo', 'model name') or platform.machine()}"
 
 
 def measure_sync_ms(folder: Path) -> float:

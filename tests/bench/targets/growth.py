@@ -7,6 +7,7 @@ writes whole pages. A full run writes its table into docs/benchmarks.md.
 from __future__ import annotations
 
 import argparse
+import math
 import random
 import sys
 import time
@@ -31,7 +32,7 @@ ABOUT = """### With 10 million events
 
 `make bench-growth` compares a store with 500,000 executions and one with 5,000. Each execution has 20 events."""
 
-SETTINGS = {**DURABLE, "wal_compression": "on", "max_wal_size": "8GB"}
+SETTINGS = {**DURABLE, "wal_compression": "lz4", "max_wal_size": "8GB"}  # as docs/operating.md recommends
 SHARE = 100
 FEW = 2_000
 RARE = 4  # the small store has enough rare executions for such a page, so both stores return as many rows
@@ -82,15 +83,16 @@ async def measure_appends(bench: Bench, name: str, filled: FilledStore) -> None:
             took += await append_for(filled.store, owners, 64, bench.seconds)
 
 
-async def measure_queries(bench: Bench, name: str, filled: FilledStore) -> None:
-    """Measure the least time of each query."""
+async def measure_queries(bench: Bench, stores: dict[str, FilledStore]) -> None:
+    """Measure the least time of each query. The stores take turns, so that a noisy machine affects them alike."""
     for about, query in QUERIES.items():
-        took = []
-        for _ in range(TRIES):
+        least = dict.fromkeys(stores, math.inf)
+        for name in [*stores] * TRIES:
             began = time.perf_counter()
-            await filled.store.ask(query)
-            took.append(time.perf_counter() - began)
-        bench.add(f"ms to {about}, {name}", min(took) * 1000)
+            await stores[name].store.ask(query)
+            least[name] = min(least[name], time.perf_counter() - began)
+        for name, seconds in least.items():
+            bench.add(f"ms to {about}, {name}", seconds * 1000)
 
 
 async def measure(bench: Bench, executions: int, rounds: int) -> None:
@@ -102,8 +104,8 @@ async def measure(bench: Bench, executions: int, rounds: int) -> None:
             stores[name] = await opened.enter_async_context(filled_store(bench.server, size))
         for number in range(rounds):
             print(f"round {number + 1} of {rounds}", file=sys.stderr)
+            await measure_queries(bench, stores)
             for name, filled in stores.items():
-                await measure_queries(bench, name, filled)
                 await measure_appends(bench, name, filled)
 
 
