@@ -6,6 +6,7 @@ import re
 import time
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from fastapi import APIRouter
@@ -32,6 +33,7 @@ from loom_servicekit.bodies import BODY, JSON, may_wait, read_json
 from loom_servicekit.headers import read_single_header
 from loom_servicekit.pieces import PiecewiseResponse
 from loom_servicekit.schemas import operation, responses_of, schema_of
+from loom_servicekit.stages import Stage
 
 ANSWERING = {c.Append: "no", c.AppendBatch: "no", c.Park: "no", c.Resume: "yes"}
 """The calls measured as appends, and whether they end a park."""
@@ -80,17 +82,10 @@ def _endpoint(
     path: Path, limits: Limits, perform: Perform, polls: LongPolls
 ) -> Callable[[Request], Awaitable[Response]]:
     """Return the handler of a route. It reads and decodes the request; the store checks whether the call is valid."""
+    decoding = Stage(partial(_decode, path, limits))
 
     async def endpoint(request: Request) -> Response:
-        call = read_call(
-            path,
-            raw_path=request.scope["raw_path"],
-            query=request.scope["query_string"],
-            key=read_single_header(request.scope, KEY_HEADER),
-            credential=read_single_header(request.scope, CREDENTIAL_HEADER) if path.credential_header else None,
-            body=_read_body(request, path, limits),
-            limits=limits,
-        )
+        call = await decoding.add(request)
         admit_call(request, call)
         tracing.annotate_call(call)
         if path.long_poll and wants_stream(call, request):
@@ -102,6 +97,18 @@ def _endpoint(
 
     endpoint.__name__ = path.name
     return needs(path.scope, anywhere=path.anywhere)(endpoint)
+
+
+def _decode(path: Path, limits: Limits, request: Request) -> Any:
+    return read_call(
+        path,
+        raw_path=request.scope["raw_path"],
+        query=request.scope["query_string"],
+        key=read_single_header(request.scope, KEY_HEADER),
+        credential=read_single_header(request.scope, CREDENTIAL_HEADER) if path.credential_header else None,
+        body=_read_body(request, path, limits),
+        limits=limits,
+    )
 
 
 def _read_body(request: Request, path: Path, limits: Limits) -> bytes:
@@ -135,7 +142,7 @@ def _perform(path: Path, store: EventStore, polls: LongPolls, on_write: OnWrite)
             metrics.CONTENDED.add(operation=path.name)
             raise
         if path.call in ANSWERING:
-            metrics.APPEND.record(time.perf_counter() - began_at, answering=ANSWERING[path.call])
+            metrics.APPEND.series_of(ANSWERING[path.call])(time.perf_counter() - began_at)
         on_write(call, answer)
         return answer
 

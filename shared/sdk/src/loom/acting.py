@@ -9,7 +9,8 @@ _actor: ContextVar[str | None] = ContextVar("actor", default=None)
 
 def set_operator(name: str | None) -> None:
     """Set the name for the rest of the current task."""
-    _actor.set(name)
+    if name != _actor.get():  # reading is much faster, and few calls have an operator
+        _actor.set(name)
 
 
 def current_operator() -> str | None:

@@ -147,8 +147,10 @@ class Histogram(Metric):
 
     def feed(self, open_series: Callable[[tuple[str, ...]], Recorder]) -> None:
         """From now on, pass each duration to the recorder that `open_series` returns for the values of its labels."""
-        self._recorder_of = lru_cache(SERIES_CACHED)(lambda **labels: open_series(self._bound(**labels)))
+        self.series_of: Callable[..., Recorder] = lru_cache(SERIES_CACHED)(
+            lambda *values: open_series(self._bound(**dict(zip(self.labels, values, strict=False))))
+        )
 
     def record(self, seconds: float, /, **labels: str) -> None:
-        """Add one duration to the series of these labels."""
-        self._recorder_of(**labels)(seconds)
+        """Add one duration to the series of these labels. `series_of(*values)(seconds)` does the same, faster."""
+        self.series_of(*self._values_of(**labels))(seconds)

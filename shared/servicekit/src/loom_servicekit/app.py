@@ -27,8 +27,9 @@ from loom_servicekit import batches
 from loom_servicekit.access.cookies import PlainCookies
 from loom_servicekit.access.gate import SCHEME, Gate, document_needs, needs
 from loom_servicekit.bodies import BODIES_BYTES, BodyLimit
-from loom_servicekit.connections import ClosingResponses, wait_for_clients
+from loom_servicekit.connections import close_after_responses, wait_for_clients
 from loom_servicekit.hosts import LoopbackHosts, is_loopback
+from loom_servicekit.packets import JoiningProtocol
 from loom_servicekit.pages import assets, login, reference
 from loom_servicekit.problems import add_problem_handlers
 from loom_servicekit.request_telemetry import RequestTelemetry
@@ -135,9 +136,10 @@ class _Application(FastAPI):
             app = make(app, *args, **options)
         return app
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Any:
+        """Return the coroutine instead of awaiting it, which saves a frame each time that a request continues."""
         scope["app"] = self
-        await self._front(scope, receive, send)
+        return self._front(scope, receive, send)
 
 
 def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate | None = None) -> FastAPI:
@@ -178,7 +180,6 @@ def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate |
         knows=None if gate is None else gate.knows,
     )
     app.add_middleware(RequestTelemetry)
-    app.add_middleware(ClosingResponses, is_stopping=lambda: life.stopping)
     return app
 
 
@@ -190,6 +191,8 @@ def server(app: FastAPI, *, host: str, port: int, log_level: str = "warning") ->
         app,
         host=host,
         port=port,
+        interface="asgi3",  # uvicorn only detects this if `__call__` is async
+        http=JoiningProtocol,
         log_level=log_level,
         log_config=None,  # use the log of this process
         access_log=False,
@@ -245,6 +248,7 @@ class Server(uvicorn.Server):
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         app = self.config.app
         assert isinstance(app, FastAPI)
+        close_after_responses(self.server_state)
         stopping = asyncio.create_task(app.state.life.stop())
         for listener in self.servers:
             listener.close()

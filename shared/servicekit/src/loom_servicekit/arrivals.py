@@ -27,7 +27,7 @@ class Arrivals:
             loop.call_at(deadline, self._cancel_late, loop)
 
     def __exit__(self, kind: object, error: object, traceback: object) -> None:
-        task = asyncio.current_task()
+        task = asyncio.current_task(self._timer_loop)  # in Python 3.11, finding the loop takes a system call
         assert task is not None
         is_late = self._deadlines.pop(task, None) is None
         if is_late and task.uncancel() == 0 and kind is asyncio.CancelledError:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections.abc import Awaitable, Callable, Mapping
-from functools import partial
+from dataclasses import dataclass
 
 from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
@@ -27,7 +27,7 @@ LINGER_BYTES = 64 << 20
 LINGER_S = 2.0
 JSON = b"application/json"
 BODY = "loom.body"  # the key of the whole body in the scope of a request
-_SET_ASIDE = "loom.set_aside"
+_COUNTED = "loom.counted"
 
 Knows = Callable[[Scope], Awaitable[bool]]
 """Returns whether a request has a valid key in its headers."""
@@ -44,8 +44,8 @@ def read_json(request: Request) -> bytes:
 
 def may_wait(request: Request) -> bool:
     """Return whether there is room for the request to wait. If so, its body no longer takes room from others."""
-    set_aside: Callable[[], bool] = request.scope[_SET_ASIDE]
-    return set_aside()
+    body: _Body = request.scope[_COUNTED]
+    return body.set_aside()
 
 
 class BodyLimit:
@@ -79,27 +79,30 @@ class BodyLimit:
         self._arrivals = Arrivals(arrival_s)
 
     def __call__(self, scope: Scope, receive: Receive, send: Send) -> Awaitable[None]:
-        if scope["type"] != "http" or _SET_ASIDE in scope:  # a call in a batch, whose bodies are already counted
+        if scope["type"] != "http" or _COUNTED in scope:  # a call in a batch, whose bodies are already counted
             return self._app(scope, receive, send)
         return self._pass_on(scope, receive, send)
 
     async def _pass_on(self, scope: Scope, receive: Receive, send: Send) -> None:
-        incoming, headers = _Incoming(receive), read_headers(scope)
+        body = scope[_COUNTED] = _Body(receive, self._waiting)
         try:
-            size = self._read_length(headers)
+            size = self._read_length(read_headers(scope))
+            if size and self._knows is not None and not await self._knows(scope):
+                size = _admit_stranger(size)
             room = self._small if size <= SMALL_BYTES else self._large
-            is_known = not size or self._knows is None or await self._knows(scope)
-            if not is_known and size > STRANGER_BYTES:
-                raise Unauthenticated("a request with a body needs a key: send `Authorization: Bearer KEY`")
-            with await room.take(size if is_known else 0, patience_s=self._patience_s) as share:
-                scope[_SET_ASIDE] = partial(share.move_to, self._waiting)
-                body = scope[BODY] = await self._read(incoming)
-                if body is not None:
-                    await self._app(scope, replay(body, receive), send)
+            if not room.take_if_free(size):
+                await room.take(size, patience_s=self._patience_s)
+            body.room, body.size = room, size
+            data = scope[BODY] = await self._read(body)
+            if data is not None:
+                await self._app(scope, replay(data, receive), send)
         except LoomError as error:  # raised above: the application turns its own errors into responses
-            await _refuse(error, scope, incoming, send)
+            body.free()
+            await _refuse(error, scope, body, send)
         finally:
+            body.free()
             scope.pop(BODY, None)  # the server keeps the scope while the connection is idle
+            del scope[_COUNTED]
 
     def _read_length(self, headers: Mapping[bytes, bytes]) -> int:
         """Return the length of the body, or the maximum if the headers don't contain it.
@@ -112,21 +115,22 @@ class BodyLimit:
             raise Invalid("the request has the headers Content-Length and Transfer-Encoding: send only one of them")
         return self._body_bytes
 
-    async def _read(self, incoming: _Incoming) -> bytes | None:
+    async def _read(self, body: _Body) -> bytes | None:
         """Return the whole body, or None if the client disconnected."""
-        body = bytearray()
+        data = bytearray()
         try:
             with self._arrivals:
-                while incoming.more:
-                    message = await incoming.receive()
+                while body.more:
+                    message = await body.receive()
                     if message["type"] == "http.disconnect":
                         return None
-                    body += message.get("body", b"")
-                    self._check(len(body))
-            return bytes(body)
+                    data += message.get("body", b"")
+                    body.more = message.get("more_body", False)
+                    self._check(len(data))
+            return bytes(data)
         except TimeoutError:
             limit_s = self._arrivals.limit_s
-            raise RequestTimeout(f"only {len(body)} bytes of the body arrived within {limit_s:g} s") from None
+            raise RequestTimeout(f"only {len(data)} bytes of the body arrived within {limit_s:g} s") from None
 
     def _check(self, size: int) -> int:
         if size > self._body_bytes:
@@ -134,27 +138,43 @@ class BodyLimit:
         return size
 
 
-class _Incoming:
-    """A request that is being received. `more`: a part of its body is still to come."""
+@dataclass(slots=True)
+class _Body:
+    """The body of a request. It holds `size` bytes of `room`. `more`: a part of it is still to come."""
 
-    def __init__(self, receive: Receive) -> None:
-        self._receive = receive
-        self.more = True
+    receive: Receive
+    waiting_room: Room
+    room: Room | None = None
+    size: int = 0
+    more: bool = True
 
-    async def receive(self) -> Message:
-        message = await self._receive()
-        self.more = message.get("more_body", False)
-        return message
+    def set_aside(self) -> bool:
+        if self.room is not None and self.room is not self.waiting_room and self.waiting_room.take_if_free(self.size):
+            self.free()
+            self.room = self.waiting_room
+        return self.room is self.waiting_room
+
+    def free(self) -> None:
+        if self.room is not None:
+            self.room.free(self.size)
+            self.room = None
 
 
-async def _refuse(error: LoomError, scope: Scope, incoming: _Incoming, send: Send) -> None:
+def _admit_stranger(size: int) -> int:
+    """Return the room that a body without a valid key gets: none. Raises Unauthenticated if it would need some."""
+    if size > STRANGER_BYTES:
+        raise Unauthenticated("a request with a body needs a key: send `Authorization: Bearer KEY`")
+    return 0
+
+
+async def _refuse(error: LoomError, scope: Scope, body: _Body, send: Send) -> None:
     """Send the error, then read on for a while: a client whose body is cut off may never see the response."""
     answer = problem_response(error, scope["path"])
     headers = [*answer.raw_headers, (b"connection", b"close")]
     await send({"type": "http.response.start", "status": answer.status_code, "headers": headers})
     await send({"type": "http.response.body", "body": bytes(answer.body), "more_body": True})
     with contextlib.suppress(TimeoutError):
-        await asyncio.wait_for(_drain(incoming), LINGER_S)
+        await asyncio.wait_for(_drain(body), LINGER_S)
     await send({"type": "http.response.body", "body": b""})
 
 
@@ -168,7 +188,8 @@ def replay(body: bytes, receive: Receive) -> Receive:
     return replay
 
 
-async def _drain(incoming: _Incoming) -> None:
+async def _drain(body: _Body) -> None:
     left = LINGER_BYTES
-    while incoming.more and left > 0:
-        left -= len((await incoming.receive()).get("body", b""))
+    while body.more and left > 0:
+        message = await body.receive()
+        left, body.more = left - len(message.get("body", b"")), message.get("more_body", False)

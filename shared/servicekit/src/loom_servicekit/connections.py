@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
 
-from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from uvicorn.server import ServerState
 
 QUIET_S = 1.0  # less, and busy clients may send requests on closed connections; more, and every stop takes longer
@@ -13,20 +11,9 @@ CLIENTS_S = 10.0  # the longest wait, for a server that is so busy that its last
 POLL_S = 0.02
 
 
-class ClosingResponses:
-    """Pure ASGI middleware: once the process stops, each response tells the client to close the connection."""
-
-    def __init__(self, app: ASGIApp, is_stopping: Callable[[], bool]) -> None:
-        self._app = app
-        self._is_stopping = is_stopping
-
-    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Awaitable[None]:
-        def send_last(message: Message) -> Awaitable[None]:
-            if message["type"] == "http.response.start" and self._is_stopping():
-                message["headers"] = [*message.get("headers", ()), (b"connection", b"close")]
-            return send(message)
-
-        return self._app(scope, receive, send_last if scope["type"] == "http" else send)
+def close_after_responses(state: ServerState) -> None:
+    """Make each response close its connection from now on, also those to requests that are already under way."""
+    state.default_headers.append((b"connection", b"close"))
 
 
 async def wait_for_clients(state: ServerState) -> None:

@@ -14,6 +14,7 @@ from loom_servicekit.headers import read_headers
 from loom_servicekit.problems import respond_to_fault
 
 _HANDLER = "loom.handler"
+_CLASSES = [f"{digit}xx" for digit in range(10)]
 
 
 def handler_of(request: Request) -> ASGIApp:
@@ -44,8 +45,8 @@ class RequestTelemetry:
             return send(message)
 
         method, headers = scope["method"], read_headers(scope)
-        caller = headers.get(b"traceparent"), headers.get(b"tracestate")
-        with tracing.server_request(method, scope["path"], *caller) as span:
+        parent, state = headers.get(b"traceparent"), headers.get(b"tracestate")
+        with tracing.server_request(method, scope["path"], parent, state) as span:
             try:
                 await self._app(scope, receive, watch)
             except Exception as error:
@@ -55,11 +56,6 @@ class RequestTelemetry:
             finally:
                 status = status or 500
                 template = getattr(scope.get("route"), "path", "*").replace(":text}", "}")  # as in the path table
-                HTTP_REQUESTS.record(
-                    time.perf_counter() - began_at,
-                    http_request_method=method,
-                    http_route=template,
-                    http_response_status_class=f"{status // 100}xx",
-                )
+                HTTP_REQUESTS.series_of(method, template, _CLASSES[status // 100])(time.perf_counter() - began_at)
                 if span is not None and span.is_recording():
                     tracing.annotate_response(span, method, template, status, scope.get("path_params", {}))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable
+from functools import lru_cache
 from inspect import iscoroutinefunction, signature
 
 from fastapi.routing import APIRoute
@@ -12,6 +13,9 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom.errors import LoomError
 from loom_servicekit.problems import respond_to_error
+
+PATHS_CACHED = 2_048  # all appends of a running execution have the same path
+PATH_BYTES = 1_024  # longer paths have no shortcut, because the cache would keep them
 
 Admit = Callable[[Request], Awaitable[None]]
 
@@ -27,6 +31,7 @@ class Shortcuts:
     def __init__(self, app: ASGIApp, routes: Iterable[APIRoute], admit: Admit | None) -> None:
         self._app = app
         self._admit = admit
+        self._routing_of = lru_cache(PATHS_CACHED)(self._find_route)
         self._routes = {
             _key_of(method, route.path.split("/")): route
             for route in routes
@@ -35,8 +40,11 @@ class Shortcuts:
         }
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if scope["type"] != "http" or not self._find_route(scope):
+        is_short = scope["type"] == "http" and len(scope["raw_path"]) <= PATH_BYTES
+        routing = self._routing_of(scope["method"], scope["path"], scope["raw_path"]) if is_short else None
+        if routing is None:
             return await self._app(scope, receive, send)
+        scope.update(routing)
         request = Request(scope, receive, send)
         try:
             if self._admit is not None:
@@ -46,16 +54,15 @@ class Shortcuts:
             response = respond_to_error(request, error)
         await response(scope, receive, send)
 
-    def _find_route(self, scope: Scope) -> bool:
-        """Add the request's route to the scope, as FastAPI's router does. Return False if there is no shortcut."""
-        parts = scope["path"].split("/")
-        has_slash_in_value = scope["raw_path"].count(b"/") != len(parts) - 1
-        route = None if has_slash_in_value or "" in parts[1:] else self._routes.get(_key_of(scope["method"], parts))
+    def _find_route(self, method: str, path: str, raw_path: bytes) -> Scope | None:
+        """Return the entries that FastAPI's router would add to the scope, or None if there is no shortcut."""
+        parts = path.split("/")
+        has_slash_in_value = raw_path.count(b"/") != len(parts) - 1
+        route = None if has_slash_in_value or "" in parts[1:] else self._routes.get(_key_of(method, parts))
         if route is None:
-            return False
-        scope["route"], scope["endpoint"] = route, route.endpoint
-        scope["path_params"] = dict(zip(route.param_convertors, parts[3::2], strict=True))
-        return True
+            return None
+        named = dict(zip(route.param_convertors, parts[3::2], strict=True))
+        return {"route": route, "endpoint": route.endpoint, "path_params": named}
 
 
 def _key_of(method: str, parts: list[str]) -> tuple[str | int, ...]:

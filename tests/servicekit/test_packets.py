@@ -1,0 +1,69 @@
+"""Small writes to a connection are joined, and none is lost or held for longer than a turn of the event loop."""
+
+from __future__ import annotations
+
+import asyncio
+
+from loom_servicekit.packets import HELD_BYTES, JoiningTransport
+
+
+class Socket(asyncio.Transport):
+    """A transport that keeps each write, and rejects those after its end as uvloop does."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.packets: list[object] = []
+        self.is_closed = False
+
+    def write(self, data: object) -> None:
+        assert not self.is_closed
+        self.packets.append(data)
+
+    def close(self) -> None:
+        self.is_closed = True
+
+    def is_closing(self) -> bool:
+        return self.is_closed
+
+
+async def test_writes_of_one_turn_are_one_packet() -> None:
+    """Later ones, such as the lines of a stream, follow without waiting for more."""
+    transport = JoiningTransport(socket := Socket())
+
+    for parts in ([b"head", b"", b"body"], [b"line"]):
+        for part in parts:
+            transport.write(part)
+        await asyncio.sleep(0)
+
+    assert socket.packets == [b"headbody", b"line"]
+
+
+async def test_last_response_is_sent_before_the_connection_closes() -> None:
+    """The server closes it in the same turn."""
+    transport = JoiningTransport(socket := Socket())
+
+    transport.write(b"last")
+    transport.close()
+
+    assert (socket.packets, socket.is_closed) == ([b"last"], True)
+
+
+async def test_long_response_is_not_held() -> None:
+    """The transport must see it, to pause the writer while the client is slow."""
+    transport = JoiningTransport(socket := Socket())
+
+    transport.write(b"head")
+    transport.write(bytes(HELD_BYTES))
+
+    assert socket.packets == [b"head" + bytes(HELD_BYTES)]
+
+
+async def test_nothing_is_written_after_the_client_has_gone() -> None:
+    """The connection may be lost between a write and the end of its turn."""
+    transport = JoiningTransport(socket := Socket())
+    transport.write(b"late")
+
+    socket.close()
+    transport.close()
+
+    assert socket.packets == []
