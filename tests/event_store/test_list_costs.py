@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import AsyncIterator
+from dataclasses import replace
 from typing import Any
 
 import asyncpg
@@ -12,7 +13,10 @@ import pytest
 from fixtures.event_stores import migrated_database
 from fixtures.pages import count_pages
 from fixtures.postgres import Postgres
+from loom.ids import Namespace
+from loom.kernel import calls as c
 from loom_event_store.postgres.statements import STATEMENTS
+from loom_event_store.postgres.store import PostgresEventStore
 
 ROOM = 2  # allowed growth in pages for the same list, since the indexes of large tables are deeper
 READS_OTHERS = re.compile("Rows Removed by Filter: [1-9]")
@@ -88,11 +92,30 @@ async def test_list_by_prefix_skips_the_rows_of_other_executions(connection: asy
     await connection.execute(HEADS, "completed", "w", 101, 30_000)
     await connection.execute("ANALYZE event_store.heads")
     lists = STATEMENTS["executions"]
-    page = dict.fromkeys(lists.names) | {"namespace": "n", "before": 2**62, "limit": 10, "id_prefix": "5"}
-    explain = (f"EXPLAIN (ANALYZE, FORMAT YAML) {lists.text}", *lists.bind(page))
+    page = dict.fromkeys(lists.names) | {"namespace": "n", "before": 2**62, "limit": 10, "id_prefix": "ab"}
+    explain = (f"EXPLAIN (ANALYZE, FORMAT YAML) {lists.text}", *lists.bind(page | {"after": 25_000}))
 
     assert not READS_OTHERS.search(await connection.fetchval(*explain))
 
     await connection.execute("DROP INDEX event_store.heads_by_status")
     await connection.execute("CREATE INDEX ON event_store.heads (namespace, status, (-head)) WHERE head > 0")
     assert READS_OTHERS.search(await connection.fetchval(*explain))
+
+
+async def test_pages_of_a_prefix_leave_nothing_out(postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Every 16th id has the prefix, so the newest executions fill some pages and not others."""
+    monkeypatch.setattr("loom_event_store.postgres.view.RECENT_PAGES", 16)
+    async with migrated_database(postgres) as database:
+        connection = await asyncpg.connect(database.owner)
+        await connection.execute(HEADS, "completed", "w", 1, 1_000)
+        ids = await connection.fetchval("SELECT array_agg(execution_id ORDER BY head DESC) FROM event_store.heads")
+        await connection.close()
+        store = await PostgresEventStore.open(database.application)
+        call = c.ListExecutions(namespace=Namespace("n"), id_prefix="a", limit=3)
+
+        pages = [await store.ask(call)]
+        while pages[-1].cursor:
+            pages.append(await store.ask(replace(call, cursor=pages[-1].cursor)))
+        await store.close()
+
+    assert [head.execution_id for page in pages for head in page.items] == [id for id in ids if id.startswith("a")]

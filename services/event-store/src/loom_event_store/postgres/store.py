@@ -39,7 +39,7 @@ POLL_BYTES = 2_600
 """The most bytes that an entry in the index of `polls` can hold."""
 
 ONE_STATEMENT = frozenset({c.ReadHead, c.ListExecutions, c.CountExecutions, c.ListNamespaces, c.ReadLeaderLease})
-"""Queries of one statement. It sees one snapshot anyway, so they save the round trips of a transaction."""
+"""Queries whose rows come from one statement. It sees one snapshot, so they save the round trips of a transaction."""
 
 IN_TURN = (c.Append, c.Send)
 """Calls of which one execution may get many at once. At its lock, they would take all connections of the pool."""

@@ -19,6 +19,9 @@ from loom_event_store.view import EdgeKey, SqlView, unheard_from
 
 Name = tuple[Namespace, ExecutionId]
 
+FEW_PAGES, RECENT_PAGES = 4, 512
+"""Sorting the rows of a few pages of a list takes about as long as skipping the index entries of so many more."""
+
 T = TypeVar("T")
 
 
@@ -103,8 +106,20 @@ class PostgresView(SqlView):
     def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
         statuses = None if call.statuses is None else tuple(map(str, call.statuses))
         filters = {**rows.filters_row(call), "statuses": statuses, "before": before, "limit": limit}
-        name = "executions_by_meta" if filters["by_meta"] else "executions"
-        return self._all(name, rows.head_from, **filters)
+        if filters["by_meta"]:
+            return self._all("executions_by_meta", rows.head_from, **filters)
+        recent = self._list_recent(filters, limit) if call.id_prefix else ()
+        return recent if len(recent) == limit else self._all("executions", rows.head_from, **filters, after=None)
+
+    def _list_recent(self, filters: dict[str, Any], limit: int) -> tuple[Head, ...]:
+        """If many ids have the prefix, look only at the newest executions. They usually fill the page.
+
+        Postgres can't estimate prefixes well, and would often read all executions that have this one.
+        """
+        newest = self._first("newest_if_common", rows.id_from, **filters, few=FEW_PAGES * limit)
+        if newest is None:
+            return ()
+        return self._all("executions", rows.head_from, **filters, after=newest - RECENT_PAGES * limit)
 
     def _first(self, name: str, of: From[T], /, **parameters: Any) -> T | None:
         found: T | None = self._ask(name, of, parameters, many=False)

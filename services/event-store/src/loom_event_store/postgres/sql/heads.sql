@@ -66,6 +66,7 @@ SELECT found.* FROM unnest(coalesce(:statuses::text[], ARRAY[
  CROSS JOIN LATERAL (
     SELECT * FROM own.heads
      WHERE namespace = :namespace AND status = wanted.status AND head > 0 AND -head > -:before::bigint
+       AND (:after::bigint IS NULL OR -head < -:after)
        AND (:workflow::text IS NULL OR workflow = :workflow)
        AND (:id_prefix::text IS NULL OR execution_id >= :id_prefix AND execution_id < :id_prefix || chr(127))
        AND (:ended_before::bigint IS NULL
@@ -74,8 +75,17 @@ SELECT found.* FROM unnest(coalesce(:statuses::text[], ARRAY[
  ) AS found
  ORDER BY head DESC LIMIT :limit;
 
+-- name: newest_if_common
+-- the row id of the newest execution of all, if more than :few ids have this prefix
+SELECT head AS id FROM own.heads WHERE head < :before::bigint AND (
+    SELECT true FROM own.heads
+     WHERE namespace = :namespace AND execution_id >= :id_prefix AND execution_id < :id_prefix || chr(127)
+     ORDER BY execution_id OFFSET :few LIMIT 1
+)
+ ORDER BY head DESC LIMIT 1;
+
 -- name: executions_by_meta
--- the same for executions with a meta; begins with the metas that match, because they may be few
+-- like `executions`, for those with a meta; begins with the metas that match, because they may be few
 SELECT heads.* FROM own.metas JOIN own.heads USING (head)
  WHERE heads.head > 0 AND head < :before::bigint AND namespace = :namespace
    AND (:name::text IS NULL OR name = :name)
