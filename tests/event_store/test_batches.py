@@ -169,7 +169,7 @@ async def test_a_key_in_a_batch_is_checked_like_a_header(app: FastAPI) -> None:
 async def test_requests_are_counted_by_their_own_route(app: FastAPI, monkeypatch: pytest.MonkeyPatch) -> None:
     """A call without a route doesn't count as a batch."""
     counted: list[str] = []
-    monkeypatch.setattr(HTTP_REQUESTS, "record", lambda seconds, http_route, **labels: counted.append(http_route))
+    monkeypatch.setattr(HTTP_REQUESTS, "series_of", lambda method, route, status: lambda seconds: counted.append(route))
 
     async with connect(app) as client:
         await make(client, READ, BatchedCall(method="GET", path="/v1/nothing"))

@@ -7,6 +7,7 @@ import os
 import runpy
 from collections.abc import Iterator
 from datetime import UTC, datetime, time
+from itertools import cycle
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -47,8 +48,9 @@ def test_hello_example_greets():
     assert play("hello", "hello") == "Hello, world!"
 
 
-def test_orders_example_charges_or_compensates():
-    """examples/orders.py runs."""
+def test_orders_example_charges_or_compensates(monkeypatch: pytest.MonkeyPatch):
+    """examples/orders.py runs. Its warehouse fails at random, and could do so in all five attempts."""
+    monkeypatch.setattr("random.random", cycle([0.0, 0.9, 0.9]).__next__)
     order = {"id": "ord-17", "item": "loom", "cents": 1900}
 
     assert play("orders", "order", order).startswith("charged 1900 under w@")
