@@ -59,10 +59,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-long test-brokers laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
+.PHONY: help install lock format check test test-long test-brokers test-dumps laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test up upgrade \
+bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test test-dumps up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -122,12 +122,15 @@ test: $(STAMP) ## Run the tests, except those of the Helm charts
 	$(KAFKA)
 	$(BIN)/pytest -n $(TEST_WORKERS) $(or $(ARGS),tests --ignore=tests/chart)
 
-test-long: ## Run the long tests that CI leaves out: chart, access, fuzz, upgrade and test-brokers
-	@$(MAKE) --no-print-directory chart access fuzz upgrade test-brokers
+test-long: ## Run the long tests that CI leaves out: chart, access, fuzz, upgrade, test-brokers and test-dumps
+	@$(MAKE) --no-print-directory chart access fuzz upgrade test-brokers test-dumps
 
 test-brokers: $(STAMP) ## Run the tests that need three Kafka brokers
 	$(KAFKA)
 	$(BIN)/pytest -n0 tests/bus/three_brokers.py $(ARGS)
+
+test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
+	LOOM_TEST_ALL_DUMPS=1 $(BIN)/pytest -n $(TEST_WORKERS) tests/conformance/test_upgraded.py $(ARGS)
 
 laws: $(STAMP) ## Crash and replay 500 random workflows; ARGS="-k crash" checks one of the laws
 	LOOM_TEST_PROGRAMS=500 $(BIN)/pytest -p no:logging -n $(TEST_WORKERS) tests/sdk/test_replay_laws.py $(ARGS)

@@ -1,3 +1,4 @@
+import os
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -9,7 +10,9 @@ from dumps.keeping import POSTGRES, SQLITE
 from loom_conformance import Case, Subject
 from loom_conformance.pytest_plugin import assert_passes, each_case
 
-DUMPS = [*sorted(POSTGRES.glob("*.sql")), *sorted(SQLITE.glob("event-store.*.sql"))]
+HISTORIES = [sorted(POSTGRES.glob("*.sql")), sorted(SQLITE.glob("event-store.*.sql"))]
+DUMPS = [dump for history in HISTORIES for dump in (history if os.environ.get("LOOM_TEST_ALL_DUMPS") else history[:1])]
+"""The oldest dumps go through all migrations. Each takes minutes, so only `make test-dumps` has the others, too."""
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module", params=DUMPS, ids=lambda dump: dump.stem)
@@ -24,5 +27,5 @@ async def subject(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempP
 @each_case
 @pytest.mark.asyncio(loop_scope="module")
 async def test_the_contract_holds_on_upgraded_stores(case: Case, subject: Subject) -> None:
-    """Every conformance case passes on an upgraded dump of every released schema."""
+    """Every conformance case passes on the upgraded dump of a released schema."""
     await assert_passes(case, subject)
