@@ -20,7 +20,7 @@ from loom_event_store.view import EdgeKey, SqlView, unheard_from
 Name = tuple[Namespace, ExecutionId]
 
 FEW_PAGES, RECENT_PAGES = 4, 512
-"""Sorting the rows of a few pages of a list takes about as long as skipping the index entries of so many more."""
+"""If the ids with a prefix fill more than FEW_PAGES of a list, its newest RECENT_PAGES are searched first."""
 
 T = TypeVar("T")
 
