@@ -104,12 +104,14 @@ def _end_with_parent() -> None:
     os._exit(1)
 
 
-def _play_pairs(url: str, pairs: Sequence[Pair], most: int, reports: multiprocessing.Queue[Report | None]) -> None:
+def _play_pairs(
+    url: str, pairs: multiprocessing.Queue[Pair | None], most: int, reports: multiprocessing.Queue[Report | None]
+) -> None:
     Thread(target=_end_with_parent, daemon=True).start()
 
     async def play() -> None:
         async with run_server(Postgres(url)) as server:
-            for pair in pairs:
+            while pair := pairs.get():
                 reports.put(await report_pair(server, pair, most=most))
 
     try:
@@ -119,11 +121,14 @@ def _play_pairs(url: str, pairs: Sequence[Pair], most: int, reports: multiproces
 
 
 def _reports(url: str, pairs: Sequence[Pair], jobs: int, most: int) -> Iterable[Report]:
+    """Run the pairs in `jobs` processes. They share one queue, because some pairs take much longer than others."""
     spawn = multiprocessing.get_context("spawn")
+    waiting: multiprocessing.Queue[Pair | None] = spawn.Queue()
+    for pair in [*pairs, *[None] * jobs]:
+        waiting.put(pair)
     reports: multiprocessing.Queue[Report | None] = spawn.Queue()
     processes = [
-        spawn.Process(target=_play_pairs, args=(url, pairs[job::jobs], most, reports), daemon=True)
-        for job in range(jobs)
+        spawn.Process(target=_play_pairs, args=(url, waiting, most, reports), daemon=True) for _ in range(jobs)
     ]
     for process in processes:
         process.start()
