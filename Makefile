@@ -75,7 +75,8 @@ help: ## List the targets
 install: $(STAMP) ## Create .venv with the locked requirements and Loom itself
 	@echo "ready: .venv/bin/loom"
 
-# The stamp is written last, so that an interrupted installation starts again.
+# The stamp is written last, so that an interrupted installation starts again. Loom is compiled here, because with
+# PYTHONDONTWRITEBYTECODE each process that a test starts would compile it again.
 $(STAMP): requirements-dev.txt pyproject.toml
 	@python=; \
 	for candidate in $(if $(PYTHON),$(PYTHON),$(PYTHONS)); do \
@@ -93,6 +94,7 @@ $(STAMP): requirements-dev.txt pyproject.toml
 	@echo "installing the locked requirements and Loom"
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-dev.txt
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation -e .
+	@$(BIN)/python -m compileall -q shared services
 	@touch $@
 
 lock: ## Resolve the requirements again, and write their versions and hashes

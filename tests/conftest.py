@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 from collections import Counter
 from collections.abc import Iterator
 
@@ -31,6 +32,11 @@ def own_kafka() -> Iterator[Kafka]:
     """Run a broker for a test that stops, kills or suspends it."""
     with started_kafka() as server:
         yield server
+
+
+def pytest_collection_finish() -> None:
+    """Hide the collected tests from the garbage collector, which would pause for a second to look through them."""
+    gc.freeze()
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
