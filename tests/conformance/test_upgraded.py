@@ -10,8 +10,9 @@ from dumps.keeping import POSTGRES, SQLITE
 from loom_conformance import Case, Subject
 from loom_conformance.pytest_plugin import assert_passes, each_case
 
-HISTORIES = [sorted(POSTGRES.glob("*.sql")), sorted(SQLITE.glob("event-store.*.sql"))]
-DUMPS = [dump for history in HISTORIES for dump in (history if os.environ.get("LOOM_TEST_ALL_DUMPS") else history[:1])]
+ALL = [*sorted(POSTGRES.glob("*.sql")), *sorted(SQLITE.glob("event-store.*.sql"))]
+OLDEST = [POSTGRES / "event_store.1-timers.1-retention.1.sql", SQLITE / "event-store.1.sql"]
+DUMPS = ALL if os.environ.get("LOOM_TEST_ALL_DUMPS") else OLDEST
 """The oldest dumps go through all migrations. Each takes minutes, so only `make test-dumps` has the others, too."""
 
 

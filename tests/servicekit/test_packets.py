@@ -4,7 +4,11 @@ from __future__ import annotations
 
 import asyncio
 
-from loom_servicekit.packets import HELD_BYTES, JoiningTransport
+from fastapi import FastAPI
+from uvicorn import Config
+from uvicorn.server import ServerState
+
+from loom_servicekit.packets import HELD_BYTES, JoiningProtocol, JoiningTransport
 
 
 class Socket(asyncio.Transport):
@@ -46,6 +50,18 @@ async def test_last_response_is_sent_before_the_connection_closes() -> None:
     transport.close()
 
     assert (socket.packets, socket.is_closed) == ([b"last"], True)
+
+
+async def test_last_response_is_sent_to_a_client_that_has_stopped_writing() -> None:
+    """The event loop then closes the connection itself, without asking the joining transport."""
+    protocol = JoiningProtocol(Config(FastAPI(), log_config=None, ws="none"), ServerState(), {})
+    protocol.connection_made(socket := Socket())
+
+    protocol.transport.write(b"last")
+    protocol.eof_received()
+    socket.close()
+
+    assert socket.packets == [b"last"]
 
 
 async def test_long_response_is_not_held() -> None:
