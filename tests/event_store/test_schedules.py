@@ -21,6 +21,7 @@ from event_store.schedules.offers import calls_of_port, list_offers
 from event_store.schedules.oracle import Meeting, Move, meetings_of, twins_of
 from event_store.schedules.plays import Server, explore, run_server
 from event_store.schedules.run_all import READS, report_pair
+from event_store.schedules.sets import SETS, Sets
 from fixtures.postgres import Postgres, make_server_folder
 
 MOST = 30
@@ -65,6 +66,16 @@ async def test_a_retry_racing_its_first_call_has_no_second_effect(schedule_serve
         found = await explore(schedule_server, twins, most=MOST)
 
         assert found.violations == [], twins.name
+
+
+@pytest.mark.asyncio(loop_scope="module")
+@pytest.mark.parametrize("sets", SETS, ids=lambda sets: sets.name)
+async def test_each_call_of_a_set_wins_or_loses_on_its_own(schedule_server: Server, sets: Sets) -> None:
+    """I9, I16, I19, I41: a rival of one call changes nothing for the other one, and two sets never deadlock."""
+    found = await explore(schedule_server, sets, most=MOST)
+
+    assert found.violations == []
+    assert len(found.outcomes) >= found.orders
 
 
 @pytest.mark.parametrize("mutant", [mutant for mutant in MUTANTS if mutant.exists], ids=lambda mutant: mutant.name)

@@ -38,6 +38,11 @@ class WakeUpRace:
     def name(self) -> str:
         return "park x child's end" + (" x send" if self.message else "")
 
+    @property
+    def sessions(self) -> tuple[tuple[int, ...], ...]:
+        """Each call has a session of its own."""
+        return ((0,), (1,), (2,)) if self.message else ((0,), (1,))
+
     def calls(self, scenario: Scenario) -> list[Any]:
         """Return the calls as they are worded at the start of the scenario."""
         waits = (child("k"), message()) if self.message else (child("k"),)

@@ -14,6 +14,7 @@ from event_store.schedules.offers import calls_of_port
 from event_store.schedules.oracle import Meeting, Move, meetings_of
 from event_store.schedules.plays import explore, run_server, share_statements
 from event_store.schedules.sessions import Gated, StatementHook
+from event_store.schedules.sets import beside, children_end
 from fixtures.postgres import Postgres
 from loom_event_store.postgres import kernel_decisions
 
@@ -146,6 +147,11 @@ def _share_without_locks(text: str) -> str:
     return _start_children_without_lock(_replace_in(text, "FOR NO KEY UPDATE SKIP LOCKED", "", of="free_v1"))
 
 
+def _number_responses_in_order(text: str, of: str) -> str:
+    """Give the first response to the first call of a set, even if the statement has left that call out."""
+    return _replace_in(text, "SELECT ordinality::integer", "SELECT (row_number() OVER ())::integer", of=of)
+
+
 def _drop_traceparent(text: str) -> str:
     """Make the outbox forget the trace of a call."""
     return _replace_in(text, "hint.*, traceparent, now", "hint.*, NULL, now", of="park_v2")
@@ -257,6 +263,36 @@ MUTANTS = (
         (_make_meeting(scenarios.two_running_executions, ("start_children", 0), ("release", 0)),),
         functions=_share_without_locks,
         around=share_statements,
+    ),
+    Mutant(
+        "a locked head shifts the other heads of its set",
+        (beside(scenarios.two_unfenced_executions, "append_to_any_run", "claim"),),
+        functions=partial(_replace_in, what="LEFT JOIN LATERAL", by="JOIN LATERAL", of="lock_free"),
+    ),
+    Mutant(
+        "an append gets the response of another one",
+        (beside(scenarios.two_running_executions, "append", "release"),),
+        functions=partial(_replace_in, what="item := done.item", by="item := coalesce(item, 0) + 1", of="append_v3"),
+    ),
+    Mutant(
+        "a renewal gets the response of another one",
+        (beside(scenarios.two_running_executions, "renew", "release"),),
+        functions=partial(_number_responses_in_order, of="renew_v2"),
+    ),
+    Mutant(
+        "a park gets the response of another one",
+        (beside(scenarios.two_running_executions, "park", "cancel"),),
+        functions=partial(_number_responses_in_order, of="park_v2"),
+    ),
+    Mutant(
+        "a resume gets the response of another one",
+        (beside(scenarios.two_parked_executions, "resume", "terminate"),),
+        functions=partial(_number_responses_in_order, of="resume_v2"),
+    ),
+    Mutant(
+        "only the last child of a set reaches its parent",
+        (children_end("park_on_child"),),
+        functions=partial(_replace_in, what="ended || done.head", by="ARRAY[done.head]", of="append_v3"),
     ),
     Mutant(
         "hints without the trace of their call",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
-from itertools import combinations_with_replacement, permutations
+from itertools import chain, combinations_with_replacement, permutations
 from typing import Any
 
 from event_store.schedules import scenarios
@@ -42,6 +42,11 @@ class Meeting:
     def calls(self, scenario: Scenario) -> list[Any]:
         """Return the calls as they are worded at the start of the scenario."""
         return [move.call(scenario) for move in self.moves]
+
+    @property
+    def sessions(self) -> tuple[tuple[int, ...], ...]:
+        """The numbers of the calls that each session makes at the same time."""
+        return tuple((number,) for number in range(len(self.moves)))
 
     @property
     def ticks(self) -> bool:
@@ -127,7 +132,7 @@ def _make_call(scenario: Scenario, call: Any) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class AllowedOutcomes:
-    """Each outcome that a schedule may have, with its name. `serial`: outcomes of calls made one after another."""
+    """Each outcome that a schedule may have, with its name. `serial`: outcomes of one session after another."""
 
     serial: dict[str, str]
     passing: dict[str, str]
@@ -144,13 +149,18 @@ def list_allowed_outcomes(meeting: Meeting) -> AllowedOutcomes:
 
     A claim first frees executions from lost owners, in a transaction of its own. That may be all it achieves, and other
     calls may come between the two transactions.
+
+    Calls that share a session may take effect in any order, and rivals may come between them.
     """
     numbers = range(len(meeting.moves))
-    serial = {play_in_order(meeting, order): _name_order(order) for order in reversed(list(permutations(numbers)))}
+    orders = [tuple(chain(*sessions)) for sessions in permutations(meeting.sessions)]
+    serial = {play_in_order(meeting, order): _name_order(order) for order in reversed(orders)}
     claims = "" if isinstance(meeting, Twins) else "claim_runnable"
     passers = [number for number in numbers if meeting.moves[number].method in (claims, "renew_batch")]
     passing: dict[str, str] = {}
     for order in permutations(numbers):
+        if order not in orders:
+            passing.setdefault(play_in_order(meeting, order), _name_order(order))
         for number in passers:
             who = chr(65 + number)
             passing.setdefault(

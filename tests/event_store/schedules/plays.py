@@ -20,7 +20,7 @@ from event_store.schedules.marks import FUNCTIONS, MARK, add_marks
 from event_store.schedules.offers import Tick
 from event_store.schedules.oracle import ALIKE, AllowedOutcomes, Meeting, list_allowed_outcomes
 from event_store.schedules.scenarios import LIMITS, NOW, Scenario, build_scenario
-from event_store.schedules.sessions import Gated, Session, SessionStepper, SessionStore, StatementHook
+from event_store.schedules.sessions import Calls, Gated, Session, SessionStepper, SessionStore, StatementHook
 from event_store.schedules.tables import Tables, from_memory, read_tables, to_canonical_text, writes_of
 from fixtures.event_stores import migrated_database
 from fixtures.postgres import Postgres
@@ -172,14 +172,15 @@ async def play(
     calls = meeting.calls(scenario)
     if meeting.ticks:
         await server.owner.execute(_SET_CLOCK)
-    await server.stepper.begin([_on(server, number, scenario, call) for number, call in enumerate(calls)])
+    sessions = [{number: calls[number] for number in numbers} for numbers in meeting.sessions]
+    await server.stepper.begin([_on(server, session, scenario, own) for session, own in enumerate(sessions)])
     choices: list[int] = []
     enabled: list[list[int]] = []
     steps: list[str] = []
     blocked = broken = 0
     while ready := server.stepper.list_ready():
         if prefix[len(choices) : len(choices) + 1] and (broken or prefix[len(choices)] not in ready):
-            assert broken or len(calls) > 2, f"{meeting.name}: the same choices led to other steps: {steps}"
+            assert broken or len(sessions) > 2, f"{meeting.name}: the same choices led to other steps: {steps}"
             prefix = prefix[: len(choices)]  # two sessions waited for a lock, and the other one got it
         turn = prefix[len(choices)] if len(choices) < len(prefix) else _next(choices, ready)
         steps.append(f"{chr(65 + turn)}:{server.sessions[turn].at}")
@@ -192,19 +193,23 @@ async def play(
         blocked += bool(server.stepper.list_waiting() - waiting)
         if server.stepper.deadlocked and not broken:
             broken = len(choices)
-    answers = [server.sessions[number].answer for number in range(len(calls))]
+    answers = [answer for session in server.sessions[: len(sessions)] for answer in session.answers]
     return ScheduleRun(scenario, tuple(choices), len(prefix), enabled, answers, blocked, broken, steps)
 
 
-def _on(server: Server, number: int, scenario: Scenario, call: Any) -> Callable[[], Any]:
-    if isinstance(call, Tick):
-        return partial(Gated(server.sessions[number], server.hook).execute, _MOVE_CLOCK, call.ms)
-    store = SessionStore(server.sessions[number], f"{scenario.namespace}-{number}", limits=LIMITS, hook=server.hook)
-    return partial(_in_span, number, store.ask, call)
+def _on(server: Server, session: int, scenario: Scenario, calls: dict[int, Any]) -> Calls:
+    """Return functions that make these calls in one store, so that they can share a statement. `calls`: by number."""
+    store = SessionStore(server.sessions[session], f"{scenario.namespace}-{session}", limits=LIMITS, hook=server.hook)
+    return [
+        partial(Gated(server.sessions[session], server.hook).execute, _MOVE_CLOCK, call.ms)
+        if isinstance(call, Tick)
+        else partial(_in_span, number, store.ask, call)
+        for number, call in calls.items()
+    ]
 
 
 async def _in_span(number: int, method: Callable[[Any], Any], call: Any) -> Any:
-    """Run each session in a trace of its own, as the oracle does."""
+    """Run each call in a trace of its own, as the oracle does."""
     with in_span(number):
         return await method(call)
 

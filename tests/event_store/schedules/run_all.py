@@ -1,4 +1,4 @@
-"""`make schedules`: every schedule of every pair of the store's calls, of the triples named, and on broken stores.
+"""`make schedules`: every schedule of every pair of the store's calls, of some triples and sets, and on broken stores.
 
 run_all.py [--jobs N] [--most N] [--only append,resume]
 """
@@ -22,6 +22,7 @@ from event_store.schedules.mutants import MUTANTS
 from event_store.schedules.oracle import meetings_of, pairs_of_port
 from event_store.schedules.plays import MERGES, SWITCHES, Found, Server, explore, run_server, share_statements
 from event_store.schedules.reasons import READS, why_never_blocked, why_one_outcome
+from event_store.schedules.sets import SETS
 from event_store.schedules.triples import triples
 from fixtures.postgres import Postgres, running_postgres
 
@@ -38,7 +39,7 @@ Pair = tuple[str, str]
 
 @dataclass(slots=True)
 class Report:
-    """The results of all schedules of a pair or a triple."""
+    """The results of all schedules of a pair, a triple or a race of sets."""
 
     names: tuple[str, ...]
     founds: list[Found]
@@ -159,6 +160,11 @@ async def _run_triples(postgres: Postgres, most: int) -> list[Report]:
         return await report_triples(server, most)
 
 
+async def _run_sets(postgres: Postgres, most: int) -> list[Report]:
+    async with run_server(postgres) as server:
+        return [Report((meeting.name,), [await explore(server, meeting, most=most)]) for meeting in SETS]
+
+
 def _print(text: str = "") -> None:
     print(text, flush=True)
 
@@ -200,26 +206,25 @@ def _run(postgres: Postgres, jobs: int, most: int) -> int:
             _print(f"{len(reports)} of {len(pairs)} pairs, {_sum(reports)} schedules, {time.monotonic() - began:.0f} s")
     _print_remarks(reports)
     three = asyncio.run(_run_triples(postgres, 4 * most))
-    _print("\nraces of three calls")
-    for report in three:
-        _print_violations(report)
-        _print(f"  {report.names[0]}: {report.schedules} schedules, {report.blocked} waited{_format_limit(report)}")
+    _print_races("races of three calls", three, TRIPLE_SWITCHES)
     skipped = [name for name, meeting in triples().items() if meeting is None]
     _print("".join(f"  {name}: skipped, because the store lacks one of these calls\n" for name in skipped))
+    sets = asyncio.run(_run_sets(postgres, 4 * most))
+    _print_races("races in which the first two calls share a statement", sets, SWITCHES)
     dead = _print_mutants(postgres)
-    return _print_summary(most, len(pairs), reports, three, dead, time.monotonic() - began)
+    return _print_summary(most, len(pairs), reports, [*three, *sets], dead, time.monotonic() - began)
 
 
 def _sum(reports: Iterable[Report]) -> int:
     return sum(report.schedules for report in reports)
 
 
-def _format_limit(report: Report) -> str:
-    return (
-        f" (of more than {MERGES}, only those that continue each session at most {TRIPLE_SWITCHES} times)"
-        if report.bounded
-        else ""
-    )
+def _print_races(title: str, reports: Iterable[Report], switches: int) -> None:
+    _print(f"\n{title}")
+    for report in reports:
+        _print_violations(report)
+        limit = f" (there are more; these continue each session at most {switches} times)" if report.bounded else ""
+        _print(f"  {report.names[0]}: {report.schedules} schedules, {report.blocked} waited{limit}")
 
 
 def _print_violations(report: Report) -> None:
@@ -238,7 +243,7 @@ def _print_remarks(reports: Iterable[Report]) -> None:
 
 
 def _print_mutants(postgres: Postgres) -> int:
-    _print("mutants")
+    _print("\nmutants")
     dead = 0
     for mutant in MUTANTS:
         if not mutant.exists:
@@ -251,9 +256,9 @@ def _print_mutants(postgres: Postgres) -> int:
 
 
 def _print_summary(
-    most: int, pairs: int, reports: Sequence[Report], three: Sequence[Report], dead: int, seconds: float
+    most: int, pairs: int, reports: Sequence[Report], others: Sequence[Report], dead: int, seconds: float
 ) -> int:
-    every = [*reports, *three]
+    every = [*reports, *others]
     violations = sum(len(report.violations) for report in every)
     bounded = sum(report.bounded for report in reports)
     alive = sum(mutant.exists for mutant in MUTANTS) - dead

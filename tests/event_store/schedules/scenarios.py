@@ -11,6 +11,7 @@ from loom.ids import GrantSecret, Namespace, Token
 from loom.kernel import calls as c
 from loom.kernel.heads import LeaderLease
 from loom.kernel.limits import Limits
+from loom.kernel.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 
 NOW = 1_700_000_000_000
@@ -75,6 +76,25 @@ def pending_execution(scenario: Scenario) -> None:
 def two_running_executions(scenario: Scenario) -> None:
     """Start two executions, each with an owner."""
     scenario.put(it=_start_owned(scenario), other=_start_owned(scenario, "b"))
+
+
+def two_pending_executions(scenario: Scenario) -> None:
+    """Start two executions that nobody has claimed."""
+    scenario.put(it=scenario.start("a"), other=scenario.start("b"))
+
+
+def two_parked_executions(scenario: Scenario) -> None:
+    """Park two executions, each on a timer that is due and on a message."""
+    two_running_executions(scenario)
+    for execution in scenario.executions.values():
+        execution.park(timer(), message())
+
+
+def two_unread_messages(scenario: Scenario) -> None:
+    """Give two running executions an unread message each."""
+    two_running_executions(scenario)
+    for execution in scenario.executions.values():
+        execution.send(message_id="m", payload=RawJson.of(execution.ref.execution_id))
 
 
 def resumed_execution(scenario: Scenario) -> None:

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Sequence
 from typing import Any
 
 import asyncpg
 
 from event_store.schedules.marks import MARKED, ODD
 from event_store.schedules.tables import Numbers
-from loom.errors import LoomError
 from loom.kernel.limits import Limits
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
@@ -24,6 +23,9 @@ UNGATED = frozenset({"clock", "next_heads"})
 """Statements that read nothing a call can change, so a stop before them would add no new schedules."""
 
 _NAMES = {statement.text: name for name, statement in STATEMENTS.items()}
+
+Calls = Sequence[Callable[[], Coroutine[Any, Any, Any]]]
+"""The calls that one session makes at the same time."""
 
 AT_GATE, AT_MARK, RUNNING, BLOCKED, DONE = "gate", "mark", "running", "blocked", "done"
 
@@ -43,7 +45,7 @@ class ScheduleStuck(Exception):
 
 
 class Session:
-    """One connection of the store, and the call that runs on it."""
+    """One connection of the store, and the calls that run on it."""
 
     def __init__(self, connection: asyncpg.Connection[asyncpg.Record], controller: Any) -> None:
         self.connection = connection
@@ -51,7 +53,7 @@ class Session:
         self.state = DONE
         self.ends = 0  # number of ended transactions: a session that waited for one may continue
         self.at = ""
-        self.answer: Any = None
+        self.answers: Sequence[Any] = ()  # the response or the error of each call
         self.deadlocked = False
         self.settled = asyncio.Event()
         self.is_first = False
@@ -76,18 +78,13 @@ class Session:
         connection.add_log_listener(session._on_notice)
         return session
 
-    def begin(self, call: Callable[[], Coroutine[Any, Any, Any]]) -> None:
+    def begin(self, calls: Calls) -> None:
         self.state = RUNNING
         self.settled.clear()
-        self._task = asyncio.ensure_future(self._run(call))
+        self._task = asyncio.ensure_future(self._run(calls))
 
-    async def _run(self, call: Callable[[], Coroutine[Any, Any, Any]]) -> None:
-        try:
-            self.answer = await call()
-        except LoomError as error:
-            self.answer = error
-        except Exception as error:
-            self.answer = error
+    async def _run(self, calls: Calls) -> None:
+        self.answers = await asyncio.gather(*(call() for call in calls), return_exceptions=True)
         self._settle(DONE, "end")
 
     async def gate(self, at: str) -> None:
@@ -204,10 +201,12 @@ class OneConnection:
     def __init__(self, session: Session, hook: StatementHook) -> None:
         self._session = session
         self._hook = hook
+        self._in_use = asyncio.Lock()  # calls that a shared statement has left out go on one after another
 
     async def run(self, work: Any, *, again: bool = False) -> Any:
         try:
-            return await work(Gated(self._session, self._hook))
+            async with self._in_use:
+                return await work(Gated(self._session, self._hook))
         except asyncpg.PostgresError as error:
             if error.sqlstate not in MEANINGS:
                 raise
@@ -241,12 +240,12 @@ class SessionStepper:
         """Was there a deadlock, so that the server aborted a session?"""
         return any(session.deadlocked for session in self._sessions)
 
-    async def begin(self, calls: list[Callable[[], Coroutine[Any, Any, Any]]]) -> None:
-        """Run every call up to its first statement."""
+    async def begin(self, calls: Sequence[Calls]) -> None:
+        """Run the calls of each session up to their first statement."""
         for session in self._sessions:
             session.deadlocked = False
-        for session, call in zip(self._sessions, calls, strict=False):
-            session.begin(call)
+        for session, own in zip(self._sessions, calls, strict=False):
+            session.begin(own)
             await session.settled.wait()
 
     def list_ready(self) -> list[int]:
