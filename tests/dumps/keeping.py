@@ -16,7 +16,7 @@ from fixtures.event_stores import migrated_database
 from fixtures.own_tables import tables_of_file
 from fixtures.postgres import Postgres, locate
 from loom_cli.database import SCHEMAS
-from loom_event_store.postgres.restoring import finish_restore
+from loom_event_store.postgres.epochs import finish_restore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite.store import SqliteEventStore
 from loom_retention.schema import SCHEMA as RETENTION

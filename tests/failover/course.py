@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from failover.address import address_of
-from failover.standby import Pair, port_of, streaming_pair
+from failover.standby import Pair, streaming_pair
 from fixtures.pgbouncer import running_pgbouncer
 from fixtures.postgres import Postgres
 from loom.errors import LoomError, StoreUnavailable
@@ -58,7 +58,7 @@ async def run(way: Way) -> list[Finding]:
         name = await pair.primary.create_database()
         await migrate(pair.primary.database_url(name), SCHEMAS)
         async with _open_store(pair.primary, way, name) as (store, lead_to):
-            return await _failover(pair, name, store, lambda: lead_to(port_of(pair.standby)))
+            return await _failover(pair, name, store, lambda: lead_to(pair.standby.port))
 
 
 @asynccontextmanager
@@ -67,7 +67,7 @@ async def _open_store(
 ) -> AsyncIterator[tuple[PostgresEventStore, Callable[[int], None]]]:
     """Open one store for the whole course. Its address stays the same while the server behind it changes."""
     async with AsyncExitStack() as stack:
-        address = await stack.enter_async_context(address_of(port_of(primary)))
+        address = await stack.enter_async_context(address_of(primary.port))
         url = f"postgresql://{APPLICATION}@127.0.0.1:{address.port}"
         pooler = "session"
         if way == "through pgbouncer":
@@ -96,7 +96,7 @@ async def _failover(pair: Pair, name: str, store: PostgresEventStore, switch: Ca
     await pair.promote()
     switch()
     promoted = time.monotonic()
-    claimed = await _retry_while_unavailable(lambda: _claim_all(next_queue, len(leased)))
+    claimed = await retry_while_unavailable(lambda: _claim_all(next_queue, len(leased)))
     claimed_s = time.monotonic() - promoted
 
     kept = len(await zombie.owned.log())
@@ -169,7 +169,7 @@ async def _claim_all(harness: Harness, most: int) -> tuple[c.Claimed, ...]:
     return (await harness.store.ask(call)).items
 
 
-async def _retry_while_unavailable(ask: Callable[[], Awaitable[Any]]) -> Any:
+async def retry_while_unavailable(ask: Callable[[], Awaitable[Any]]) -> Any:
     """Retry while the store is unavailable, as a worker does."""
     deadline = time.monotonic() + PATIENCE_S
     while True:

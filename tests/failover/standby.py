@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from signal import SIGINT, SIGQUIT
 from typing import Any
-from urllib.parse import urlsplit
 
 import asyncpg
 
@@ -24,14 +23,6 @@ from fixtures.postgres import (
     started_postgres,
     stop_postgres,
 )
-
-SETTINGS = {
-    **DURABLE,
-    "wal_level": "replica",
-    "hot_standby": "on",
-    "max_wal_senders": "4",
-    "synchronous_standby_names": "",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,27 +63,26 @@ async def fetch(server: Postgres, query: str) -> object:
         await connection.close()
 
 
-def port_of(server: Postgres) -> int:
-    """Return the port on which the server listens."""
-    port = urlsplit(server.url).port
-    assert port is not None
-    return port
-
-
 @contextmanager
 def streaming_pair() -> Iterator[Pair]:
     """Start both servers, and stop them at the end in any case."""
     with (
         initialised_folder() as template,
-        started_postgres(template, SETTINGS) as primary,
-        make_server_folder() as folder,
+        started_postgres(template, DURABLE) as primary,
+        streaming_standby(primary, DURABLE) as standby,
     ):
-        copy: list[Any] = ["-D", folder / "data", "-h", "127.0.0.1", "-p", str(port_of(primary)), "-U", "postgres"]
-        subprocess.run(
-            [locate("pg_basebackup"), *copy, "-R", "-X", "stream", "-c", "fast"], check=True, **account_options()
-        )
-        standby = start_postgres(folder, SETTINGS)
+        yield Pair(primary, standby)
+
+
+@contextmanager
+def streaming_standby(primary: Postgres, settings: Mapping[str, str]) -> Iterator[Postgres]:
+    """Start an asynchronous standby from a base backup, and stop it at the end in any case."""
+    with make_server_folder() as folder:
+        copy: list[Any] = ["-D", folder / "data", "-h", "127.0.0.1", "-p", str(primary.port), "-U", "postgres"]
+        options = ["-R", "-X", "stream", "-c", "fast", "--no-sync"]
+        subprocess.run([locate("pg_basebackup"), *copy, *options], check=True, cwd=folder, **account_options())
+        standby = start_postgres(folder, settings)
         try:
-            yield Pair(primary, standby)
+            yield standby
         finally:
             stop_postgres(standby, SIGINT)

@@ -15,6 +15,10 @@ from loom_servicekit.settings import Variables
 from loom_timers.schema import SCHEMA as TIMERS
 
 SCHEMAS = (EVENT_STORE, TIMERS, RETENTION)
+HIDDEN_HISTORY = (
+    "this server hides its WAL timeline or its identifier, so Loom treats each of its starts as a failover: "
+    "workers stay fenced, but steps that are running during a restart run again"
+)
 
 
 def _declare_database(parser: ArgumentParser) -> None:
@@ -47,11 +51,15 @@ def _declare_migrate(parser: ArgumentParser) -> None:
 
 
 async def _migrate(args: Namespace, session: Session) -> int:
+    from loom_event_store.postgres.epochs import is_history_hidden
+
     try:
         applied = await migrate(args.database, SCHEMAS, application=args.application, wait_s=args.wait / 1000)
     except MigrationFault as fault:
         session.output.note(f"loom: {fault}")
         return fault.exit_code
+    if await is_history_hidden(args.database):
+        session.output.note(f"loom: {HIDDEN_HISTORY}")
     document = {"applied": applied}
     if applied:
         session.output.result(document, TableBlock(("migration",), tuple((name,) for name in applied)))
@@ -69,7 +77,7 @@ def _declare_restore(parser: ArgumentParser) -> None:
 
 
 async def _restore(args: Namespace, session: Session) -> Exit:
-    from loom_event_store.postgres.restoring import finish_restore
+    from loom_event_store.postgres.epochs import finish_restore
 
     epoch = await finish_restore(args.database, args.reason)
     session.output.value({"epoch": epoch}, f"epoch is now {epoch}: workers from before the restore can no longer write")

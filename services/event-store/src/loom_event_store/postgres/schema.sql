@@ -275,7 +275,11 @@ CREATE TABLE event_store.leader_leases (
 CREATE TABLE event_store.store (
     one      boolean PRIMARY KEY DEFAULT true CHECK (one),
     epoch    bigint  NOT NULL,
-    features text[]  NOT NULL
+    features text[]  NOT NULL,
+    -- the server on which the epoch was set; the first two are null if it hides them
+    system_identifier bigint,
+    timeline          bigint,
+    server_started_at timestamptz
 );
 
 CREATE TABLE event_store.namespaces (

@@ -24,6 +24,7 @@ from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
 from loom_event_store.postgres.claims import claim_runnable, free_expired
+from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
 from loom_event_store.postgres.shared_reads import SharedReads
@@ -34,6 +35,7 @@ from loom_event_store.postgres.view import PostgresView, Unread
 from loom_event_store.sql_store import SqlEventStore
 from loom_servicekit.postgres import Connection, Database, open_pool
 from loom_servicekit.settings import Pooler
+from loom_servicekit.tables import CannotWrite
 
 POLL_BYTES = 2_600
 """The most bytes that an entry in the index of `polls` can hold."""
@@ -84,6 +86,14 @@ class PostgresEventStore(SqlEventStore):
         if self._records:
             await asyncio.wait(self._records)
         await self._database.close()
+
+    async def ask(self, call: c.Call[A]) -> A:
+        """Make the call. If the server refuses it because the epoch is unknown there, raise the epoch and try again."""
+        try:
+            return await super().ask(call)
+        except CannotWrite:
+            await adopt_server(self._database)
+            return await super().ask(call)
 
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
         """Decide a call. If the connection is lost, make it again, provided that the store recognises the retry."""
@@ -210,4 +220,4 @@ class PostgresEventStore(SqlEventStore):
         return seq
 
     async def raise_epoch(self) -> int:
-        return await self._ask(lambda at: at.number("raise_epoch"))
+        return await self._ask(lambda at: at.number("raise_epoch", reason="a test"))

@@ -1,18 +1,8 @@
--- The store's time and epoch, the next token, and the replay rules of new executions.
+-- The store's time, the next token, and the replay rules of new executions.
 
 CREATE OR REPLACE FUNCTION event_store.instant() RETURNS bigint
 LANGUAGE sql VOLATILE PARALLEL SAFE AS $$
     SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint -- never now(), the start of the transaction
-$$;
-
-CREATE OR REPLACE FUNCTION event_store.epoch() RETURNS bigint
-LANGUAGE plpgsql VOLATILE AS $$
-BEGIN
-    RETURN (
-        SELECT greatest(epoch, ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint)
-          FROM event_store.store
-    );
-END
 $$;
 
 CREATE OR REPLACE FUNCTION event_store.next_token(token bigint, epoch bigint) RETURNS bigint

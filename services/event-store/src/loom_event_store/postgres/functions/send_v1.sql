@@ -14,6 +14,7 @@ LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
 #variable_conflict use_column
 DECLARE
+    generation bigint := epoch();
     h heads;
     locked bigint[];
     now bigint;
@@ -39,7 +40,7 @@ BEGIN
         SELECT 1 FROM heads
          WHERE head = ANY (locked) AND namespace = p_sender_namespace AND execution_id = p_sender_id
            AND incarnation = p_sender_incarnation AND token = p_sender_token AND grant_hash = p_sender_hash
-           AND token >= epoch() << 32 AND lease_until > now AND status = 'running'
+           AND token >= generation << 32 AND lease_until > now AND status = 'running'
     ) THEN
         RETURN;
     END IF;
@@ -73,7 +74,7 @@ BEGIN
         answer := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"send"}';
         PERFORM hint_unparked(h, wait, now, p_traceparent);
         UPDATE heads SET
-            token = CASE WHEN unfenced THEN token ELSE next_token(token) END,
+            token = CASE WHEN unfenced THEN token ELSE next_token(token, generation) END,
             grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL, waits = NULL,
             wake_at = NULL, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
             not_before = NULL, last_seq = last_seq + 2,

@@ -18,6 +18,7 @@ DECLARE
     rules integer;
 BEGIN
     PERFORM check_isolation();
+    PERFORM epoch(); -- fails if it is unknown
     PERFORM limit_waits(cardinality(p_calls));
     now := instant();
     rules := replay_rules();

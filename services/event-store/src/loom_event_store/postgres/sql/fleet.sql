@@ -15,17 +15,13 @@ SELECT own.epoch() AS epoch, features,
 SELECT one FROM own.store FOR UPDATE;
 
 -- name: raise_epoch
-UPDATE own.store SET epoch = own.epoch() + 1 RETURNING epoch;
+SELECT own.raise_epoch(:reason);
 
--- name: finish_restore
--- invalidates all earlier grants (H23) and records who did so, in one statement. The new epoch also exceeds that of
--- every token: a dump from a promoted standby contains tokens of a later epoch than the new server's timeline.
-WITH raised AS (
-    UPDATE own.store SET epoch = greatest(own.epoch(), (SELECT max(token >> 32) FROM own.heads)) + 1 RETURNING epoch
-)
-INSERT INTO own.restores (epoch, reason, actor, at)
-SELECT epoch, :reason, session_user, own.instant() FROM raised
-RETURNING epoch;
+-- name: adopt_server
+SELECT coalesce(own.adopt_server(), 0);
+
+-- name: is_history_hidden
+SELECT own.timeline() IS NULL OR own.system_identifier() IS NULL;
 
 -- name: lock_leader_lease
 -- creates the row if there is none, so that it can be locked; waits for a transaction that changes this leader lease

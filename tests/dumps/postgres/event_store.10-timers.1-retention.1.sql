@@ -1,0 +1,2198 @@
+SET statement_timeout = 0;
+SET lock_timeout = 0;
+SET idle_in_transaction_session_timeout = 0;
+SET client_encoding = 'UTF8';
+SET standard_conforming_strings = on;
+SELECT pg_catalog.set_config('search_path', '', false);
+SET check_function_bodies = false;
+SET xmloption = content;
+SET client_min_messages = warning;
+SET row_security = off;
+CREATE SCHEMA event_store;
+CREATE SCHEMA loom;
+CREATE SCHEMA retention;
+CREATE SCHEMA timers;
+CREATE TYPE event_store.new_event_v3 AS (
+	kind text,
+	payload text,
+	"position" bigint,
+	kernel boolean
+);
+CREATE TYPE event_store.append_call_v3 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	batch_id text,
+	digest text,
+	expected_seq bigint,
+	first_position bigint,
+	last_position bigint,
+	completes boolean,
+	final_status text,
+	result_digest text,
+	events event_store.new_event_v3[],
+	bytes bigint,
+	room bigint,
+	traceparent text
+);
+CREATE TYPE event_store.consume_call_v1 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	batch_id text,
+	digest text,
+	expected_seq bigint,
+	message_id text,
+	wait text,
+	room bigint,
+	traceparent text
+);
+CREATE TYPE event_store.park_call_v2 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	waits text[],
+	delays bigint[],
+	kinds text[],
+	keys text[],
+	names text[],
+	message_keys text[],
+	seen_cancel_seq bigint,
+	batch_id text,
+	digest text,
+	room bigint,
+	traceparent text
+);
+CREATE TYPE event_store.renew_call_v2 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	ttl_ms bigint
+);
+CREATE TYPE event_store.resume_call_v2 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	park_seq bigint,
+	wait text,
+	keys text[],
+	token bigint,
+	grant_hash text,
+	batch_id text,
+	digest text,
+	traceparent text
+);
+CREATE TYPE event_store.start_call_v2 AS (
+	namespace text COLLATE pg_catalog."C",
+	execution_id text COLLATE pg_catalog."C",
+	incarnation bigint,
+	workflow text,
+	code_version text,
+	queue text,
+	payload text,
+	delay_ms bigint,
+	timeout_ms bigint,
+	batch_id text,
+	digest text,
+	traceparent text
+);
+SET default_tablespace = '';
+SET default_table_access_method = heap;
+CREATE TABLE event_store.heads (
+    head bigint NOT NULL,
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    execution_id text NOT NULL COLLATE pg_catalog."C",
+    incarnation bigint NOT NULL,
+    chain bigint NOT NULL,
+    link integer NOT NULL,
+    unfenced boolean NOT NULL,
+    token bigint NOT NULL,
+    grant_hash text COLLATE pg_catalog."C",
+    owner text,
+    lease_until bigint,
+    status text NOT NULL COLLATE pg_catalog."C",
+    last_seq bigint NOT NULL,
+    last_position bigint,
+    park_seq bigint,
+    waits jsonb,
+    wake_at bigint,
+    unknown_tail boolean NOT NULL,
+    workflow text NOT NULL COLLATE pg_catalog."C",
+    code_version text NOT NULL COLLATE pg_catalog."C",
+    queue text COLLATE pg_catalog."C",
+    not_before bigint,
+    deadline_at bigint,
+    parent_head bigint,
+    parent_incarnation bigint,
+    parent_key text COLLATE pg_catalog."C",
+    root bigint NOT NULL,
+    cancel_requested_at bigint,
+    cancel_seq bigint,
+    cancel_deadline bigint,
+    claims_without_progress integer NOT NULL,
+    archived_seq bigint,
+    log_bytes bigint NOT NULL,
+    created_at bigint NOT NULL,
+    status_at bigint NOT NULL,
+    ended_at bigint,
+    final_status text COLLATE pg_catalog."C",
+    result_digest text COLLATE pg_catalog."C",
+    traceparent text,
+    replay integer DEFAULT 1 NOT NULL,
+    note text,
+    failures integer DEFAULT 0 NOT NULL,
+    failure text,
+    quarantined_at bigint,
+    lease_ms bigint,
+    delay_ms bigint,
+    CONSTRAINT heads_check CHECK ((park_seq <= last_seq)),
+    CONSTRAINT heads_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'running'::text, 'parked'::text, 'completed'::text, 'failed'::text, 'cancelled'::text, 'continued'::text, 'deleted'::text])))
+)
+WITH (fillfactor='50', autovacuum_vacuum_scale_factor='0.02', autovacuum_analyze_scale_factor='0.02');
+CREATE FUNCTION event_store.acquire_if_parked_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_park_seq bigint, p_token bigint, p_grant_hash text, p_owner text, p_ttl_ms bigint) RETURNS SETOF event_store.heads
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    h heads;
+BEGIN
+    PERFORM check_isolation();
+    UPDATE heads SET
+        token = next_token(token), grant_hash = p_grant_hash, owner = p_owner, lease_until = instant() + p_ttl_ms,
+        lease_ms = p_ttl_ms,
+        unfenced = false
+     WHERE namespace = p_namespace AND execution_id = p_execution_id
+       AND (p_incarnation IS NULL OR incarnation = p_incarnation)
+       AND status = 'parked' AND park_seq = p_park_seq AND token = p_token AND NOT unknown_tail
+    RETURNING * INTO h;
+    IF FOUND THEN
+        PERFORM record_grants(ARRAY[h], 'acquire-if-parked', h.lease_until - p_ttl_ms);
+        RETURN NEXT h;
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.adopt_server() RETURNS bigint
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM check_isolation();
+    PERFORM FROM store FOR UPDATE;
+    RETURN CASE WHEN known_epoch() IS NULL THEN raise_epoch('the server has changed') END;
+END
+$$;
+CREATE FUNCTION event_store.append_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_kinds text[], p_payloads text[], p_positions bigint[], p_kernels boolean[], p_batch_id text, p_digest text, p_expected_seq bigint, p_first_position bigint, p_last_position bigint, p_late boolean, p_completes boolean, p_work integer, p_room bigint, p_bytes bigint, p_final_status text, p_result text, p_result_digest text, p_traceparent text DEFAULT NULL::text) RETURNS TABLE(first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    h heads;
+    n integer := cardinality(p_kinds);
+BEGIN
+    PERFORM check_isolation();
+    UPDATE heads SET
+        last_seq = last_seq + n,
+        last_position = coalesce(p_last_position, last_position),
+        log_bytes = log_bytes + p_bytes,
+        claims_without_progress = CASE WHEN p_completes THEN 0 ELSE claims_without_progress END,
+        failures = CASE WHEN p_completes THEN 0 ELSE failures END,
+        failure = CASE WHEN p_completes THEN NULL ELSE failure END,
+        quarantined_at = CASE WHEN p_completes THEN NULL ELSE quarantined_at END,
+        not_before = CASE WHEN p_final_status IS NULL THEN not_before END,
+        status = CASE WHEN p_final_status IS NOT NULL THEN p_final_status WHEN status = 'pending' THEN 'running' ELSE status END,
+        status_at = CASE WHEN p_final_status IS NOT NULL OR status = 'pending' THEN instant() ELSE status_at END,
+        owner = CASE WHEN p_final_status IS NULL THEN owner END,
+        grant_hash = CASE WHEN p_final_status IS NULL THEN grant_hash END,
+        lease_until = CASE WHEN p_final_status IS NULL THEN lease_until END,
+        cancel_deadline = CASE WHEN p_final_status IS NULL THEN cancel_deadline END,
+        unknown_tail = unknown_tail AND p_final_status IS NULL,
+        final_status = p_final_status,
+        ended_at = CASE WHEN p_final_status IS NOT NULL THEN instant() END,
+        result_digest = p_result_digest
+     WHERE namespace = p_namespace AND execution_id = p_execution_id
+       AND (p_incarnation IS NULL OR incarnation = p_incarnation)
+       AND CASE WHEN p_token IS NULL THEN unfenced ELSE
+               token = p_token AND grant_hash = p_grant_hash AND token >= epoch() << 32 AND lease_until > instant()
+           END
+       AND (status = 'running' OR p_token IS NULL AND status = 'pending'
+            OR status = 'parked' AND p_late AND (p_token IS NULL OR owner IS NULL))
+       AND (p_expected_seq IS NULL OR last_seq = p_expected_seq)
+       AND (p_first_position IS NULL OR last_position IS NULL AND p_first_position >= 0
+            OR p_first_position > last_position AND p_first_position::numeric - last_position <= 2147483648)
+       AND last_seq + p_work <= p_room
+    RETURNING * INTO h;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    INSERT INTO events (
+        head, seq, kind, payload, position, fence, kernel, batch_id, batch_digest, traceparent, recorded_at
+    ) SELECT
+        h.head, h.last_seq - n + e.number, e.kind, e.payload, e.position, h.token, e.kernel,
+        CASE WHEN e.number = 1 THEN p_batch_id END, CASE WHEN e.number = 1 THEN p_digest END,
+        p_traceparent, coalesce(h.ended_at, instant())
+      FROM unnest(p_kinds, p_payloads, p_positions, p_kernels)
+      WITH ORDINALITY AS e (kind, payload, position, kernel, number);
+    IF p_final_status IS NOT NULL THEN
+        PERFORM end_edges(h, p_final_status, p_result, h.ended_at, p_traceparent);
+    END IF;
+    RETURN QUERY SELECT h.last_seq - n + 1, h.last_seq, w.messages, w.outcomes, h.cancel_seq FROM what_waits(h) AS w;
+END
+$$;
+CREATE FUNCTION event_store.append_v3(p_calls event_store.append_call_v3[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    free_heads bigint[];
+    edges_needed bigint[];
+    edges_free bigint[];
+    with_edges bigint[];
+    busy bigint[] := '{}';
+    ended bigint[];
+    least_token bigint := epoch() << 32;
+    now bigint;
+    done record;
+BEGIN
+    PERFORM check_isolation();
+    free_heads := lock_free(p_calls);
+    IF EXISTS (SELECT 1 FROM unnest(p_calls) WHERE final_status IS NOT NULL) THEN
+        SELECT array_agg(needed.edge), array_agg(given.head) INTO edges_needed, with_edges
+          FROM unnest(free_heads, p_calls) AS given (head)
+         CROSS JOIN LATERAL edges_of_end(given.head) AS needed
+         WHERE final_status IS NOT NULL;
+    END IF;
+    IF edges_needed IS NOT NULL THEN
+        edges_free := ARRAY(SELECT edge FROM edges WHERE edge = ANY (edges_needed) FOR UPDATE SKIP LOCKED);
+        busy := ARRAY(
+            SELECT head FROM unnest(edges_needed, with_edges) AS needed (edge, head) WHERE edge <> ALL (edges_free)
+        );
+    END IF;
+    now := instant();
+    FOR done IN
+        WITH changed AS (
+            UPDATE heads AS h SET
+                last_seq = h.last_seq + cardinality(events),
+                last_position = coalesce(given.last_position, h.last_position),
+                log_bytes = log_bytes + bytes,
+                claims_without_progress = CASE WHEN completes THEN 0 ELSE claims_without_progress END,
+                failures = CASE WHEN completes THEN 0 ELSE failures END,
+                failure = CASE WHEN completes THEN NULL ELSE failure END,
+                quarantined_at = CASE WHEN completes THEN NULL ELSE quarantined_at END,
+                not_before = CASE WHEN given.final_status IS NULL THEN not_before END,
+                status = coalesce(given.final_status, CASE status WHEN 'pending' THEN 'running' ELSE status END),
+                status_at = CASE WHEN given.final_status IS NOT NULL OR status = 'pending' THEN now ELSE status_at END,
+                owner = CASE WHEN given.final_status IS NULL THEN owner END,
+                grant_hash = CASE WHEN given.final_status IS NULL THEN h.grant_hash END,
+                lease_until = CASE WHEN given.final_status IS NULL THEN lease_until END,
+                cancel_deadline = CASE WHEN given.final_status IS NULL THEN cancel_deadline END,
+                unknown_tail = unknown_tail AND given.final_status IS NULL,
+                final_status = given.final_status,
+                ended_at = CASE WHEN given.final_status IS NOT NULL THEN now END,
+                result_digest = given.result_digest
+              FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+             WHERE h.head = given.head AND h.head <> ALL (busy)
+               AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
+               AND CASE WHEN given.token IS NULL THEN unfenced ELSE
+                       h.token = given.token AND h.grant_hash = given.grant_hash AND h.token >= least_token
+                       AND lease_until > now
+                   END
+               AND (status = 'running' OR given.token IS NULL AND status = 'pending'
+                    OR status = 'parked' AND given.final_status IS NULL AND (given.token IS NULL OR owner IS NULL))
+               AND (given.expected_seq IS NULL OR h.last_seq = given.expected_seq)
+               AND (given.first_position IS NULL OR h.last_position IS NULL AND given.first_position >= 0
+                    OR given.first_position > h.last_position
+                    AND given.first_position::numeric - h.last_position <= 2147483648)
+               AND h.last_seq + cardinality(events) - (given.final_status IS NOT NULL)::integer <= room
+               AND batch_id IS DISTINCT FROM (
+                   SELECT e.batch_id FROM events AS e
+                    WHERE e.head = h.head AND e.batch_id >= given.batch_id ORDER BY e.batch_id LIMIT 1
+               ) -- otherwise it is a retry
+            RETURNING
+                h.head, h.incarnation, h.token, h.last_seq, h.cancel_seq, h.final_status, ordinality AS item, events,
+                h.last_seq - cardinality(events) + 1 AS first_seq, batch_id, digest, given.traceparent
+        ), logged AS (
+            INSERT INTO events (
+                head, seq, kind, payload, position, fence, kernel, batch_id, batch_digest, traceparent, recorded_at
+            ) SELECT
+                head, first_seq + number - 1, kind, payload, position, token, kernel,
+                CASE WHEN number = 1 THEN batch_id END, CASE WHEN number = 1 THEN digest END, traceparent, now
+              FROM changed, unnest(events) WITH ORDINALITY AS event (kind, payload, position, kernel, number)
+        )
+        SELECT head, final_status, item, first_seq, last_seq, cancel_seq, pending.*
+          FROM changed CROSS JOIN LATERAL pending_work(head, incarnation) AS pending
+    LOOP
+        IF done.final_status IS NOT NULL AND done.head = ANY (with_edges) THEN
+            ended := ended || done.head;
+        END IF;
+        item := done.item;
+        first_seq := done.first_seq;
+        last_seq := done.last_seq;
+        messages := done.messages;
+        outcomes := done.outcomes;
+        cancel_seq := done.cancel_seq;
+        RETURN NEXT;
+    END LOOP;
+    IF ended IS NOT NULL THEN
+        PERFORM end_edges(ended);
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.apply_change_v1(writes jsonb, at bigint) RETURNS void
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+DECLARE
+    item jsonb;
+    new_row jsonb;
+BEGIN
+    PERFORM check_isolation();
+    FOR item IN SELECT value FROM jsonb_array_elements(writes) LOOP
+        new_row := item->'row';
+        CASE item->>'write'
+        WHEN 'head' THEN -- older versions don't send these columns: keep their values, except in a tombstone
+            new_row := coalesce(
+                (SELECT jsonb_build_object(
+                            'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
+                            'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms
+                        ) FROM heads
+                  WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
+                '{"replay": 1, "failures": 0}'
+            ) || new_row;
+            INSERT INTO heads SELECT * FROM jsonb_populate_record(NULL::heads, new_row)
+            ON CONFLICT (head) DO UPDATE SET (
+                namespace, execution_id, incarnation, chain, link, unfenced, token, grant_hash, owner, lease_until,
+                status, last_seq, last_position, park_seq, waits, wake_at, unknown_tail, workflow, code_version, queue,
+                not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at,
+                cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
+                final_status, result_digest, traceparent, replay, note, failures, failure, quarantined_at,
+                lease_ms, delay_ms
+            ) = (
+                excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
+                excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
+                excluded.status, excluded.last_seq, excluded.last_position, excluded.park_seq, excluded.waits,
+                excluded.wake_at, excluded.unknown_tail, excluded.workflow, excluded.code_version, excluded.queue,
+                excluded.not_before, excluded.deadline_at, excluded.parent_head, excluded.parent_incarnation,
+                excluded.parent_key, excluded.root, excluded.cancel_requested_at, excluded.cancel_seq,
+                excluded.cancel_deadline, excluded.claims_without_progress, excluded.archived_seq, excluded.log_bytes,
+                excluded.created_at, excluded.status_at, excluded.ended_at, excluded.final_status, excluded.result_digest,
+                excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
+                excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms
+            );
+            IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
+                PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);
+            END IF;
+        WHEN 'events' THEN
+            INSERT INTO events SELECT * FROM jsonb_populate_recordset(NULL::events, item->'rows');
+        WHEN 'edge' THEN
+            INSERT INTO edges (
+                parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
+                outcome, on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged
+            ) SELECT
+                heads.head, given.parent_incarnation, given.child_key, given.child_namespace, given.child_id,
+                given.child_incarnation, given.status, given.outcome, given.on_parent_close, given.scope, given.ignored,
+                given.consumed_at_seq, given.workflow, given.input_digest,
+                coalesce(given.judged, false) -- older versions don't send it
+              FROM jsonb_populate_record(NULL::edges, new_row) AS given
+              JOIN heads ON heads.incarnation = given.parent_incarnation
+            ON CONFLICT (parent_head, parent_incarnation, child_key) DO UPDATE SET (
+                child_namespace, child_id, child_incarnation, status, outcome, on_parent_close, scope, ignored, consumed_at_seq,
+                judged
+            ) = (
+                excluded.child_namespace, excluded.child_id, excluded.child_incarnation, excluded.status,
+                excluded.outcome, excluded.on_parent_close, excluded.scope, excluded.ignored, excluded.consumed_at_seq,
+                excluded.judged
+            );
+        WHEN 'move_edge' THEN -- in place: the row keeps its id, by which the end of the child finds and locks it
+            UPDATE edges SET orphaned = false, (parent_head, parent_incarnation) = (
+                SELECT head, incarnation FROM heads WHERE incarnation = (new_row->>'to')::bigint
+            )
+             WHERE child_key = new_row->>'child_key' AND parent_incarnation = (new_row->>'parent_incarnation')::bigint
+               AND parent_head = (
+                SELECT head FROM heads WHERE incarnation = (new_row->>'parent_incarnation')::bigint
+             );
+        WHEN 'move_messages' THEN -- unread messages and those consumed since; the others stay with their log
+            UPDATE inbox SET head = (new_row->>'to')::bigint
+             WHERE head = (new_row->>'head')::bigint
+               AND (consumed_at_seq IS NULL OR consumed_at >= (new_row->>'consumed_since')::bigint);
+            INSERT INTO value_uses (head, namespace, digest) -- of the messages that have moved
+            SELECT (new_row->>'to')::bigint, namespace, digest FROM value_uses AS used
+             WHERE head = (new_row->>'head')::bigint AND EXISTS (
+                SELECT 1 FROM inbox WHERE head = (new_row->>'to')::bigint AND strpos(payload, used.digest) > 0
+             )
+            ON CONFLICT DO NOTHING;
+        WHEN 'message' THEN
+            INSERT INTO inbox SELECT * FROM jsonb_populate_record(NULL::inbox, new_row)
+            ON CONFLICT (head, message_id) DO UPDATE SET (resumed, consumed_at_seq, consumed_at)
+                = (excluded.resumed, excluded.consumed_at_seq, excluded.consumed_at);
+        WHEN 'meta' THEN
+            INSERT INTO metas SELECT * FROM jsonb_populate_record(NULL::metas, new_row)
+            ON CONFLICT (head) DO UPDATE SET (version, fence, meta, name, tags, state) = (
+                excluded.version, excluded.fence, excluded.meta, excluded.name, excluded.tags, excluded.state
+            );
+        WHEN 'report' THEN
+            DELETE FROM reports
+             WHERE head = (new_row->>'head')::bigint AND step = new_row->>'step' AND start >= (new_row->>'start')::bigint;
+            INSERT INTO reports (head, step, start, values, fence)
+            SELECT head, step, start, values, fence FROM jsonb_populate_record(NULL::reports, new_row);
+        WHEN 'remove_reports' THEN
+            DELETE FROM reports WHERE head = (new_row->>'head')::bigint AND step = new_row->>'step';
+        WHEN 'remove_transcript' THEN
+            DELETE FROM blobs WHERE head = (new_row->>'head')::bigint AND ref = new_row->>'ref';
+        WHEN 'use_values' THEN -- locks them first, so that nobody deletes them in between
+            PERFORM digest FROM large_values
+             WHERE namespace = new_row->>'namespace' AND digest IN (
+                SELECT jsonb_array_elements_text(new_row->'digests')
+             ) ORDER BY digest FOR UPDATE;
+            INSERT INTO value_uses (head, namespace, digest)
+            SELECT (new_row->>'head')::bigint, namespace, digest FROM large_values
+             WHERE namespace = new_row->>'namespace' AND digest IN (
+                SELECT jsonb_array_elements_text(new_row->'digests')
+             )
+            ON CONFLICT DO NOTHING;
+            UPDATE large_values SET unused_since = NULL
+             WHERE unused_since IS NOT NULL AND namespace = new_row->>'namespace' AND digest IN (
+                SELECT jsonb_array_elements_text(new_row->'digests')
+             );
+        WHEN 'forget_values' THEN -- a limited number at a time
+            DELETE FROM large_values WHERE (namespace, digest) IN (
+                SELECT namespace, digest FROM large_values WHERE unused_since < (new_row->>'before')::bigint
+                 ORDER BY unused_since LIMIT 100 FOR UPDATE SKIP LOCKED
+            );
+        WHEN 'hint' THEN
+            INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+            SELECT head, topic, key, body, traceparent, created_at FROM jsonb_populate_record(NULL::outbox, new_row);
+        WHEN 'grant' THEN
+            INSERT INTO grants SELECT * FROM jsonb_populate_record(NULL::grants, new_row);
+            DELETE FROM grants
+             WHERE head = (new_row->>'head')::bigint AND token <= (
+                SELECT token FROM grants WHERE head = (new_row->>'head')::bigint
+                 ORDER BY token DESC LIMIT 1 OFFSET (item->>'kept')::integer
+             );
+        WHEN 'pin' THEN
+            INSERT INTO pins SELECT * FROM jsonb_populate_record(NULL::pins, new_row)
+            ON CONFLICT (head, owner) DO UPDATE SET (reason, expiry) = (excluded.reason, excluded.expiry);
+        WHEN 'remove_pin' THEN
+            DELETE FROM pins WHERE head = (new_row->>'head')::bigint AND owner = new_row->>'owner';
+        WHEN 'remove_rows' THEN
+            DELETE FROM events WHERE head = (new_row->>'head')::bigint;
+            DELETE FROM metas WHERE head = (new_row->>'head')::bigint;
+            DELETE FROM blobs WHERE head = (new_row->>'head')::bigint;
+            DELETE FROM reports WHERE head = (new_row->>'head')::bigint;
+            PERFORM remove_value_uses((new_row->>'head')::bigint, at);
+            DELETE FROM inbox WHERE head = (new_row->>'head')::bigint;
+            DELETE FROM grants WHERE head = (new_row->>'head')::bigint;
+            DELETE FROM refusals WHERE head = (new_row->>'head')::bigint;
+            DELETE FROM pins WHERE head = (new_row->>'head')::bigint;
+            DELETE FROM edges WHERE parent_head = (new_row->>'head')::bigint
+               AND parent_incarnation = (new_row->>'parent_incarnation')::bigint;
+        WHEN 'leader_lease' THEN
+            INSERT INTO leader_leases SELECT * FROM jsonb_populate_record(NULL::leader_leases, new_row)
+            ON CONFLICT (name) DO UPDATE SET (owner, term, until, last_run, ttl_ms)
+                = (excluded.owner, excluded.term, excluded.until, excluded.last_run, excluded.ttl_ms);
+        WHEN 'node' THEN
+            INSERT INTO nodes SELECT * FROM jsonb_populate_record(NULL::nodes, new_row)
+            ON CONFLICT (instance) DO UPDATE SET (role, version, features, seen_at)
+                = (excluded.role, excluded.version, excluded.features, excluded.seen_at);
+        WHEN 'forget_nodes' THEN -- skips rows that are locked; the next heartbeat deletes them
+            DELETE FROM nodes WHERE instance IN (
+                SELECT instance FROM nodes WHERE seen_at < (new_row->>'since')::bigint FOR UPDATE SKIP LOCKED
+            );
+        WHEN 'forget_tombstones' THEN -- a limited number at a time; skips an id that is being started again
+            WITH forgotten AS (
+                DELETE FROM heads WHERE head IN (
+                    SELECT head FROM heads WHERE status = 'deleted' AND status_at < (new_row->>'before')::bigint
+                     ORDER BY status_at LIMIT 100 FOR UPDATE SKIP LOCKED
+                ) RETURNING head
+            )
+            DELETE FROM refusals WHERE head IN (SELECT head FROM forgotten);
+        WHEN 'features' THEN
+            UPDATE store SET features = ARRAY(SELECT jsonb_array_elements_text(new_row->'features'));
+        END CASE;
+    END LOOP;
+END
+$$;
+CREATE FUNCTION event_store.awaited_edges_v1(h event_store.heads) RETURNS json
+    LANGUAGE plpgsql STABLE
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $_$
+BEGIN
+    RETURN (
+        SELECT json_agg(awaited)
+          FROM jsonb_array_elements_text(
+            jsonb_path_query_array(h.waits, '$[*].child.key') || jsonb_path_query_array(h.waits, '$[*].group.members[*]')
+          ) AS wanted (key)
+         CROSS JOIN LATERAL (
+            SELECT h.namespace AS parent_namespace, h.execution_id AS parent_id, parent_incarnation, child_key,
+                   child_namespace, child_id, child_incarnation, status, NULL AS outcome, on_parent_close, scope, ignored,
+                   consumed_at_seq, workflow, input_digest, judged
+              FROM edge_named(h.head, h.incarnation, wanted.key)
+         ) AS awaited
+    );
+END
+$_$;
+CREATE FUNCTION event_store.check_isolation() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF current_setting('transaction_isolation') <> 'read committed' THEN
+        RAISE EXCEPTION 'the transaction is %', current_setting('transaction_isolation') USING ERRCODE = 'LM001';
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.claim_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_owner text, p_ttl_ms bigint) RETURNS SETOF event_store.heads
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    h heads;
+BEGIN
+    PERFORM check_isolation();
+    UPDATE heads SET
+        token = next_token(token), grant_hash = p_grant_hash, owner = p_owner, lease_until = instant() + p_ttl_ms,
+        lease_ms = p_ttl_ms,
+        unfenced = false, status = 'running',
+        status_at = CASE WHEN status = 'running' THEN status_at ELSE instant() END,
+        claims_without_progress = claims_without_progress + 1, not_before = NULL
+     WHERE namespace = p_namespace AND execution_id = p_execution_id
+       AND (p_incarnation IS NULL OR incarnation = p_incarnation)
+       AND token = p_token AND status IN ('pending', 'running') AND NOT unknown_tail AND grant_hash IS NULL
+       AND (not_before IS NULL OR not_before <= instant())
+    RETURNING * INTO h;
+    IF FOUND THEN
+        PERFORM record_grants(ARRAY[h], 'claim', h.lease_until - p_ttl_ms);
+        RETURN NEXT h;
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.claims_v1(p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer DEFAULT NULL::integer, p_quarantined boolean DEFAULT false) RETURNS SETOF event_store.heads
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+DECLARE
+    generation bigint := epoch();
+    seen record;
+    now bigint;
+    seen_at bigint := 0; -- the last candidate read is (seen_at, seen_head)
+    seen_head bigint := 0;
+    looked integer;
+    locked bigint[] := '{}';
+    claimed heads[];
+    missed record;
+BEGIN
+    PERFORM check_isolation();
+    PERFORM pg_advisory_xact_lock(hashtextextended(p_grant_hash, 0));
+    now := instant();
+    RETURN QUERY SELECT * FROM heads
+     WHERE grant_hash = p_grant_hash AND namespace = p_namespace AND queue = p_queue AND status = 'running'
+       AND lease_until > now AND token >= generation << 32
+     ORDER BY head;
+    IF FOUND THEN
+        RETURN;
+    END IF;
+    LOOP
+        looked := 0;
+        FOR seen IN
+            SELECT candidate.* FROM unnest(p_workflows) AS named (workflow)
+             CROSS JOIN (VALUES (0, 9223372036854775807), (1, now)) AS kind (delayed, latest)
+             CROSS JOIN LATERAL (
+                SELECT coalesce(not_before, created_at) AS at, head, execution_id, incarnation, token FROM heads
+                 WHERE namespace = p_namespace AND queue = p_queue
+                   AND hashtextextended(workflow || '@' || code_version, 0) = hashtextextended(named.workflow, 0)
+                   AND workflow || '@' || code_version = named.workflow
+                   AND (quarantined_at IS NOT NULL)::integer = p_quarantined::integer
+                   AND (not_before IS NOT NULL)::integer = kind.delayed
+                   AND coalesce(not_before, created_at) <= kind.latest
+                   AND (coalesce(not_before, created_at), head) > (seen_at, seen_head)
+                   AND status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL
+                   AND NOT unfenced AND NOT unknown_tail AND (p_replay IS NULL OR replay <= p_replay)
+                 ORDER BY coalesce(not_before, created_at), head LIMIT p_max
+            ) AS candidate
+             ORDER BY at, head LIMIT p_max
+        LOOP
+            looked := looked + 1;
+            seen_at := seen.at;
+            seen_head := seen.head;
+            PERFORM 1 FROM heads
+             WHERE head = seen.head AND incarnation = seen.incarnation AND token = seen.token
+               AND status IN ('pending', 'running') AND grant_hash IS NULL AND head <> ALL (locked)
+               FOR UPDATE SKIP LOCKED;
+            IF FOUND THEN
+                locked := locked || seen.head;
+            ELSIF missed IS NULL THEN
+                missed := seen;
+            END IF;
+            EXIT WHEN cardinality(locked) = p_max;
+        END LOOP;
+        EXIT WHEN cardinality(locked) = p_max OR looked < p_max;
+    END LOOP;
+    IF cardinality(locked) > 0 THEN
+        WITH changed AS (
+            UPDATE heads AS h SET
+                token = next_token(token, generation), grant_hash = p_grant_hash, owner = p_owner,
+                lease_until = now + p_ttl_ms, lease_ms = p_ttl_ms,
+                status = 'running', status_at = CASE WHEN status = 'running' THEN status_at ELSE now END,
+                claims_without_progress = claims_without_progress + 1, not_before = NULL
+             WHERE head = ANY (locked)
+            RETURNING h, array_position(locked, head) AS place
+        )
+        SELECT array_agg(h ORDER BY place) INTO claimed FROM changed;
+        PERFORM record_grants(claimed, 'claim', now);
+        RETURN QUERY SELECT * FROM unnest(claimed);
+    ELSIF missed IS NULL THEN
+        RETURN;
+    ELSIF pg_try_advisory_xact_lock(missed.head) THEN
+        BEGIN
+            PERFORM set_config('lock_timeout', '1s', true);
+            RETURN QUERY SELECT * FROM claim_v1(
+                p_namespace, missed.execution_id, missed.incarnation, missed.token, p_grant_hash, p_owner, p_ttl_ms
+            );
+        EXCEPTION WHEN lock_not_available THEN
+            NULL; -- the next poll tries again
+        END;
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.consume_v1(p_calls event_store.consume_call_v1[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    free_heads bigint[];
+    items integer[];
+    places tid[]; -- of the messages
+    appends append_call_v3[];
+    done record;
+BEGIN
+    PERFORM check_isolation();
+    free_heads := lock_free(p_calls);
+    SELECT array_agg(ordinality), array_agg(place), array_agg((
+               namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq,
+               NULL, NULL, true, NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true)::new_event_v3],
+               octet_length(consumed), room, traceparent
+           )::append_call_v3)
+      INTO items, places, appends
+      FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+     CROSS JOIN LATERAL (
+        SELECT ctid AS place, message_id, name, key, consumed_at_seq,
+               CASE WHEN octet_length(payload) <= 16384 THEN payload END AS payload -- larger ones would delay others
+          FROM inbox WHERE head = given.head AND message_id >= given.message_id ORDER BY message_id LIMIT 1
+     ) AS m
+     CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait) AS consumed
+     WHERE m.message_id = given.message_id AND consumed_at_seq IS NULL AND strpos(payload, '{"loom.value":"') = 0
+       AND (SELECT status FROM heads WHERE head = given.head) = 'running';
+    FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v3(appends) LOOP
+        UPDATE inbox SET consumed_at_seq = done.last_seq, consumed_at = (
+            SELECT recorded_at FROM events WHERE head = done.head AND seq = done.last_seq
+        )
+         WHERE ctid = places[done.item];
+        RETURN QUERY SELECT done.number, done.first_seq, done.last_seq, messages, done.outcomes, done.cancel_seq
+          FROM pending_work(done.head, NULL);
+    END LOOP;
+END
+$$;
+CREATE FUNCTION event_store.consumed_payload(message_id text, name text, key text, payload text, wait text) RETURNS text
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT '{"message_id":' || to_json(message_id)::text || ',"name":' || to_json(name)::text || ',"key":'
+        || coalesce(to_json(key)::text, 'null') || ',"payload":' || payload || ',"wait":'
+        || coalesce(to_json(wait)::text, 'null') || '}'
+$$;
+CREATE FUNCTION event_store.copy_outcomes(h event_store.heads, wait jsonb, p_keys text[], p_fence bigint, p_batch_id text, p_digest text, p_traceparent text, now bigint, OUT outcomes integer, OUT bytes bigint) RETURNS record
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    members text[];
+    copied text[] := p_keys;
+    copied_for text[] := array_fill(wait->>'id', ARRAY[cardinality(p_keys)]); -- the wait of each
+BEGIN
+    IF wait IS NULL OR NOT wait ?| '{child,group}' THEN
+        outcomes := CASE WHEN cardinality(p_keys) = 0 THEN 0 END;
+        bytes := outcomes;
+        RETURN;
+    END IF;
+    members := members_of(wait);
+    PERFORM edge FROM edges
+     WHERE parent_head = h.head AND parent_incarnation = h.incarnation
+       AND child_key = ANY (members || ARRAY(SELECT w->'child'->>'key' FROM jsonb_array_elements(h.waits) AS w))
+     ORDER BY edge
+       FOR UPDATE;
+    IF NOT is_met(h, wait, members, p_keys) THEN
+        RETURN;
+    END IF;
+    IF cardinality(p_keys) > 0 THEN
+        SELECT copied || array_agg(key ORDER BY number), copied_for || array_agg(id ORDER BY number)
+          INTO copied, copied_for
+          FROM (
+            SELECT DISTINCT ON (key) w->'child'->>'key' AS key, w->>'id' AS id, number
+              FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS of (w, number),
+                   edge_named(h.head, h.incarnation, w->'child'->>'key')
+             WHERE status <> 'open' AND consumed_at_seq IS NULL AND child_key <> ALL (p_keys)
+             ORDER BY key, number
+          ) AS other;
+    END IF;
+    IF EXISTS ( -- the kernel copies references to large values
+        SELECT 1 FROM unnest(copied) AS k (key), edge_named(h.head, h.incarnation, k.key)
+         WHERE strpos(outcome, '{"loom.value":"') > 0
+    ) THEN
+        RETURN;
+    END IF;
+    WITH logged AS (
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
+        SELECT h.head, h.last_seq + k.number, 'CHILD_OUTCOME',
+               '{"key":' || to_json(k.key)::text || ',"child":{"namespace":' || to_json(e.child_namespace)::text
+                   || ',"execution_id":' || to_json(e.child_id)::text || ',"incarnation":"' || e.child_incarnation
+                   || '"},"status":"' || e.status || '","outcome":' || coalesce(e.outcome, 'null')
+                   || ',"wait":' || to_json(k.id)::text || '}',
+               p_fence, true, CASE WHEN k.number = 1 THEN p_batch_id END, CASE WHEN k.number = 1 THEN p_digest END,
+               p_traceparent, now
+          FROM unnest(copied, copied_for) WITH ORDINALITY AS k (key, id, number),
+               edge_named(h.head, h.incarnation, k.key) AS e
+        RETURNING octet_length(payload) AS size
+    )
+    SELECT count(*), coalesce(sum(size), 0) INTO outcomes, bytes FROM logged;
+    UPDATE edges SET consumed_at_seq = h.last_seq + array_position(copied, child_key)
+     WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key = ANY (copied);
+    IF wait ? 'group' AND NOT (wait->'group'->>'keep')::boolean THEN
+        UPDATE edges SET ignored = true
+         WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key = ANY (members)
+           AND consumed_at_seq IS NULL AND NOT ignored;
+    END IF;
+END
+$$;
+CREATE TABLE event_store.edges (
+    edge bigint NOT NULL,
+    parent_head bigint NOT NULL,
+    parent_incarnation bigint NOT NULL,
+    child_key text NOT NULL COLLATE pg_catalog."C",
+    child_namespace text NOT NULL COLLATE pg_catalog."C",
+    child_id text NOT NULL COLLATE pg_catalog."C",
+    child_incarnation bigint NOT NULL,
+    status text NOT NULL COLLATE pg_catalog."C",
+    outcome text,
+    on_parent_close text NOT NULL,
+    scope text NOT NULL,
+    ignored boolean NOT NULL,
+    consumed_at_seq bigint,
+    workflow text,
+    input_digest text COLLATE pg_catalog."C",
+    judged boolean DEFAULT false NOT NULL,
+    orphaned boolean DEFAULT false NOT NULL,
+    CONSTRAINT edges_status_check CHECK ((status = ANY (ARRAY['open'::text, 'completed'::text, 'failed'::text, 'cancelled'::text, 'removed'::text])))
+);
+CREATE FUNCTION event_store.edge_named(p_head bigint, p_incarnation bigint, p_key text) RETURNS SETOF event_store.edges
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM (
+        SELECT * FROM event_store.edges
+         WHERE parent_head = p_head AND parent_incarnation = p_incarnation AND child_key >= p_key COLLATE "C"
+         ORDER BY child_key LIMIT 1
+    ) AS edge
+     WHERE child_key = p_key
+$$;
+CREATE FUNCTION event_store.edges_of_end(p_head bigint) RETURNS TABLE(edge bigint)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT e.edge FROM event_store.heads AS h JOIN event_store.edges AS e
+        ON e.child_incarnation = h.incarnation AND e.child_namespace = h.namespace AND e.child_id = h.execution_id
+        OR e.parent_head = h.head AND e.parent_incarnation = h.incarnation AND e.status = 'open'
+     WHERE h.head = p_head
+$$;
+CREATE FUNCTION event_store.edges_v1(p_parents bigint[], p_keys text[]) RETURNS SETOF event_store.edges
+    LANGUAGE sql STABLE ROWS 10
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+    SELECT edge.*
+      FROM unnest(p_parents, p_keys) AS wanted (parent, key)
+      JOIN heads ON heads.incarnation = wanted.parent
+     CROSS JOIN LATERAL edge_named(heads.head, heads.incarnation, wanted.key) AS edge
+$$;
+CREATE FUNCTION event_store.end_edges(p_heads bigint[]) RETURNS void
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM orphan_edges(head, incarnation) FROM heads AS h
+     WHERE head = ANY (p_heads) AND (
+        SELECT true FROM edges
+         WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND status = 'open' LIMIT 1
+     );
+    WITH children AS MATERIALIZED (
+        SELECT h.*, last.payload, coalesce(h.traceparent, last.traceparent) AS trace, ARRAY(
+            SELECT edge FROM edges
+             WHERE child_incarnation = h.incarnation AND child_namespace = h.namespace AND child_id = h.execution_id
+        ) AS edges
+          FROM heads AS h
+         CROSS JOIN LATERAL (SELECT * FROM events WHERE head = h.head AND seq = h.last_seq LIMIT 1) AS last
+         WHERE h.head = ANY (p_heads)
+    ), ended AS (
+        UPDATE edges AS e SET status = final_status, outcome = payload
+          FROM children, unnest(children.edges) AS own (edge)
+         WHERE e.edge = own.edge
+        RETURNING e.*, head, last_seq, ended_at, trace
+    )
+    INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+    SELECT ended.head, 'loom.child-done.v1', parent.namespace || '/' || parent.execution_id,
+           json_build_object(
+               'namespace', parent.namespace, 'parent', parent.execution_id,
+               'parent_incarnation', ended.parent_incarnation::text, 'child_key', ended.child_key,
+               'child', child_id, 'child_incarnation', child_incarnation::text,
+               'status', ended.status, 'sequence', ended.last_seq
+           )::text, trace, ended.ended_at
+      FROM ended CROSS JOIN LATERAL (SELECT * FROM heads WHERE head = ended.parent_head LIMIT 1) AS parent
+     ORDER BY ended.edge;
+END
+$$;
+CREATE FUNCTION event_store.end_edges(h event_store.heads, p_final_status text, p_result text, at bigint, p_traceparent text) RETURNS void
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM edge FROM edges
+     WHERE child_incarnation = h.incarnation AND child_namespace = h.namespace AND child_id = h.execution_id
+        OR parent_head = h.head AND parent_incarnation = h.incarnation AND status = 'open'
+     ORDER BY edge
+       FOR UPDATE;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    PERFORM orphan_edges(h.head, h.incarnation);
+    WITH ended AS (
+        UPDATE edges SET status = p_final_status, outcome = p_result
+         WHERE child_incarnation = h.incarnation AND child_namespace = h.namespace AND child_id = h.execution_id
+        RETURNING edge, parent_head, parent_incarnation, child_key
+    )
+    INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+    SELECT h.head, 'loom.child-done.v1', parent.namespace || '/' || parent.execution_id,
+           json_build_object(
+               'namespace', parent.namespace, 'parent', parent.execution_id,
+               'parent_incarnation', ended.parent_incarnation::text, 'child_key', ended.child_key,
+               'child', h.execution_id, 'child_incarnation', h.incarnation::text,
+               'status', p_final_status, 'sequence', h.last_seq
+           )::text, coalesce(h.traceparent, p_traceparent), at
+      FROM ended JOIN heads AS parent ON parent.head = ended.parent_head
+     ORDER BY ended.edge;
+END
+$$;
+CREATE FUNCTION event_store.epoch() RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    epoch bigint := event_store.known_epoch();
+BEGIN
+    IF epoch IS NULL THEN
+        RAISE EXCEPTION 'the epoch was set on another server' USING ERRCODE = 'read_only_sql_transaction',
+            HINT = 'Start an event store, or run `loom restore finish`.';
+    END IF;
+    RETURN epoch;
+END
+$$;
+CREATE FUNCTION event_store.free_v1(p_namespace text[], p_execution_id text[]) RETURNS TABLE(item integer, namespace text, execution_id text)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+#variable_conflict use_column
+BEGIN
+    PERFORM check_isolation();
+    PERFORM limit_waits(cardinality(p_execution_id));
+    FOR number IN 1 .. cardinality(p_execution_id) LOOP
+        item := number;
+        namespace := p_namespace[item];
+        execution_id := p_execution_id[item];
+        PERFORM 1 FROM heads AS h WHERE h.namespace = p_namespace[item] AND h.execution_id = p_execution_id[item]
+            FOR NO KEY UPDATE SKIP LOCKED;
+        IF FOUND OR NOT EXISTS (
+            SELECT 1 FROM heads AS h WHERE h.namespace = p_namespace[item] AND h.execution_id = p_execution_id[item]
+        ) THEN
+            RETURN NEXT;
+        END IF;
+    END LOOP;
+END
+$$;
+CREATE FUNCTION event_store.heads_named_v1(p_namespaces text[], p_ids text[]) RETURNS SETOF event_store.heads
+    LANGUAGE plpgsql STABLE
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+BEGIN
+    FOR item IN 1 .. cardinality(p_ids) LOOP
+        RETURN QUERY SELECT * FROM heads WHERE namespace = p_namespaces[item] AND execution_id = p_ids[item];
+    END LOOP;
+END
+$$;
+CREATE FUNCTION event_store.hint_owner(h event_store.heads, reason text, at bigint, p_traceparent text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF h.status = 'running' AND h.owner IS NOT NULL THEN
+        PERFORM event_store.hint_resume(h, NULL, reason, at, p_traceparent);
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.hint_parked(h event_store.heads, wait_kinds text[], at bigint, p_traceparent text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    INSERT INTO event_store.outbox (head, topic, key, body, traceparent, created_at)
+    SELECT *, p_traceparent, at FROM event_store.parked_hint(h, wait_kinds);
+END
+$$;
+CREATE FUNCTION event_store.hint_resume(h event_store.heads, queue text, reason text, at bigint, p_traceparent text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    INSERT INTO event_store.outbox (head, topic, key, body, traceparent, created_at)
+    SELECT *, p_traceparent, at FROM event_store.resume_hint(h, queue, reason);
+END
+$$;
+CREATE FUNCTION event_store.hint_runnable(h event_store.heads, reason text, at bigint, p_traceparent text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    INSERT INTO event_store.outbox (head, topic, key, body, traceparent, created_at)
+    SELECT *, p_traceparent, at FROM event_store.runnable_hint(h, reason);
+END
+$$;
+CREATE FUNCTION event_store.hint_unparked(h event_store.heads, answered text, at bigint, p_traceparent text) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF h.wake_at IS NOT NULL AND EXISTS (
+        SELECT 1 FROM jsonb_array_elements(h.waits) AS w WHERE w ? 'timer' AND w->>'id' IS DISTINCT FROM answered
+    ) THEN
+        PERFORM event_store.hint_parked(h, '{}', at, p_traceparent);
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.instant() RETURNS bigint
+    LANGUAGE sql PARALLEL SAFE
+    AS $$
+    SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint -- never now(), the start of the transaction
+$$;
+CREATE FUNCTION event_store.is_met(h event_store.heads, wait jsonb, members text[], p_keys text[]) RETURNS boolean
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+DECLARE
+    size integer := cardinality(members);
+    fit integer;
+    ended integer;
+    completed integer;
+    needed integer;
+BEGIN
+    IF members IS NULL THEN
+        RETURN NULL;
+    END IF;
+    SELECT count(*) FILTER (WHERE child_key = ANY (p_keys) AND status <> 'open' AND consumed_at_seq IS NULL),
+           count(*), count(*) FILTER (WHERE status = 'completed')
+      INTO fit, ended, completed
+      FROM edges
+     WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key = ANY (members)
+       AND (child_key = ANY (p_keys) OR consumed_at_seq IS NOT NULL);
+    IF fit < cardinality(p_keys) THEN
+        RETURN false;
+    END IF;
+    IF wait ? 'child' THEN
+        RETURN ended = 1;
+    END IF;
+    IF wait->'group'->>'policy' = 'all' THEN
+        RETURN ended = size OR wait->'group'->>'on_error' = 'raise' AND completed < ended;
+    END IF;
+    needed := CASE WHEN wait->'group'->>'policy' = 'any' THEN 1 ELSE (wait->'group'->>'policy')::integer END;
+    RETURN completed >= needed OR completed + size - ended < needed;
+END
+$$;
+CREATE FUNCTION event_store.known_epoch() RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    stored record;
+    promotions bigint;
+BEGIN
+    SELECT epoch, system_identifier, timeline, server_started_at INTO stored FROM event_store.store;
+    IF stored.server_started_at = pg_postmaster_start_time() THEN
+        RETURN stored.epoch; -- a primary keeps its history while it runs
+    END IF;
+    promotions := event_store.timeline() - stored.timeline;
+    RETURN CASE WHEN stored.system_identifier = event_store.system_identifier() AND promotions >= 0
+                THEN stored.epoch + promotions END;
+END
+$$;
+CREATE FUNCTION event_store.last_event_v1(h event_store.heads) RETURNS json
+    LANGUAGE plpgsql STABLE
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+BEGIN
+    RETURN (
+        SELECT to_json(events) FROM events WHERE head = h.head AND seq = h.last_seq AND octet_length(payload) <= 16384
+    );
+END
+$$;
+CREATE FUNCTION event_store.limit_waits(p_calls integer) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF p_calls > 1 THEN
+        PERFORM set_config('lock_timeout', '100ms', true);
+    END IF;
+END
+$$;
+CREATE FUNCTION event_store.lock_free(p_calls anyarray) RETURNS bigint[]
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT coalesce(free.head, 0) FROM unnest(p_calls) WITH ORDINALITY AS given
+          LEFT JOIN LATERAL (
+            SELECT head FROM event_store.heads WHERE namespace = given.namespace AND execution_id = given.execution_id
+               FOR NO KEY UPDATE SKIP LOCKED
+          ) AS free ON true
+         ORDER BY ordinality
+    );
+END
+$$;
+CREATE TABLE event_store.events (
+    head bigint NOT NULL,
+    seq bigint NOT NULL,
+    kind text NOT NULL,
+    payload text NOT NULL,
+    "position" bigint,
+    fence bigint NOT NULL,
+    kernel boolean NOT NULL,
+    actor text,
+    answers_park bigint,
+    batch_id text COLLATE pg_catalog."C",
+    batch_digest text COLLATE pg_catalog."C",
+    traceparent text,
+    recorded_at bigint NOT NULL
+)
+WITH (autovacuum_vacuum_insert_scale_factor='0.05');
+CREATE FUNCTION event_store.logs_v1(p_heads bigint[], p_tokens bigint[]) RETURNS SETOF event_store.events
+    LANGUAGE plpgsql STABLE
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+BEGIN
+    FOR item IN 1 .. cardinality(p_heads) LOOP
+        RETURN QUERY SELECT * FROM events
+         WHERE head = (SELECT head FROM heads WHERE head = p_heads[item] AND token = p_tokens[item]) ORDER BY seq;
+    END LOOP;
+END
+$$;
+CREATE FUNCTION event_store.members_of(wait jsonb) RETURNS text[]
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT CASE WHEN wait ? 'child' THEN ARRAY[wait->'child'->>'key']
+                WHEN wait ? 'group' THEN ARRAY(SELECT jsonb_array_elements_text(wait->'group'->'members')) END
+$$;
+CREATE FUNCTION event_store.must_wait(h event_store.heads, p_waits jsonb, p_keys text[], p_names text[], p_message_keys text[]) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    strange boolean;
+    consumed boolean;
+BEGIN
+    IF cardinality(p_keys) > 0 THEN
+        SELECT bool_or(edge IS NULL OR ignored OR judged), bool_or(consumed_at_seq IS NOT NULL) INTO strange, consumed
+          FROM unnest(p_keys) AS wanted (key) LEFT JOIN LATERAL edge_named(h.head, h.incarnation, wanted.key) ON true;
+        IF strange OR consumed AND EXISTS (
+            SELECT 1 FROM jsonb_array_elements(p_waits) AS w WHERE is_met(h, w, members_of(w), '{}')
+        ) THEN
+            RETURN false;
+        END IF;
+    END IF;
+    FOR i IN 1 .. cardinality(p_names) LOOP
+        IF EXISTS (
+            SELECT 1 FROM inbox
+             WHERE head = h.head AND name = p_names[i] AND consumed_at_seq IS NULL
+               AND (p_message_keys[i] IS NULL OR key = p_message_keys[i])
+        ) THEN
+            RETURN false;
+        END IF;
+    END LOOP;
+    RETURN true;
+END
+$$;
+CREATE FUNCTION event_store.next_token(token bigint) RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT event_store.next_token(token, event_store.epoch())
+$$;
+CREATE FUNCTION event_store.next_token(token bigint, epoch bigint) RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT (greatest(epoch, token >> 32) << 32) | ((token & 4294967295) + 1)
+$$;
+CREATE FUNCTION event_store.orphan_edges(p_head bigint, p_incarnation bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    UPDATE edges SET orphaned = true WHERE edge IN (
+        SELECT edge FROM edges
+         WHERE parent_head = p_head AND parent_incarnation = p_incarnation AND status = 'open' AND on_parent_close <> 'abandon'
+           AND NOT orphaned
+         ORDER BY edge
+           FOR UPDATE
+    );
+END
+$$;
+CREATE FUNCTION event_store.park_v2(p_calls event_store.park_call_v2[]) RETURNS TABLE(item integer, park_seq bigint, token bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    free_heads bigint[];
+    generation bigint := epoch();
+    now bigint;
+BEGIN
+    PERFORM check_isolation();
+    free_heads := lock_free(p_calls);
+    now := instant();
+    RETURN QUERY WITH given AS MATERIALIZED (
+        SELECT given.*, stamped::jsonb AS stored,
+               '{"waits":' || stamped || ',"seen_cancel_seq":' || coalesce(seen_cancel_seq::text, 'null') || '}'
+                   AS payload
+          FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+         CROSS JOIN LATERAL (
+            SELECT '[' || string_agg(CASE WHEN delay IS NULL THEN wait ELSE replace(
+                wait, '"wake_at":null,"delay_ms":' || delay, '"wake_at":' || now + delay || ',"delay_ms":null'
+            ) END, ',' ORDER BY number) || ']'
+              FROM unnest(waits, delays) WITH ORDINALITY AS w (wait, delay, number)
+         ) AS waits (stamped)
+    ), parked AS (
+        UPDATE heads AS h SET
+            last_seq = last_seq + 1, status = 'parked', park_seq = last_seq + 1, waits = stored,
+            wake_at = (SELECT min((w->'timer'->>'wake_at')::bigint) FROM jsonb_array_elements(stored) AS w),
+            unknown_tail = false, owner = NULL,
+            claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+            log_bytes = log_bytes + octet_length(payload), status_at = now
+          FROM given
+         WHERE h.head = given.head
+           AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
+           AND CASE WHEN given.token IS NULL THEN unfenced ELSE
+                   h.token = given.token AND h.grant_hash = given.grant_hash AND h.token >= generation << 32
+                   AND lease_until > now
+               END
+           AND (status = 'running' OR given.token IS NULL AND status = 'pending')
+           AND (cancel_seq IS NULL OR cancel_seq = seen_cancel_seq)
+           AND last_seq < room
+           AND batch_id IS DISTINCT FROM (
+               SELECT e.batch_id FROM events AS e
+                WHERE e.head = h.head AND e.batch_id >= given.batch_id ORDER BY e.batch_id LIMIT 1
+           ) -- otherwise it is a retry
+           AND must_wait(h, stored, keys, names, message_keys)
+        RETURNING h, h.head, park_seq, h.token, ordinality, payload, kinds, batch_id, digest, given.traceparent
+    ), logged AS (
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
+        SELECT head, park_seq, 'EXECUTION_SUSPENDED', payload, token, true, batch_id, digest, traceparent, now
+          FROM parked
+    ), hinted AS (
+        INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+        SELECT hint.*, traceparent, now FROM parked, parked_hint(h, kinds) AS hint
+    )
+    SELECT ordinality::integer, park_seq, token FROM parked;
+END
+$$;
+CREATE FUNCTION event_store.parked_hint(h event_store.heads, wait_kinds text[]) RETURNS TABLE(head bigint, topic text, key text, body text)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT h.head, 'loom.execution-parked.v1', h.namespace || '/' || h.execution_id, json_build_object(
+        'namespace', h.namespace, 'execution', h.execution_id, 'incarnation', h.incarnation::text,
+        'park_seq', h.park_seq, 'wait_kinds', wait_kinds
+    )::text
+$$;
+CREATE FUNCTION event_store.pending_work(p_head bigint, p_incarnation bigint) RETURNS TABLE(messages boolean, outcomes boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT (SELECT 1 FROM event_store.inbox WHERE head = p_head AND consumed_at_seq IS NULL LIMIT 1) IS NOT NULL,
+           (SELECT 1 FROM event_store.edges
+             WHERE parent_head = p_head AND parent_incarnation = p_incarnation
+               AND status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored LIMIT 1) IS NOT NULL
+$$;
+CREATE FUNCTION event_store.raise_epoch(p_reason text) RETURNS bigint
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+DECLARE
+    raised bigint;
+BEGIN
+    SELECT epoch INTO raised FROM store FOR UPDATE;
+    raised := greatest(raised, known_epoch(), (SELECT max(token >> 32) FROM heads)) + 1;
+    UPDATE store SET
+        epoch = raised, system_identifier = system_identifier(), timeline = timeline(),
+        server_started_at = pg_postmaster_start_time();
+    INSERT INTO restores (epoch, reason, actor, at) VALUES (raised, p_reason, session_user, instant());
+    RETURN raised;
+END
+$$;
+CREATE FUNCTION event_store.record_grants(p_heads event_store.heads[], rule text, at bigint) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    h event_store.heads;
+BEGIN
+    INSERT INTO event_store.grants (head, token, rule, owner, at)
+    SELECT head, token, rule, owner, at FROM unnest(p_heads);
+    FOREACH h IN ARRAY p_heads LOOP
+        CONTINUE WHEN h.token & 4294967295 <= 1000; -- the counter grows with each grant
+        DELETE FROM event_store.grants
+         WHERE head = h.head AND token <= (
+            SELECT token FROM event_store.grants WHERE head = h.head ORDER BY token DESC LIMIT 1 OFFSET 1000
+         );
+    END LOOP;
+END
+$$;
+CREATE FUNCTION event_store.release_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_delay_ms bigint, p_traceparent text DEFAULT NULL::text) RETURNS TABLE(token bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    h heads;
+BEGIN
+    PERFORM check_isolation();
+    UPDATE heads SET
+        owner = NULL, grant_hash = NULL, lease_until = NULL,
+        claims_without_progress = CASE WHEN status = 'running' THEN greatest(0, claims_without_progress - 1) ELSE claims_without_progress END,
+        not_before = CASE WHEN status = 'running' THEN instant() + p_delay_ms ELSE not_before END,
+        delay_ms = CASE WHEN status = 'running' THEN p_delay_ms ELSE delay_ms END
+     WHERE namespace = p_namespace AND execution_id = p_execution_id
+       AND incarnation = p_incarnation AND token = p_token AND grant_hash = p_grant_hash
+       AND token >= epoch() << 32 AND lease_until > instant()
+    RETURNING * INTO h;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    IF h.status = 'running' THEN
+        PERFORM hint_runnable(h, 'released', instant(), p_traceparent);
+    END IF;
+    RETURN QUERY SELECT h.token;
+END
+$$;
+CREATE FUNCTION event_store.remove_value_uses(p_head bigint, at bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM digest FROM large_values
+     WHERE (namespace, digest) IN (SELECT namespace, digest FROM value_uses WHERE head = p_head)
+     ORDER BY digest FOR UPDATE;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    WITH removed AS (DELETE FROM value_uses WHERE head = p_head RETURNING namespace, digest)
+    UPDATE large_values SET unused_since = at FROM removed
+     WHERE large_values.namespace = removed.namespace AND large_values.digest = removed.digest AND NOT EXISTS (
+        SELECT 1 FROM value_uses AS others
+         WHERE others.namespace = removed.namespace AND others.digest = removed.digest AND others.head <> p_head
+     );
+END
+$$;
+CREATE FUNCTION event_store.renew_v2(p_calls event_store.renew_call_v2[]) RETURNS TABLE(item integer, lease_until bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    free_heads bigint[];
+    generation bigint := epoch();
+    now bigint;
+BEGIN
+    PERFORM check_isolation();
+    free_heads := lock_free(p_calls);
+    now := instant();
+    RETURN QUERY WITH renewed AS (
+        UPDATE heads AS h SET lease_until = now + ttl_ms, lease_ms = ttl_ms
+          FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+         WHERE h.head = given.head -- IS TRUE keeps Postgres from using the indexes of the next columns (H56)
+           AND (h.incarnation = given.incarnation AND h.token = given.token AND h.grant_hash = given.grant_hash) IS TRUE
+           AND h.token >= generation << 32 AND lease_until > now
+           AND (status = 'running' OR status = 'parked' AND owner IS NOT NULL)
+        RETURNING ordinality, h.head, h.incarnation, lease_until, cancel_seq
+    )
+    SELECT ordinality::integer, lease_until, messages, outcomes, cancel_seq
+      FROM renewed, pending_work(head, incarnation);
+END
+$$;
+CREATE FUNCTION event_store.replay_rules() RETURNS integer
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    RETURN (
+        SELECT CASE WHEN 'replay-3' = ANY (features) THEN 3 WHEN 'replay-2' = ANY (features) THEN 2 ELSE 1 END
+          FROM event_store.store
+    );
+END
+$$;
+CREATE FUNCTION event_store.resume_hint(h event_store.heads, queue text, reason text) RETURNS TABLE(head bigint, topic text, key text, body text)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT h.head, 'loom.notify-resume.v1', h.namespace || '/' || h.execution_id, json_build_object(
+        'namespace', h.namespace, 'execution', h.execution_id, 'incarnation', h.incarnation::text,
+        'queue', queue, 'workflow', h.workflow, 'reason', reason, 'sequence', h.last_seq
+    )::text
+$$;
+CREATE FUNCTION event_store.resume_v2(p_calls event_store.resume_call_v2[]) RETURNS TABLE(item integer, resumed_seq bigint, token bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    free_heads bigint[];
+    generation bigint := epoch();
+    now bigint;
+BEGIN
+    PERFORM check_isolation();
+    PERFORM limit_waits(cardinality(p_calls));
+    free_heads := lock_free(p_calls);
+    now := instant();
+    RETURN QUERY WITH parked AS MATERIALIZED (
+        SELECT given.*, h::heads AS before, form,
+               CASE WHEN given.token IS NOT NULL OR unfenced THEN h.token ELSE next_token(h.token, generation) END
+                   AS fence,
+               CASE WHEN given.token IS NULL AND (wait IS NULL OR form ? 'operator') THEN 'operator' ELSE 'resume' END
+                   AS whose
+          FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+         CROSS JOIN LATERAL (SELECT * FROM heads WHERE head = given.head LIMIT 1) AS h
+          LEFT JOIN jsonb_array_elements(CASE WHEN wait IS NOT NULL THEN waits END) AS w (form) ON form->>'id' = wait
+         WHERE (given.incarnation IS NULL OR h.incarnation = given.incarnation)
+           AND status = 'parked' AND h.park_seq = given.park_seq AND NOT unknown_tail
+           AND (given.token IS NULL OR h.token = given.token AND h.grant_hash = given.grant_hash
+                AND h.token >= generation << 32 AND lease_until > now AND owner IS NOT NULL)
+           AND (wait IS NULL OR NOT form ? 'message' AND coalesce((form->'timer'->>'wake_at')::bigint, now) <= now)
+    ), answered AS MATERIALIZED (
+        SELECT parked.*, copied.*, hint_unparked(before, wait, now, traceparent),
+               '{"wait":' || coalesce(to_json(wait)::text, 'null') || ',"keys":'
+                   || coalesce(to_json(nullif(keys, '{}'))::text, 'null') || ',"by":"' || whose || '"}' AS answer
+          FROM parked, copy_outcomes(before, form, keys, fence, batch_id, digest, traceparent, now) AS copied
+         WHERE outcomes IS NOT NULL
+    ), resumed AS (
+        UPDATE heads AS h SET
+            token = fence, grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL,
+            waits = NULL, wake_at = NULL,
+            claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+            not_before = NULL, last_seq = last_seq + outcomes + 1, status_at = now, traceparent = answered.traceparent,
+            log_bytes = log_bytes + bytes + octet_length(answer)
+          FROM answered
+         WHERE h.head = answered.head
+        RETURNING h, last_seq, answered.*
+    ), logged AS (
+        INSERT INTO events (
+            head, seq, kind, payload, fence, kernel, answers_park, batch_id, batch_digest, traceparent, recorded_at
+        ) SELECT
+            head, last_seq, 'EXECUTION_RESUMED', answer, fence, true, park_seq,
+            CASE WHEN outcomes = 0 THEN batch_id END, CASE WHEN outcomes = 0 THEN digest END, traceparent, now
+          FROM resumed
+    ), hinted AS (
+        INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+        SELECT hint.*, traceparent, now FROM resumed, runnable_hint(h, whose) AS hint
+    )
+    SELECT ordinality::integer, last_seq, fence FROM resumed;
+END
+$$;
+CREATE FUNCTION event_store.runnable_hint(h event_store.heads, reason text) RETURNS TABLE(head bigint, topic text, key text, body text)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM event_store.resume_hint(h, h.queue, reason) WHERE h.queue IS NOT NULL AND NOT h.unfenced
+$$;
+CREATE FUNCTION event_store.send_v1(p_namespace text, p_execution_id text, p_chain bigint, p_message_id text, p_name text, p_key text, p_payload text, p_sender_namespace text, p_sender_id text, p_sender_incarnation bigint, p_sender_token bigint, p_sender_hash text, p_waiting_max bigint, p_traceparent text DEFAULT NULL::text) RETURNS TABLE(inbox_seq bigint, resumed boolean)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+#variable_conflict use_column
+DECLARE
+    generation bigint := epoch();
+    h heads;
+    locked bigint[];
+    now bigint;
+    next_seq bigint;
+    wait text;
+    answered bigint;
+    consumed text;
+    answer text;
+BEGIN
+    PERFORM check_isolation();
+    locked := ARRAY(
+        SELECT head FROM heads
+         WHERE (namespace, execution_id) IN ((p_namespace, p_execution_id), (p_sender_namespace, p_sender_id))
+         ORDER BY head
+           FOR UPDATE
+    );
+    now := instant();
+    SELECT * INTO h FROM heads
+     WHERE head = ANY (locked) AND namespace = p_namespace AND execution_id = p_execution_id
+       AND (p_chain IS NULL OR chain = p_chain)
+       AND status IN ('pending', 'running', 'parked');
+    IF NOT FOUND OR p_sender_id IS NOT NULL AND NOT EXISTS (
+        SELECT 1 FROM heads
+         WHERE head = ANY (locked) AND namespace = p_sender_namespace AND execution_id = p_sender_id
+           AND incarnation = p_sender_incarnation AND token = p_sender_token AND grant_hash = p_sender_hash
+           AND token >= generation << 32 AND lease_until > now AND status = 'running'
+    ) THEN
+        RETURN;
+    END IF;
+    SELECT coalesce(max(i.inbox_seq), 0) + 1 INTO next_seq FROM inbox AS i WHERE i.head = h.head;
+    IF h.status = 'parked' AND NOT h.unknown_tail THEN
+        SELECT w.form->>'id' INTO wait
+          FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS w (form, number)
+         WHERE w.form->'message'->>'name' = p_name
+           AND (w.form->'message'->>'key' IS NULL OR w.form->'message'->>'key' = p_key)
+         ORDER BY w.number LIMIT 1;
+    END IF;
+    IF wait IS NULL AND p_waiting_max <= (
+        SELECT count(*) FROM inbox AS i WHERE i.head = h.head AND i.consumed_at_seq IS NULL
+    ) THEN
+        RETURN;
+    END IF;
+    INSERT INTO inbox (
+        head, message_id, inbox_seq, name, key, payload, sender, sent_at, resumed, consumed_at_seq,
+        consumed_at
+    ) VALUES (
+        h.head, p_message_id, next_seq, p_name, p_key, p_payload, p_sender_id || '@' || p_sender_incarnation, now,
+        wait IS NOT NULL, CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END,
+        CASE WHEN wait IS NOT NULL THEN now END
+    ) ON CONFLICT (head, message_id) DO NOTHING;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    IF wait IS NOT NULL THEN
+        answered := h.park_seq;
+        consumed := consumed_payload(p_message_id, p_name, p_key, p_payload, wait);
+        answer := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"send"}';
+        PERFORM hint_unparked(h, wait, now, p_traceparent);
+        UPDATE heads SET
+            token = CASE WHEN unfenced THEN token ELSE next_token(token, generation) END,
+            grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL, waits = NULL,
+            wake_at = NULL, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+            not_before = NULL, last_seq = last_seq + 2,
+            log_bytes = log_bytes + octet_length(consumed) + octet_length(answer), status_at = now,
+            traceparent = p_traceparent
+         WHERE head = h.head
+        RETURNING * INTO h;
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, answers_park, traceparent, recorded_at) VALUES
+            (h.head, h.last_seq - 1, 'MESSAGE_CONSUMED', consumed, h.token, true, NULL, p_traceparent, now),
+            (h.head, h.last_seq, 'EXECUTION_RESUMED', answer, h.token, true, answered, p_traceparent, now);
+        PERFORM hint_runnable(h, 'send', now, p_traceparent);
+    ELSE
+        PERFORM hint_owner(h, 'send', now, p_traceparent);
+    END IF;
+    RETURN QUERY SELECT next_seq, wait IS NOT NULL;
+END
+$$;
+CREATE FUNCTION event_store.short_inbox_v1(h event_store.heads) RETURNS json
+    LANGUAGE plpgsql STABLE
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+BEGIN
+    RETURN (
+        SELECT coalesce(json_agg(waiting ORDER BY inbox_seq) FILTER (WHERE octet_length(payload) <= 16384), '[]')
+          FROM (SELECT * FROM inbox WHERE head = h.head AND consumed_at_seq IS NULL ORDER BY name LIMIT 8) AS waiting
+        HAVING count(*) < 8 AND coalesce(sum(octet_length(payload)), 0) <= 16384
+    );
+END
+$$;
+CREATE FUNCTION event_store.start_children_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_id text[], p_child_incarnation bigint[], p_key text[], p_workflow text[], p_code_version text[], p_queue text[], p_delay_ms bigint[], p_timeout_ms bigint[], p_on_parent_close text[], p_scope text[], p_input_digest text[], p_batch_id text[], p_digest text[], p_started text[], p_described text[], p_payload text[], p_room bigint, p_open_max bigint, p_traceparent text) RETURNS TABLE(first_seq bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    AS $$
+DECLARE
+    parent heads;
+    now bigint;
+    rules integer;
+    n integer := cardinality(p_id);
+BEGIN
+    PERFORM check_isolation();
+    SELECT * INTO parent FROM heads
+     WHERE namespace = p_namespace AND execution_id = p_execution_id AND incarnation = p_incarnation
+       AND token = p_token AND grant_hash = p_grant_hash AND token >= epoch() << 32 AND lease_until > instant()
+       AND status = 'running' AND NOT unknown_tail AND last_seq + n <= p_room
+       FOR UPDATE;
+    IF NOT FOUND OR EXISTS ( -- not with EXISTS inside, which might read whole tables (H56)
+        SELECT 1 FROM unnest(p_id, p_key, p_batch_id) AS new (id, key, batch)
+         WHERE num_nonnulls(
+            (SELECT head FROM heads WHERE namespace = p_namespace AND execution_id = new.id),
+            (SELECT seq FROM events WHERE head = parent.head AND batch_id = new.batch),
+            (SELECT edge FROM edge_named(parent.head, parent.incarnation, new.key))
+         ) > 0
+    ) OR p_open_max < n + (
+        SELECT count(*) FROM edges
+         WHERE parent_head = parent.head AND parent_incarnation = parent.incarnation AND status = 'open'
+    ) THEN
+        RETURN;
+    END IF;
+    now := instant();
+    rules := replay_rules();
+    WITH given AS (
+        SELECT i, queue,
+               p_described[i] || ',"queue":' || coalesce(to_json(queue)::text, 'null') || ',' || p_payload[i] AS payload
+          FROM generate_subscripts(p_id, 1) AS i, coalesce(p_queue[i], parent.queue) AS queue
+    ), inserted AS (
+        INSERT INTO heads AS h (
+            namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
+            workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
+            claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms
+        ) SELECT
+            p_namespace, p_id[i], p_child_incarnation[i], p_child_incarnation[i], 1, queue IS NULL, 0, 'pending',
+            1, false, p_workflow[i], p_code_version[i], queue, now + p_delay_ms[i], now + p_timeout_ms[i],
+            parent.head, parent.incarnation, p_key[i], parent.root, 0, octet_length(payload), now, now, p_traceparent,
+            rules, p_delay_ms[i]
+          FROM given
+        RETURNING h, head, array_position(p_child_incarnation, incarnation) AS i
+    ), logged AS (
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
+        SELECT head, 1, 'EXECUTION_STARTED', payload, 0, true, NULL, NULL, p_traceparent, now
+          FROM inserted JOIN given USING (i)
+         UNION ALL
+        SELECT parent.head, parent.last_seq + i, 'CHILD_STARTED', p_started[i], parent.token, true, p_batch_id[i],
+               p_digest[i], p_traceparent, now
+          FROM given
+    ), linked AS (
+        INSERT INTO edges (
+            parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
+            on_parent_close, scope, ignored, workflow, input_digest
+        ) SELECT
+            parent.head, parent.incarnation, p_key[i], p_namespace, p_id[i], p_child_incarnation[i], 'open',
+            p_on_parent_close[i], p_scope[i], false, p_workflow[i] || '@' || p_code_version[i], p_input_digest[i]
+          FROM given
+    )
+    INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+    SELECT hint.*, p_traceparent, now FROM inserted, runnable_hint(h, 'started') AS hint;
+    UPDATE heads SET
+        last_seq = last_seq + n, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+        log_bytes = log_bytes + (SELECT sum(octet_length(started)) FROM unnest(p_started) AS started)
+     WHERE head = parent.head;
+    first_seq := parent.last_seq + 1;
+    RETURN NEXT;
+END
+$$;
+CREATE FUNCTION event_store.start_v2(p_calls event_store.start_call_v2[]) RETURNS TABLE(item integer)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+DECLARE
+    now bigint;
+    rules integer;
+BEGIN
+    PERFORM check_isolation();
+    PERFORM epoch(); -- fails if it is unknown
+    PERFORM limit_waits(cardinality(p_calls));
+    now := instant();
+    rules := replay_rules();
+    RETURN QUERY WITH inserted AS (
+        INSERT INTO heads AS h (
+            namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
+            workflow, code_version, queue, not_before, deadline_at, root, claims_without_progress, log_bytes,
+            created_at, status_at, traceparent, replay, delay_ms
+        ) SELECT
+            namespace, execution_id, incarnation, incarnation, 1, queue IS NULL, 0, 'pending', 1, false,
+            workflow, code_version, queue, now + delay_ms, now + timeout_ms, incarnation, 0, octet_length(payload),
+            now, now, traceparent, rules, delay_ms
+          FROM unnest(p_calls) AS given
+         WHERE (SELECT head FROM heads WHERE namespace = given.namespace AND execution_id = given.execution_id) IS NULL
+         ORDER BY namespace, execution_id
+        ON CONFLICT (namespace, execution_id) DO NOTHING
+        RETURNING h, head, incarnation
+    ), started AS (
+        SELECT * FROM inserted JOIN unnest(p_calls) WITH ORDINALITY AS given USING (incarnation)
+    ), logged AS (
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
+        SELECT head, 1, 'EXECUTION_STARTED', payload, 0, true, batch_id, digest, traceparent, now FROM started
+    ), hinted AS (
+        INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+        SELECT hint.*, traceparent, now FROM started, runnable_hint(h, 'started') AS hint
+    )
+    SELECT ordinality::integer FROM started;
+END
+$$;
+CREATE FUNCTION event_store.system_identifier() RETURNS bigint
+    LANGUAGE plpgsql IMMUTABLE SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN (pg_control_system()).system_identifier;
+EXCEPTION WHEN feature_not_supported OR object_not_in_prerequisite_state OR syntax_error_or_access_rule_violation THEN
+    RETURN NULL;
+END
+$$;
+CREATE FUNCTION event_store.terminal_event_v1(h event_store.heads) RETURNS json
+    LANGUAGE plpgsql STABLE
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+BEGIN
+    RETURN (
+        SELECT to_json(events) FROM events
+         WHERE h.ended_at IS NOT NULL AND head = h.head
+           AND kind IN ('EXECUTION_COMPLETED', 'EXECUTION_FAILED', 'EXECUTION_CANCELLED', 'EXECUTION_CONTINUED')
+         ORDER BY seq DESC LIMIT 1
+    );
+END
+$$;
+CREATE FUNCTION event_store.timeline() RETURNS bigint
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint;
+EXCEPTION WHEN feature_not_supported OR object_not_in_prerequisite_state OR syntax_error_or_access_rule_violation THEN
+    RETURN NULL;
+END
+$$;
+CREATE FUNCTION event_store.what_waits(h event_store.heads, OUT messages boolean, OUT outcomes boolean) RETURNS record
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    SELECT EXISTS (SELECT 1 FROM event_store.inbox WHERE head = h.head AND consumed_at_seq IS NULL),
+           EXISTS (
+               SELECT 1 FROM event_store.edges
+                WHERE parent_head = h.head AND parent_incarnation = h.incarnation
+                  AND status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored
+           )
+      INTO messages, outcomes;
+END
+$$;
+CREATE FUNCTION event_store.write_transcript_v1(p_head bigint, p_ref text, p_fence bigint, p_digest text, p_data bytea) RETURNS void
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM check_isolation();
+    INSERT INTO blobs (head, ref, fence, digest, bytes) VALUES (p_head, p_ref, p_fence, p_digest, p_data)
+    ON CONFLICT (head, ref) DO UPDATE SET (fence, digest, bytes) = (excluded.fence, excluded.digest, excluded.bytes);
+END
+$$;
+CREATE FUNCTION event_store.write_value_v1(p_namespace text, p_digest text, p_data bytea, p_at bigint) RETURNS void
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM check_isolation();
+    INSERT INTO large_values (namespace, digest, bytes, unused_since) VALUES (p_namespace, p_digest, p_data, p_at)
+    ON CONFLICT (namespace, digest) DO UPDATE SET unused_since = excluded.unused_since
+     WHERE large_values.unused_since IS NOT NULL;
+END
+$$;
+CREATE FUNCTION timers.loom_now() RETURNS bigint
+    LANGUAGE sql STABLE PARALLEL SAFE
+    AS $$
+    SELECT floor(extract(epoch FROM statement_timestamp()) * 1000)::bigint
+$$;
+CREATE TABLE event_store.blobs (
+    head bigint NOT NULL,
+    ref text NOT NULL COLLATE pg_catalog."C",
+    fence bigint NOT NULL,
+    digest text NOT NULL,
+    bytes bytea NOT NULL
+);
+ALTER TABLE event_store.edges ALTER COLUMN edge ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME event_store.edges_edge_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE event_store.grants (
+    head bigint NOT NULL,
+    token bigint NOT NULL,
+    rule text NOT NULL,
+    owner text,
+    at bigint NOT NULL
+);
+ALTER TABLE event_store.heads ALTER COLUMN head ADD GENERATED BY DEFAULT AS IDENTITY (
+    SEQUENCE NAME event_store.heads_head_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE event_store.inbox (
+    head bigint NOT NULL,
+    message_id text NOT NULL COLLATE pg_catalog."C",
+    inbox_seq bigint NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    key text COLLATE pg_catalog."C",
+    payload text NOT NULL,
+    sender text,
+    sent_at bigint NOT NULL,
+    resumed boolean NOT NULL,
+    consumed_at_seq bigint,
+    consumed_at bigint
+);
+CREATE TABLE event_store.large_values (
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    digest text NOT NULL COLLATE pg_catalog."C",
+    bytes bytea NOT NULL,
+    unused_since bigint
+);
+CREATE TABLE event_store.leader_leases (
+    name text NOT NULL COLLATE pg_catalog."C",
+    owner text,
+    term bigint NOT NULL,
+    until bigint,
+    last_run bigint,
+    ttl_ms bigint
+);
+CREATE TABLE event_store.metas (
+    head bigint NOT NULL,
+    version bigint NOT NULL,
+    fence bigint NOT NULL,
+    meta text NOT NULL,
+    name text COLLATE pg_catalog."C",
+    tags text[] NOT NULL,
+    state text COLLATE pg_catalog."C"
+);
+CREATE TABLE event_store.namespaces (
+    name text NOT NULL COLLATE pg_catalog."C",
+    limits text,
+    paused boolean DEFAULT false NOT NULL
+);
+CREATE TABLE event_store.nodes (
+    instance text NOT NULL COLLATE pg_catalog."C",
+    role text NOT NULL,
+    version text NOT NULL,
+    features text[] NOT NULL,
+    seen_at bigint NOT NULL
+);
+CREATE TABLE event_store.outbox (
+    id bigint NOT NULL,
+    head bigint NOT NULL,
+    topic text NOT NULL,
+    key text NOT NULL,
+    body text NOT NULL,
+    traceparent text,
+    created_at bigint NOT NULL,
+    attempts integer DEFAULT 0 NOT NULL,
+    dead_at bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='2000');
+ALTER TABLE event_store.outbox ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME event_store.outbox_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE event_store.pins (
+    head bigint NOT NULL,
+    owner text NOT NULL COLLATE pg_catalog."C",
+    reason text NOT NULL,
+    expiry bigint
+);
+CREATE TABLE event_store.polls (
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    queue text NOT NULL COLLATE pg_catalog."C",
+    workflow text NOT NULL COLLATE pg_catalog."C",
+    worker text NOT NULL COLLATE pg_catalog."C",
+    seen_at bigint NOT NULL,
+    replay integer,
+    quarantine_seen_at bigint
+);
+CREATE TABLE event_store.queues (
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    name text NOT NULL COLLATE pg_catalog."C",
+    paused boolean DEFAULT false NOT NULL
+);
+CREATE TABLE event_store.refusals (
+    refusal bigint NOT NULL,
+    head bigint NOT NULL,
+    token bigint NOT NULL,
+    surface text NOT NULL COLLATE pg_catalog."C",
+    code text NOT NULL,
+    current_token bigint NOT NULL,
+    count bigint NOT NULL,
+    first_at bigint NOT NULL,
+    last_at bigint NOT NULL
+);
+ALTER TABLE event_store.refusals ALTER COLUMN refusal ADD GENERATED BY DEFAULT AS IDENTITY (
+    SEQUENCE NAME event_store.refusals_refusal_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE event_store.reports (
+    number bigint NOT NULL,
+    head bigint NOT NULL,
+    step text NOT NULL COLLATE pg_catalog."C",
+    start bigint NOT NULL,
+    "values" text NOT NULL,
+    fence bigint NOT NULL
+);
+ALTER TABLE event_store.reports ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME event_store.reports_number_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE event_store.restores (
+    epoch bigint NOT NULL,
+    reason text NOT NULL,
+    actor text NOT NULL,
+    at bigint NOT NULL
+);
+CREATE TABLE event_store.store (
+    one boolean DEFAULT true NOT NULL,
+    epoch bigint NOT NULL,
+    features text[] NOT NULL,
+    system_identifier bigint,
+    timeline bigint,
+    server_started_at timestamp with time zone,
+    CONSTRAINT store_one_check CHECK (one)
+);
+CREATE TABLE event_store.value_uses (
+    head bigint NOT NULL,
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    digest text NOT NULL COLLATE pg_catalog."C"
+);
+CREATE TABLE event_store.versions (
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    queue text NOT NULL COLLATE pg_catalog."C",
+    workflow text NOT NULL COLLATE pg_catalog."C",
+    code_version text NOT NULL COLLATE pg_catalog."C",
+    first_seen_at bigint NOT NULL
+);
+CREATE TABLE loom.migrations (
+    schema text NOT NULL,
+    number integer NOT NULL,
+    name text NOT NULL,
+    checksum text NOT NULL,
+    applied_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
+);
+CREATE TABLE retention.archives (
+    incarnation bigint NOT NULL,
+    namespace text NOT NULL,
+    execution_id text NOT NULL,
+    last_seq bigint NOT NULL,
+    archived_at bigint NOT NULL,
+    manifest text NOT NULL
+);
+CREATE TABLE retention.policies (
+    namespace text NOT NULL,
+    keep text NOT NULL
+);
+CREATE TABLE retention.sweeps (
+    started_at bigint NOT NULL,
+    dry_run boolean NOT NULL,
+    report text NOT NULL
+);
+CREATE TABLE timers.timers (
+    namespace text NOT NULL,
+    execution_id text NOT NULL,
+    incarnation bigint NOT NULL,
+    park_seq bigint NOT NULL,
+    wait_id text NOT NULL,
+    kind text NOT NULL,
+    wake_at bigint NOT NULL,
+    attempt integer DEFAULT 0 NOT NULL,
+    claim text,
+    claimed_until bigint DEFAULT 0 NOT NULL,
+    traceparent text,
+    made_at bigint DEFAULT 0 NOT NULL
+);
+INSERT INTO event_store.blobs VALUES
+	(3, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
+	(2, 3, 1108985418586410624, 'open', 'conformance', 'dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy', 1116477115393578215, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false),
+	(1, 3, 1108985418586410624, 'done', 'conformance', 'dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru', 8977694715942983455, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false),
+	(3, 15, 629010130188869248, 'kept', 'conformance', 'dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi', 2635397866909263845, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false);
+INSERT INTO event_store.events VALUES
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9da01ce92de6', '6527cd7e45482587b528034a19764027ad5cd3529adb89ae8dddc3b392e96ea6', NULL, 1798247281721),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-769c31d73980', 'cd62df3886f8c30ab011e89f9b105f82240f2fb5d86ff110f53f477b155e5f11', NULL, 1798247281872),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-453615df14ad', '8690b1c7a95890ee669634d2a0d565d27bf9ea70c12c00aaac5419467d09e10a', NULL, 1798247282012),
+	(3, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-8f02ff78bd0b', '688600bd0838c8d59b34dc48636e7740893c65e4d574f78f3e201a30d95f012e', NULL, 1798247282360),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2","incarnation":"1108985418586410624","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798247282489),
+	(3, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru","incarnation":"8977694715942983455"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a251038d6f93', '82d5830d5e6dbb70a502cf3988088ea03130388b59e48bb3db7e6bf79e201b78', NULL, 1798247282489),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2","incarnation":"1108985418586410624","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798247282616),
+	(3, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy","incarnation":"1116477115393578215"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-0adca9eafae1', '1f5f2f444093a9696f2a7ef2ee8ff09bc593f64b0ea037bc4134214e6087d8db', NULL, 1798247282616),
+	(4, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-8a339d58d28f', '4bf8332396760bd2cd7efc304dc50d110747549a668a9255581e39ab72c3c16d', NULL, 1798247282756),
+	(3, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-95188dd955bd', 'a16ef776158770af7f3fbef89f65d66c051c0824c0a7052829e7746126b4f5b2', NULL, 1798247282842),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-98e632e7e46a', 'f37080fa3837deb90154c97a18677b92c717496d66754b4d720d5f9ca2792b11', NULL, 1798247282890),
+	(6, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ec67ca0e8086', '300c51203eff5dd5510f24045101dd4015d3bdbeeb932d585aea76c4f4a01b2a', NULL, 1798247282974),
+	(6, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-30b9bd6ed913","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798247282977),
+	(6, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798247282977),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3f33e409cad7', '1e14ef2a1fc29a84a06a137332f88ff23c78d207fda157e3de548157cd058798', NULL, 1798247282983),
+	(7, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798250883079,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-c98f17931499', '56c1c836e22406194a904fca879c686aabe5856e32b189db4a533121d706536d', NULL, 1798247283079),
+	(7, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798247283127),
+	(7, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798247283127),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8f0480a2a2fc', '3a85c10a2dc0a47ef38fd2da159bb79dc9ddbace24673d364d69f228d32aeff8', NULL, 1798247283260),
+	(8, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-34927653f421', 'f18866e818334beb6c1f8d27e2b15c14ecf63c4c075f509942e23223a5c74c07', NULL, 1798247283490),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3f8aed586430', '060bdcf1d3ba550c732f09a64a029faa077729446d8083a466834b0f7d4cbbb8', NULL, 1798247283559),
+	(9, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-92779867a563', '738c62e7da8da2b23f39025f1571b11fbde0d2fe68087250b67f639b14abfb1a', NULL, 1798247283835),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-19ddee946df5', 'e04222e80ea65a8d046c4958bd6f99d489eb7ce169372b9486dfbf5c464f4ff2', NULL, 1798247283960),
+	(10, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798247284182),
+	(10, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-da0a6475c517', 'ed2cd4b3eedadb1c4a08ef3b3f85bb489e00ead931ffc0571f09091ea8a52934', NULL, 1798247284192),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-44a8005ff2c3', '5fef53fe17339fe4a9c63aff707fdca023b577d0dfefa02e371c10f497c8f2fe', NULL, 1798247284352),
+	(11, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d8e6b6176767', '33e261a6373b5bae2ec8219957a20ba0f8424c34358270ab1a61e8db0a17e80a', NULL, 1798247284586),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-38cfc1a6f0ff', '65401e85b620381ec1b2ab08979d20f006ef054f9a1ca6668c960e2c21a672e1', NULL, 1798247285194),
+	(14, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":{"namespace":"conformance","execution_id":"dump-918b8336d715","incarnation":"4591818093503640173","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798247285398),
+	(13, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi","incarnation":"2635397866909263845"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8a72bb33b26f', '1ee45f4d99190936d3bd38a16857b2efb413bd3b47c3e7c84014b0857fa10790', NULL, 1798247285398),
+	(13, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-918b8336d715","incarnation":"629010130188869248"}}', NULL, 4294967297, true, NULL, NULL, 'key-58fe199ecc8f', '3f350bcb7169de46e5e51c34451a88980f0d3198582c1c1743dee25e3ae46b42', NULL, 1798247285608),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798247285608),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f3855d573edb', '59356375b8eb0ed1d20f148872361b864a7012b7f94d3640c70af06730c9070a', NULL, 1798247285764);
+INSERT INTO event_store.grants VALUES
+	(3, 4294967297, 'claim', 'owner-017d14570391', 1798247282203),
+	(4, 4294967297, 'claim', 'owner-34bf107eddcd', 1798247282712),
+	(6, 4294967297, 'claim', 'owner-4095ef0a4c7a', 1798247282958),
+	(7, 4294967297, 'claim', 'owner-f98d61f5cd5d', 1798247283065),
+	(8, 4294967297, 'claim', 'owner-d137343caa93', 1798247283397),
+	(9, 4294967297, 'claim', 'owner-c7964814db1f', 1798247283704),
+	(10, 4294967297, 'claim', 'owner-c78a182484ab', 1798247284127),
+	(11, 4294967297, 'claim', 'owner-13c909ee4b11', 1798247284504),
+	(13, 4294967297, 'claim', 'owner-58c0a90e3c14', 1798247285360),
+	(16, 4294967297, 'claim', 'owner-9a77f921f986', 1798247285930),
+	(16, 4294967298, 'claim', 'owner-b18f702b1c4d', 1798247286112);
+INSERT INTO event_store.heads VALUES
+	(1, 'conformance', 'dump-b67dcf2de191', 7599866233003998153, 7599866233003998153, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 7599866233003998153, NULL, NULL, NULL, 0, NULL, 116, 1798247281721, 1798247281721, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-170e6b8abe85', 7800760051818604495, 7800760051818604495, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798250881872, NULL, NULL, NULL, 7800760051818604495, NULL, NULL, NULL, 0, NULL, 100, 1798247281872, 1798247281872, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-01a6209fe3ac', 8808431787209566815, 8808431787209566815, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 8808431787209566815, NULL, NULL, NULL, 0, NULL, 347, 1798247282890, 1798247282977, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(5, 'conformance', 'dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy', 1116477115393578215, 1116477115393578215, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, 3, 1108985418586410624, 'open', 1108985418586410624, NULL, NULL, NULL, 0, NULL, 223, 1798247282616, 1798247282616, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru', 8977694715942983455, 8977694715942983455, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, 3, 1108985418586410624, 'done', 1108985418586410624, NULL, NULL, NULL, 0, NULL, 233, 1798247282489, 1798247282756, 1798247282756, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(3, 'conformance', 'dump-42ff7c11fcb2', 1108985418586410624, 1108985418586410624, 1, false, 4294967297, '5f07636bf71442bcd095a1d78845c3b2b37e08252d8ff1547f709a3ec33b4381', NULL, 1798247342203, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 1108985418586410624, NULL, NULL, NULL, 0, NULL, 710, 1798247282012, 1798247282842, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(7, 'conformance', 'dump-081ff17bb9a7', 8526651981698073713, 8526651981698073713, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 8526651981698073713, 1798247283127, 3, 1798247883127, 0, NULL, 284, 1798247282983, 1798247283127, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(8, 'conformance', 'dump-9b6ee32b449a', 7183226412379899185, 7183226412379899185, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 7183226412379899185, NULL, NULL, NULL, 0, NULL, 120, 1798247283260, 1798247283490, 1798247283490, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(9, 'conformance', 'dump-4a193247d070', 9011424327745128282, 9011424327745128282, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 9011424327745128282, NULL, NULL, NULL, 0, NULL, 120, 1798247283559, 1798247283835, 1798247283835, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(10, 'conformance', 'dump-a00c9a75ff14', 222117636240570411, 222117636240570411, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 222117636240570411, 1798247284182, 2, NULL, 0, NULL, 190, 1798247283960, 1798247284192, 1798247284192, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(11, 'conformance', 'dump-b928c561ec09', 2894481578322409205, 2894481578322409205, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 2894481578322409205, NULL, NULL, NULL, 0, NULL, 120, 1798247284352, 1798247284586, 1798247284586, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(12, 'conformance', 'dump-6f71f9758817', 6020985846109149953, 6020985846109149953, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 6020985846109149953, NULL, NULL, NULL, 0, NULL, 0, 1798247284718, 1798247285012, 1798247284984, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(14, 'conformance', 'dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi', 2635397866909263845, 2635397866909263845, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, 13, 4591818093503640173, 'kept', 4591818093503640173, NULL, NULL, NULL, 0, NULL, 223, 1798247285398, 1798247285398, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-918b8336d715~4591818093503640173', 4591818093503640173, 4591818093503640173, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 4591818093503640173, NULL, NULL, NULL, 0, NULL, 413, 1798247285194, 1798247285608, 1798247285608, 'continued', '827336f2ec718dd5260cba79a2700d831f0df334a4751b88c704417dd8fa33cd', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(15, 'conformance', 'dump-918b8336d715', 629010130188869248, 4591818093503640173, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 4591818093503640173, NULL, NULL, NULL, 0, NULL, 116, 1798247285608, 1798247285608, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(16, 'conformance', 'dump-bd446d7da3e7', 776632018150140417, 776632018150140417, 1, false, 4294967298, 'afa92db5f9b2d3016bbaac3907d55216c4679782fce0e102e6a2ce6339e0597d', 'owner-b18f702b1c4d', 1798247346112, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 776632018150140417, NULL, NULL, NULL, 1, NULL, 116, 1798247285764, 1798247285930, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL);
+INSERT INTO event_store.inbox VALUES
+	(3, 'message-e6cff293bf6e', 1, 'mail', 'other', '{"x":1}', NULL, 1798247282876, false, NULL, NULL),
+	(6, 'message-30b9bd6ed913', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798247282977, true, 3, 1798247282977),
+	(15, 'message-a53ba579a09b', 1, 'mail', NULL, 'null', NULL, 1798247285518, false, NULL, NULL);
+INSERT INTO event_store.large_values VALUES
+	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL);
+INSERT INTO event_store.leader_leases VALUES
+	('dumped', 'somebody', 1, 1798247287550, NULL, 1000);
+INSERT INTO event_store.metas VALUES
+	(3, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
+INSERT INTO event_store.namespaces VALUES
+	('dumped', NULL, false);
+INSERT INTO event_store.nodes VALUES
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798247286614);
+INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-b67dcf2de191', '{"namespace" : "conformance", "execution" : "dump-b67dcf2de191", "incarnation" : "7599866233003998153", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247281721, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/dump-42ff7c11fcb2', '{"namespace" : "conformance", "execution" : "dump-42ff7c11fcb2", "incarnation" : "1108985418586410624", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247282012, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru', '{"namespace":"conformance","execution":"dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru","incarnation":"8977694715942983455","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798247282489, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy', '{"namespace":"conformance","execution":"dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy","incarnation":"1116477115393578215","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798247282616, 0, NULL),
+	(5, 4, 'loom.child-done.v1', 'conformance/dump-42ff7c11fcb2', '{"namespace" : "conformance", "parent" : "dump-42ff7c11fcb2", "parent_incarnation" : "1108985418586410624", "child_key" : "done", "child" : "dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru", "child_incarnation" : "8977694715942983455", "status" : "completed", "sequence" : 2}', NULL, 1798247282756, 0, NULL),
+	(6, 3, 'loom.execution-parked.v1', 'conformance/dump-42ff7c11fcb2', '{"namespace" : "conformance", "execution" : "dump-42ff7c11fcb2", "incarnation" : "1108985418586410624", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798247282842, 0, NULL),
+	(7, 6, 'loom.notify-resume.v1', 'conformance/dump-01a6209fe3ac', '{"namespace" : "conformance", "execution" : "dump-01a6209fe3ac", "incarnation" : "8808431787209566815", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247282890, 0, NULL),
+	(8, 6, 'loom.execution-parked.v1', 'conformance/dump-01a6209fe3ac', '{"namespace" : "conformance", "execution" : "dump-01a6209fe3ac", "incarnation" : "8808431787209566815", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798247282974, 0, NULL),
+	(9, 6, 'loom.notify-resume.v1', 'conformance/dump-01a6209fe3ac', '{"namespace" : "conformance", "execution" : "dump-01a6209fe3ac", "incarnation" : "8808431787209566815", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798247282977, 0, NULL),
+	(10, 7, 'loom.notify-resume.v1', 'conformance/dump-081ff17bb9a7', '{"namespace" : "conformance", "execution" : "dump-081ff17bb9a7", "incarnation" : "8526651981698073713", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247282983, 0, NULL),
+	(11, 7, 'loom.execution-parked.v1', 'conformance/dump-081ff17bb9a7', '{"namespace" : "conformance", "execution" : "dump-081ff17bb9a7", "incarnation" : "8526651981698073713", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798247283079, 0, NULL),
+	(12, 7, 'loom.execution-parked.v1', 'conformance/dump-081ff17bb9a7', '{"namespace":"conformance","execution":"dump-081ff17bb9a7","incarnation":"8526651981698073713","park_seq":2,"wait_kinds":[]}', NULL, 1798247283127, 0, NULL),
+	(13, 7, 'loom.notify-resume.v1', 'conformance/dump-081ff17bb9a7', '{"namespace":"conformance","execution":"dump-081ff17bb9a7","incarnation":"8526651981698073713","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798247283127, 0, NULL),
+	(14, 8, 'loom.notify-resume.v1', 'conformance/dump-9b6ee32b449a', '{"namespace" : "conformance", "execution" : "dump-9b6ee32b449a", "incarnation" : "7183226412379899185", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247283260, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-4a193247d070', '{"namespace" : "conformance", "execution" : "dump-4a193247d070", "incarnation" : "9011424327745128282", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247283559, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-a00c9a75ff14', '{"namespace" : "conformance", "execution" : "dump-a00c9a75ff14", "incarnation" : "222117636240570411", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247283960, 0, NULL),
+	(17, 10, 'loom.notify-resume.v1', 'conformance/dump-a00c9a75ff14', '{"namespace":"conformance","execution":"dump-a00c9a75ff14","incarnation":"222117636240570411","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798247284182, 0, NULL),
+	(18, 11, 'loom.notify-resume.v1', 'conformance/dump-b928c561ec09', '{"namespace" : "conformance", "execution" : "dump-b928c561ec09", "incarnation" : "2894481578322409205", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247284352, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-6f71f9758817', '{"namespace" : "conformance", "execution" : "dump-6f71f9758817", "incarnation" : "6020985846109149953", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247284718, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715', '{"namespace" : "conformance", "execution" : "dump-918b8336d715", "incarnation" : "4591818093503640173", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247285194, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi', '{"namespace":"conformance","execution":"dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi","incarnation":"2635397866909263845","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798247285398, 0, NULL),
+	(22, 13, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715', '{"namespace" : "conformance", "execution" : "dump-918b8336d715", "incarnation" : "4591818093503640173", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798247285518, 0, NULL),
+	(23, 15, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715', '{"namespace":"conformance","execution":"dump-918b8336d715","incarnation":"629010130188869248","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798247285608, 0, NULL),
+	(24, 16, 'loom.notify-resume.v1', 'conformance/dump-bd446d7da3e7', '{"namespace" : "conformance", "execution" : "dump-bd446d7da3e7", "incarnation" : "776632018150140417", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247285764, 0, NULL),
+	(25, 16, 'loom.notify-resume.v1', 'conformance/dump-bd446d7da3e7', '{"namespace" : "conformance", "execution" : "dump-bd446d7da3e7", "incarnation" : "776632018150140417", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798247286025, 0, NULL);
+INSERT INTO event_store.pins VALUES
+	(11, 'operator', 'to be looked at', NULL);
+INSERT INTO event_store.polls VALUES
+	('dumped', 'q', 'conformance@0', 'worker', 1798247286493, NULL, NULL);
+INSERT INTO event_store.queues VALUES
+	('dumped', 'q', false);
+INSERT INTO event_store.refusals VALUES
+	(1, 16, 4294967297, 'events', 'stale', 4294967298, 1, 1798247286238, 1798247286238);
+INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
+	(1, 3, 'answer', 0, '["The","cat"]', 4294967297);
+INSERT INTO event_store.restores VALUES
+	(2, 'dumped', 'postgres', 1798247287360);
+INSERT INTO event_store.store VALUES
+	(true, 2, '{redrives,replay-2,replay-3}', 7723413232480832213, 1, '2026-12-26 01:07:59.943899+00');
+INSERT INTO event_store.value_uses VALUES
+	(3, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
+INSERT INTO event_store.versions VALUES
+	('dumped', 'q', 'conformance', '0', 1798247286499);
+INSERT INTO loom.migrations VALUES
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-26 01:08:00.516807+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-26 01:08:00.556193+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-26 01:08:00.592904+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-26 01:08:00.613929+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-26 01:08:00.633833+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-26 01:08:00.687352+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-26 01:08:00.698885+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-26 01:08:00.716674+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-26 01:08:00.721254+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-26 01:08:00.73111+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-26 01:08:00.740892+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-26 01:08:00.759349+00');
+INSERT INTO retention.archives VALUES
+	(7, 'n', 'e', 3, 2, '{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst"}');
+INSERT INTO retention.policies VALUES
+	('n', '{"completed":5,"failed":7776000000,"cancelled":2592000000,"continued":2592000000}');
+INSERT INTO retention.sweeps VALUES
+	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}');
+INSERT INTO timers.timers VALUES
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798247287060, 0, NULL, 0, NULL, 1798247287060),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798247287056, 0, 'claim', 1798247288083, NULL, 1798247287056);
+SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
+SELECT pg_catalog.setval('event_store.heads_head_seq', 16, true);
+SELECT pg_catalog.setval('event_store.outbox_id_seq', 25, true);
+SELECT pg_catalog.setval('event_store.refusals_refusal_seq', 1, true);
+SELECT pg_catalog.setval('event_store.reports_number_seq', 1, true);
+ALTER TABLE ONLY event_store.blobs
+    ADD CONSTRAINT blobs_pkey PRIMARY KEY (head, ref);
+ALTER TABLE ONLY event_store.edges
+    ADD CONSTRAINT edges_parent_head_parent_incarnation_child_key_key UNIQUE (parent_head, parent_incarnation, child_key);
+ALTER TABLE ONLY event_store.edges
+    ADD CONSTRAINT edges_pkey PRIMARY KEY (edge);
+ALTER TABLE ONLY event_store.events
+    ADD CONSTRAINT events_pkey PRIMARY KEY (head, seq);
+ALTER TABLE ONLY event_store.grants
+    ADD CONSTRAINT grants_pkey PRIMARY KEY (head, token);
+ALTER TABLE ONLY event_store.heads
+    ADD CONSTRAINT heads_incarnation_key UNIQUE (incarnation);
+ALTER TABLE ONLY event_store.heads
+    ADD CONSTRAINT heads_namespace_execution_id_key UNIQUE (namespace, execution_id);
+ALTER TABLE ONLY event_store.heads
+    ADD CONSTRAINT heads_pkey PRIMARY KEY (head);
+ALTER TABLE ONLY event_store.inbox
+    ADD CONSTRAINT inbox_pkey PRIMARY KEY (head, message_id);
+ALTER TABLE ONLY event_store.large_values
+    ADD CONSTRAINT large_values_pkey PRIMARY KEY (namespace, digest);
+ALTER TABLE ONLY event_store.leader_leases
+    ADD CONSTRAINT leader_leases_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY event_store.metas
+    ADD CONSTRAINT metas_pkey PRIMARY KEY (head);
+ALTER TABLE ONLY event_store.namespaces
+    ADD CONSTRAINT namespaces_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY event_store.nodes
+    ADD CONSTRAINT nodes_pkey PRIMARY KEY (instance);
+ALTER TABLE ONLY event_store.outbox
+    ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY event_store.pins
+    ADD CONSTRAINT pins_pkey PRIMARY KEY (head, owner);
+ALTER TABLE ONLY event_store.polls
+    ADD CONSTRAINT polls_pkey PRIMARY KEY (namespace, queue, workflow, worker);
+ALTER TABLE ONLY event_store.queues
+    ADD CONSTRAINT queues_pkey PRIMARY KEY (namespace, name);
+ALTER TABLE ONLY event_store.refusals
+    ADD CONSTRAINT refusals_pkey PRIMARY KEY (head, token, surface);
+ALTER TABLE ONLY event_store.reports
+    ADD CONSTRAINT reports_pkey PRIMARY KEY (head, number);
+ALTER TABLE ONLY event_store.restores
+    ADD CONSTRAINT restores_pkey PRIMARY KEY (epoch);
+ALTER TABLE ONLY event_store.store
+    ADD CONSTRAINT store_pkey PRIMARY KEY (one);
+ALTER TABLE ONLY event_store.value_uses
+    ADD CONSTRAINT value_uses_pkey PRIMARY KEY (head, digest);
+ALTER TABLE ONLY event_store.versions
+    ADD CONSTRAINT versions_pkey PRIMARY KEY (namespace, queue, workflow, code_version);
+ALTER TABLE ONLY loom.migrations
+    ADD CONSTRAINT migrations_pkey PRIMARY KEY (schema, number);
+ALTER TABLE ONLY retention.archives
+    ADD CONSTRAINT archives_pkey PRIMARY KEY (incarnation);
+ALTER TABLE ONLY retention.policies
+    ADD CONSTRAINT policies_pkey PRIMARY KEY (namespace);
+ALTER TABLE ONLY timers.timers
+    ADD CONSTRAINT timers_pkey PRIMARY KEY (namespace, execution_id, incarnation, park_seq, wait_id, kind);
+CREATE INDEX edges_by_child ON event_store.edges USING btree (child_incarnation, child_namespace, child_id, edge);
+CREATE INDEX edges_ended ON event_store.edges USING btree (parent_head, parent_incarnation) WHERE ((status <> 'open'::text) AND (consumed_at_seq IS NULL) AND (NOT ignored));
+CREATE INDEX edges_in_order ON event_store.edges USING btree (parent_head, parent_incarnation, edge);
+CREATE INDEX edges_open ON event_store.edges USING btree (parent_head, parent_incarnation) WHERE (status = 'open'::text);
+CREATE INDEX edges_orphaned ON event_store.edges USING btree (child_incarnation) WHERE ((status = 'open'::text) AND orphaned);
+CREATE INDEX edges_unjudged ON event_store.edges USING btree (edge) WHERE ((status <> 'open'::text) AND (consumed_at_seq IS NULL) AND (NOT ignored) AND (NOT judged));
+CREATE UNIQUE INDEX events_answer_once ON event_store.events USING btree (head, answers_park) WHERE (answers_park IS NOT NULL);
+CREATE UNIQUE INDEX events_batch_once ON event_store.events USING btree (head, batch_id) WHERE (batch_id IS NOT NULL);
+CREATE UNIQUE INDEX events_end_once ON event_store.events USING btree (head) WHERE (kind = ANY (ARRAY['EXECUTION_COMPLETED'::text, 'EXECUTION_FAILED'::text, 'EXECUTION_CANCELLED'::text, 'EXECUTION_CONTINUED'::text]));
+CREATE INDEX heads_awaiting_children ON event_store.heads USING btree (head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]?(exists (@."child") || exists (@."group"))'::jsonpath));
+CREATE INDEX heads_blocked ON event_store.heads USING btree (status_at, head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]."operator"'::jsonpath));
+CREATE INDEX heads_by_status ON event_store.heads USING btree (namespace, status, ((- head)), execution_id) WHERE (head > 0);
+CREATE INDEX heads_by_workflow ON event_store.heads USING btree (namespace, workflow, status, ((- head))) WHERE (head > 0);
+CREATE INDEX heads_cancels ON event_store.heads USING btree (cancel_deadline, head) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text, 'parked'::text])) AND (cancel_deadline IS NOT NULL));
+CREATE INDEX heads_deadlines ON event_store.heads USING btree (deadline_at, head) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text, 'parked'::text])) AND (deadline_at IS NOT NULL) AND (cancel_requested_at IS NULL));
+CREATE INDEX heads_delayed ON event_store.heads USING btree (namespace, queue, ((not_before - delay_ms))) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text])) AND (queue IS NOT NULL) AND (grant_hash IS NULL) AND (not_before IS NOT NULL));
+CREATE INDEX heads_deleted ON event_store.heads USING btree (status_at) WHERE (status = 'deleted'::text);
+CREATE INDEX heads_ended ON event_store.heads USING btree (namespace, ended_at, head) WHERE (ended_at IS NOT NULL);
+CREATE INDEX heads_free ON event_store.heads USING btree (namespace, queue, hashtextextended(((workflow || '@'::text) || code_version), (0)::bigint), (((quarantined_at IS NOT NULL))::integer), (((not_before IS NOT NULL))::integer), COALESCE(not_before, created_at), head) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text])) AND (queue IS NOT NULL) AND (grant_hash IS NULL));
+CREATE INDEX heads_granted ON event_store.heads USING btree (grant_hash) WHERE (grant_hash IS NOT NULL);
+CREATE INDEX heads_overdue ON event_store.heads USING btree (wake_at, head) WHERE ((status = 'parked'::text) AND (wake_at IS NOT NULL));
+CREATE INDEX heads_owned ON event_store.heads USING btree (namespace, queue, head) WHERE ((status = 'running'::text) AND (queue IS NOT NULL) AND (grant_hash IS NOT NULL));
+CREATE INDEX heads_runnable ON event_store.heads USING btree (namespace, queue, status_at, head) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text])) AND (queue IS NOT NULL));
+CREATE INDEX heads_without_message ON event_store.heads USING btree (status_at, head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]."message"'::jsonpath));
+CREATE UNIQUE INDEX inbox_in_order ON event_store.inbox USING btree (head, inbox_seq);
+CREATE INDEX inbox_waiting ON event_store.inbox USING btree (head, name, inbox_seq) WHERE (consumed_at_seq IS NULL);
+CREATE INDEX large_values_unused ON event_store.large_values USING btree (unused_since) WHERE (unused_since IS NOT NULL);
+CREATE INDEX metas_by_name ON event_store.metas USING btree (name, head) WHERE (name IS NOT NULL);
+CREATE INDEX metas_by_state ON event_store.metas USING btree (state, head) WHERE (state IS NOT NULL);
+CREATE INDEX metas_by_tag ON event_store.metas USING gin (tags) WHERE (tags <> '{}'::text[]);
+CREATE INDEX outbox_by_head ON event_store.outbox USING btree (head);
+CREATE INDEX value_uses_by_digest ON event_store.value_uses USING btree (namespace, digest);
+CREATE INDEX archives_by_id ON retention.archives USING btree (namespace, execution_id);
+CREATE INDEX sweeps_by_time ON retention.sweeps USING btree (started_at);
+CREATE INDEX timers_by_time ON timers.timers USING btree (wake_at, kind);
