@@ -38,18 +38,18 @@ CHROMIUM = @$(call install,command -v chromium >/dev/null || echo chromium)
 NPM = @$(call install,command -v npm >/dev/null || echo npm)
 
 # Kafka needs Java. The first time it also needs Maven, to download its jars into a cache outside the repository.
-KAFKA_JARS = PYTHONPATH=tests $(BIN)/python -m fixtures.kafka_jars
+KAFKA_JARS = $(BIN)/python -m tests.fixtures.kafka_jars
 KAFKA = @$(call install,$(KAFKA_JARS) missing); $(KAFKA_JARS) fetch
 
 # Jaeger and Helm are built once from their Go modules. The programs stay in a cache outside the repository.
-GO_PROGRAMS = PYTHONPATH=tests $(BIN)/python -m fixtures.go_programs
+GO_PROGRAMS = $(BIN)/python -m tests.fixtures.go_programs
 JAEGER = @$(call install,$(GO_PROGRAMS) missing jaeger); $(GO_PROGRAMS) build jaeger
 HELM = @$(call install,$(GO_PROGRAMS) missing helm); $(GO_PROGRAMS) build helm
 
 # Images are built with Docker or Podman if one is installed, otherwise with Buildah.
-IMAGES = PYTHONPATH=tests $(BIN)/python -m fixtures.images
+IMAGES = $(BIN)/python -m tools.images
 
-# `make test ARGS="tests/kernel -k park"` runs some of the tests. `TEST_WORKERS=0` runs them in one process.
+# `make test ARGS="tests/unit/kernel -k park"` runs some of the tests. `TEST_WORKERS=0` runs them in one process.
 TEST_WORKERS ?= 2
 ARGS         ?=
 
@@ -122,140 +122,140 @@ test: $(STAMP) ## Run the tests, except those of the Helm charts
 	$(PGBOUNCER)
 	$(CHROMIUM)
 	$(KAFKA)
-	$(BIN)/pytest -n $(TEST_WORKERS) $(or $(ARGS),tests --ignore=tests/chart)
+	$(BIN)/pytest -n $(TEST_WORKERS) $(or $(ARGS),tests --ignore=tests/long)
 
 test-long: ## Run the long tests that CI leaves out: chart, access, fuzz, upgrade, test-brokers and test-dumps
 	@$(MAKE) --no-print-directory chart access fuzz upgrade test-brokers test-dumps
 
 test-brokers: $(STAMP) ## Run the tests that need three Kafka brokers
 	$(KAFKA)
-	$(BIN)/pytest -n0 tests/bus/three_brokers.py $(ARGS)
+	$(BIN)/pytest -n0 tests/long/test_three_brokers.py $(ARGS)
 
 test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
-	LOOM_TEST_ALL_DUMPS=1 $(BIN)/pytest -n $(TEST_WORKERS) tests/conformance/test_upgraded.py $(ARGS)
+	LOOM_TEST_ALL_DUMPS=1 $(BIN)/pytest -n $(TEST_WORKERS) tests/compatibility/test_upgraded.py $(ARGS)
 
 laws: $(STAMP) ## Crash and replay 500 random workflows; ARGS="-k crash" checks one of the laws
-	LOOM_TEST_PROGRAMS=500 $(BIN)/pytest -p no:logging -n $(TEST_WORKERS) tests/sdk/test_replay_laws.py $(ARGS)
+	LOOM_TEST_PROGRAMS=500 $(BIN)/pytest -p no:logging -n $(TEST_WORKERS) tests/system/sdk/test_replay_laws.py $(ARGS)
 
 agents: $(STAMP) ## Run agents of all frameworks in workflows, and replay them under ten hash seeds
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-agents.txt
-	$(BIN)/pytest -n0 tests/sdk/frameworks.py $(ARGS)
+	$(BIN)/pytest -n0 tests/long/test_frameworks.py $(ARGS)
 
 up: $(STAMP) ## Start Postgres, Kafka and two replicas of each service on this machine, without Docker
 	$(KAFKA)
-	@PYTHONPATH=tests $(BIN)/python -m fixtures.stack_keeper up $(STACK_FOLDER)
+	@$(BIN)/python -m tools.stack_keeper up $(STACK_FOLDER)
 
 down: $(STAMP) ## Stop the processes that `make up` started
-	@PYTHONPATH=tests $(BIN)/python -m fixtures.stack_keeper down $(STACK_FOLDER)
+	@$(BIN)/python -m tools.stack_keeper down $(STACK_FOLDER)
 
 demo: $(STAMP) ## Run a workflow while its processes are killed, and check the result; STACK=postgres or full
 	$(if $(filter full,$(STACK)),$(KAFKA))
-	@PYTHONPATH=tests $(BIN)/python -m demo $(STACK)
+	@$(BIN)/python -m tools.demo $(STACK)
 
 conformance: $(STAMP) ## Run the conformance tests on every event store, and on broken ones
 	$(PGBOUNCER)
-	@$(BIN)/python -u tests/conformance/run_all.py
+	@$(BIN)/python -u -m tools.drills.conformance.run_all
 
 boot-storm: $(STAMP) ## Start ten migrations and ten services at once, on empty and on old databases
-	@PYTHONPATH=tests $(BIN)/python -m boot_storm
+	@$(BIN)/python -m tools.drills.boot_storm
 
-dumps: $(STAMP) ## Write dumps of today's schemas to tests/dumps, for tests of later upgrades
-	@PYTHONPATH=tests $(BIN)/python -m dumps
+dumps: $(STAMP) ## Write dumps of today's schemas to tests/compatibility/dumps, for tests of later upgrades
+	@$(BIN)/python -m tools.generate.dumps
 
 failover: $(STAMP) ## Promote a standby that lacks acknowledged writes, and check that former owners are rejected
 	$(PGBOUNCER)
-	@PYTHONPATH=tests $(BIN)/python -m failover
+	@$(BIN)/python -m tools.drills.failover
 
 jaeger: $(STAMP) ## Run the demo on all services, and check its trace in a real Jaeger
 	$(KAFKA)
 	$(JAEGER)
-	@PYTHONPATH=tests $(BIN)/python -m jaeger
+	@$(BIN)/python -m tools.drills.jaeger
 
 schedules: $(STAMP) ## Run every pair of store calls in every interleaving, for hours; ARGS="--most 30" is shorter
-	@$(BIN)/python -u tests/event_store/schedules/run_all.py $(ARGS)
+	@$(BIN)/python -u -m tools.drills.schedules.run_all $(ARGS)
 
 image: $(STAMP) ## Build the container image; ARGS=--twice builds it twice and compares the digests
 	@$(call install,$(IMAGES) --missing $(ARGS))
 	@$(IMAGES) $(ARGS)
 
 dist: $(STAMP) ## Build the Python package in dist/, and run the README's first workflow with nothing else installed
-	@PYTHONPATH=tests $(BIN)/python -m release
+	@$(BIN)/python -m tools.drills.release
 
 chart: $(STAMP) ## Check the Helm charts for every supported version of Kubernetes
 	$(HELM)
 	@$(GO_PROGRAMS) build kubeconform promtool
-	$(BIN)/pytest -n $(TEST_WORKERS) tests/chart
+	$(BIN)/pytest -n $(TEST_WORKERS) tests/long/chart
 
 chart-docs: $(STAMP) ## Write the schemas and READMEs of the Helm charts from their values
-	@PYTHONPATH=tests $(BIN)/python -m chart.documents
+	@$(BIN)/python -m tools.generate.chart_docs
 
 cluster-e2e: $(STAMP) ## Install, use, upgrade and remove Loom on the Kubernetes cluster of LOOM_CLUSTER_KUBECONFIG
 	@$(call install,$(IMAGES) --missing --engine buildah)
 	$(KAFKA)
 	$(HELM)
 	$(JAEGER)
-	@PYTHONPATH=tests $(BIN)/python -m cluster
+	@$(BIN)/python -m tools.drills.cluster
 
 storm: $(STAMP) ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter
 	$(KAFKA)
-	@PYTHONPATH=tests $(BIN)/python -m storm $(ARGS)
+	@$(BIN)/python -m tools.drills.storm $(ARGS)
 
 soak: $(STAMP) ## Let processes compete for an execution on every store, and check each late write; ARGS=--short is shorter
-	@PYTHONPATH=tests $(BIN)/python -m soak $(ARGS)
+	@$(BIN)/python -m tools.drills.soak $(ARGS)
 
 fuzz: $(STAMP) ## Send random requests to all services for ten minutes; ARGS="--minutes 1" is shorter
-	@PYTHONPATH=tests $(BIN)/python -m fuzz $(ARGS)
+	@$(BIN)/python -m tools.drills.fuzz $(ARGS)
 
 upgrade: $(STAMP) ## Upgrade from an earlier version under load, and check that nothing fails or is lost
 	$(KAFKA)
-	@PYTHONPATH=tests $(BIN)/python -m upgrade
+	@$(BIN)/python -m tools.drills.upgrade
 
 bench: $(STAMP) ## Measure the event store beside pgbench; ARGS=--short takes a minute and fails if it is far too slow
-	@PYTHONPATH=tests $(BIN)/python -m bench.targets $(ARGS)
+	@$(BIN)/python -m tools.bench.targets $(ARGS)
 
 bench-growth: $(STAMP) ## Measure the event store with 10 million events; ARGS="--executions 50000" has a tenth of them
-	@PYTHONPATH=tests $(BIN)/python -m bench.targets.growth $(ARGS)
+	@$(BIN)/python -m tools.bench.targets.growth $(ARGS)
 
 bench-fence: $(STAMP) ## Measure what fencing costs on each event store; ARGS="--cycles 600 --rounds 3" is shorter
-	@PYTHONPATH=tests $(BIN)/python -m bench.fence $(ARGS)
+	@$(BIN)/python -m tools.bench.fence $(ARGS)
 
 bench-peers: $(STAMP) ## Compare Loom with other durable-execution systems; ARGS="--only loom,dbos --rounds 1" is shorter
 	$(KAFKA)
 	$(NPM)
-	@PYTHONPATH=tests $(BIN)/python -m bench.peers $(ARGS)
+	@$(BIN)/python -m tools.bench.peers $(ARGS)
 
 bench-replicas: $(STAMP) ## Measure Loom with 1, 2 and 4 event stores, and write the size of a cluster to docs/operating.md
 	$(KAFKA)
-	@PYTHONPATH=tests $(BIN)/python -m bench.replicas $(ARGS)
+	@$(BIN)/python -m tools.bench.replicas $(ARGS)
 
 frozen: $(STAMP) ## Freeze workers in the middle of 100 answers, and check that every reader ends with the recorded one
-	@PYTHONPATH=tests $(BIN)/python -m frozen $(or $(ARGS),100)
+	@$(BIN)/python -m tools.drills.frozen $(or $(ARGS),100)
 
 killpoints: $(STAMP) ## Kill a worker before and after each write of a workflow, and list the repeated effects
-	@PYTHONPATH=tests $(BIN)/python -m killpoints
+	@$(BIN)/python -m tools.drills.killpoints
 
 neighbours: $(STAMP) ## Check that executions that kill or block their worker don't harm others
-	@PYTHONPATH=tests $(BIN)/python -m neighbours
+	@$(BIN)/python -m tools.drills.neighbours
 
 crowds: $(STAMP) ## Count the rows that claims read beside 100,000 waiting executions; ARGS="--size 10000" is shorter
-	@$(BIN)/python tests/bench/crowds.py $(ARGS)
+	@$(BIN)/python -m tools.bench.crowds $(ARGS)
 
 bench-wake: $(STAMP) ## Measure the time from a child's end until its parent runs, with and without Kafka
 	$(KAFKA)
-	@$(BIN)/python tests/bench/wake.py $(ARGS)
+	@$(BIN)/python -m tools.bench.wake $(ARGS)
 
 bench-http: $(STAMP) ## Measure the CPU time of a call through the SDK's HTTP client, httpx and aiohttp
-	@$(BIN)/python tests/bench/http_client.py
+	@$(BIN)/python -m tools.bench.http_client
 
 access: $(STAMP) ## Send requests without permission to every route, and check that all are rejected
-	@PYTHONPATH=tests $(BIN)/python -m access
+	@$(BIN)/python -m tools.drills.access
 
 pictures: $(STAMP) ## Take the screenshots in docs/images
 	$(CHROMIUM)
-	@PYTHONPATH=tests $(BIN)/python -m console
+	@$(BIN)/python -m tools.generate.pictures
 
 invariants: $(STAMP) ## Write the tests of each invariant to docs/invariants.md
-	@$(BIN)/python tests/repo/invariants.py
+	@$(BIN)/python -m tools.generate.invariants
 
 openapi: $(STAMP) ## Write docs/openapi.json and the tables of docs/protocol.md
 	@$(BIN)/python -m loom_event_store.openapi > docs/openapi.json.new

@@ -8,9 +8,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from conformance.counting import closing_line, count_cases, list_short
-from fixtures.kafka import Kafka, running_kafka, started_kafka
-from fixtures.postgres import Postgres, running_postgres
+from tests.conformance.counting import closing_line, count_cases, list_short
+from tests.fixtures.cli.shell import Shell
+from tests.fixtures.kafka import Kafka, running_kafka, started_kafka
+from tests.fixtures.postgres import Postgres, running_postgres
 
 
 @pytest.fixture(scope="session")
@@ -32,6 +33,12 @@ def own_kafka() -> Iterator[Kafka]:
     """Run a broker for a test that stops, kills or suspends it."""
     with started_kafka() as server:
         yield server
+
+
+@pytest.fixture
+def shell() -> Shell:
+    """Return the CLI over a new store in memory."""
+    return Shell()
 
 
 def pytest_collection_finish() -> None:

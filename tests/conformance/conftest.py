@@ -4,8 +4,8 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from conformance.stores import STORES
 from loom_conformance import Subject
+from tests.fixtures.stores import STORES
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")

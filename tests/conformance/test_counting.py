@@ -1,4 +1,4 @@
-from conformance.counting import STORES, closing_line, count_cases, list_short
+from tests.conformance.counting import STORES, closing_line, count_cases, list_short
 
 ITEMS = [
     f"tests/conformance/test_{store.replace('-', '_')}.py::test_the_contract_holds[a/{n}]"

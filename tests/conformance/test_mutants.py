@@ -1,10 +1,10 @@
 import pytest
 
-from conformance.mutant_runs import CASES, fails_case
-from conformance.run_all import is_even, is_whole, kill
-from fixtures.broken_stores import EarlyTimers
-from fixtures.mutants import MUTANTS, Mutant
 from loom_conformance import Outcome, Report
+from tests.fixtures.broken_stores import EarlyTimers
+from tests.fixtures.mutants import MUTANTS, Mutant
+from tools.drills.conformance.mutant_runs import CASES, fails_case
+from tools.drills.conformance.run_all import is_even, is_whole, kill
 
 SOUND = Mutant(name="none", case="append/start-writes-event-one")
 DEMANDED = {

@@ -14,11 +14,6 @@ from unittest.mock import patch
 import pytest
 from hypothesis import HealthCheck, given, settings
 
-from conformance.scripts import ACTS, NAMESPACE, Knowledge, Step, scripts
-from conformance.stores import LIMITS, serve_store
-from fixtures.event_stores import DatabaseClock, EventStoreDatabase, migrated_database
-from fixtures.postgres import Postgres
-from fixtures.traces import in_span
 from loom.clock import ManualClock
 from loom.errors import LoomError
 from loom.kernel import calls as c
@@ -28,6 +23,11 @@ from loom.stores.memory import MemoryEventStore
 from loom_event_store.best_effort import RateLimiter
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite.store import SqliteEventStore
+from tests.conformance.scripts import ACTS, NAMESPACE, Knowledge, Step, scripts
+from tests.fixtures.event_stores import DatabaseClock, EventStoreDatabase, migrated_database
+from tests.fixtures.postgres import Postgres
+from tests.fixtures.stores import LIMITS, serve_store
+from tests.fixtures.traces import in_span
 
 SCRIPTS = settings(
     max_examples=60, derandomize=True, database=None, deadline=None, suppress_health_check=[HealthCheck.too_slow]

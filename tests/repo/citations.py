@@ -6,7 +6,7 @@ import ast
 import re
 from collections.abc import Iterator, Mapping, Set
 
-from repo.tree import list_files, read_texts
+from tests.repo.tree import list_files, read_texts
 
 TABLES = ("docs/invariants.md", "docs/traps.md")
 LISTS = {
@@ -17,6 +17,8 @@ LISTS = {
 """Modules whose docstring is a numbered list, by the words that cite them."""
 
 CITING = (".py", ".sql", ".md", ".toml", ".yaml", "Makefile", "Dockerfile")
+EXAMPLES = ("tests/repo/", "tools/generate/invariants.py")
+"""Paths whose citations are only examples."""
 
 _LETTER = re.compile(r"\b([HI])(\d+)\b(?:\.\.[HI](\d+)\b)?")
 _WORDS = re.compile(r"\b(law|loop\s+rule|kafka\s+rule|ADR)s?\s+(\d+(?:(?:,|\s+and)\s+\d+)*)", re.IGNORECASE)
@@ -72,8 +74,8 @@ def list_uncited(texts: Texts, defined: Mapping[str, str]) -> list[str]:
 
 
 def read_citing() -> dict[str, str]:
-    """Return the text of every file that may cite, by path. Tests of the repository only contain examples."""
-    return {path: text for path, text in read_texts(*CITING) if not path.startswith("tests/repo/")}
+    """Return the text of every file that may cite, by path."""
+    return {path: text for path, text in read_texts(*CITING) if not path.startswith(EXAMPLES)}
 
 
 def _line(match: re.Match[str]) -> int:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from repo.citations import list_citations, list_dangling, list_uncited, read_citing, read_definitions
+from tests.repo.citations import list_citations, list_dangling, list_uncited, read_citing, read_definitions
 
 
 def test_every_citation_has_a_definition() -> None:

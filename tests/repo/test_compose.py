@@ -9,13 +9,13 @@ from typing import Any
 
 import yaml
 
-from cli.processes import loom
-from fixtures.variables import PREPARING, SETTINGS, list_faults, variables_of
 from loom.wire.scopes import NONE
 from loom_cli.__main__ import COMMANDS
 from loom_servicekit.access.judge import EVERYWHERE
 from loom_servicekit.access.keys import KeyFile
-from repo.tree import ROOT
+from tests.fixtures.cli.processes import loom
+from tests.fixtures.paths import PINS, ROOT
+from tests.fixtures.variables import PREPARING, SETTINGS, list_faults, variables_of
 
 
 def read_services() -> dict[str, Any]:
@@ -88,7 +88,7 @@ def test_created_api_key_is_the_one_that_services_use(tmp_path: Path) -> None:
 
 def test_compose_runs_the_tested_kafka_version() -> None:
     """Compose runs the Kafka version that the tests use."""
-    pom = ElementTree.parse(ROOT / "tools" / "kafka" / "pom.xml").getroot()
+    pom = ElementTree.parse(PINS / "kafka" / "pom.xml").getroot()
     (version,) = [element.text for element in pom.iter() if element.tag.endswith("kafka.version")]
     services = yaml.safe_load((ROOT / "compose.yaml").read_text("utf-8"))["services"]
 

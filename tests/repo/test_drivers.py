@@ -1,6 +1,6 @@
 import ast
 
-from repo.tree import read_texts
+from tests.repo.tree import read_texts
 
 DRIVERS = {"sqlite3", "asyncpg"}
 SPEAKS_SQL = (

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import PurePosixPath
 
-from repo.english import list_clauses, list_participles, list_replaced
-from repo.tree import read_texts
+from tests.repo.english import list_clauses, list_participles, list_replaced
+from tests.repo.tree import read_texts
 
 TEXTS = {".json", ".md", ".yaml"}
 

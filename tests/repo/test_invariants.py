@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from repo.invariants import DOCUMENT, list_cited, list_untested, read_citations, update_document
+from tools.generate.invariants import DOCUMENT, list_cited, list_untested, read_citations, update_document
 
 
 def test_document_lists_the_tests_of_each_invariant() -> None:

@@ -4,7 +4,8 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.version import Version
 
-from repo.tree import ROOT, list_requirements, read_project
+from tests.fixtures.paths import ROOT
+from tests.repo.tree import list_requirements, read_project
 
 LOCKS = (
     "requirements-dev.txt",

@@ -5,7 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from repo.tree import ROOT, read_texts
+from tests.fixtures.paths import ROOT
+from tests.repo.tree import read_texts
 
 ONLY_LINUX = re.compile(r"\b(proc|sys/fs)/|SOCK_SEQPACKET")
 """Folders that only Linux has, and a socket type that macOS defines but doesn't support. Type checkers miss both."""

@@ -1,6 +1,7 @@
 import re
 
-from repo.tree import ROOT, read_texts
+from tests.fixtures.paths import ROOT
+from tests.repo.tree import read_texts
 
 TARGET = re.compile(r"^([a-z][a-z0-9-]*):(?!=)(.*)$", re.MULTILINE)
 TARGET_AT_START = re.compile(r"^(?:\| `make )?([a-z][a-z0-9-]*)[:` ]")

@@ -4,7 +4,8 @@ import yaml
 from hatchling.builders.wheel import WheelBuilder
 from packaging.requirements import Requirement
 
-from repo.tree import ROOT, list_files, list_requirements, read_project
+from tests.fixtures.paths import ROOT
+from tests.repo.tree import list_files, list_requirements, read_project
 
 
 def list_unshipped(tracked: Iterable[str], shipped: set[str]) -> set[str]:

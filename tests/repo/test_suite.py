@@ -1,7 +1,7 @@
 import ast
 from collections.abc import Iterator
 
-from repo.tree import read_texts
+from tests.repo.tree import read_texts
 
 # Joined from pieces, so that this file doesn't contain the words.
 EVASIONS = {"sk" + "ip", "sk" + "ipif", "x" + "fail", "importor" + "sk" + "ip", "sk" + "ipTest", "Sk" + "ipTest"}

@@ -1,7 +1,7 @@
 import re
 from pathlib import PurePosixPath
 
-from repo.tree import list_files, read_texts
+from tests.repo.tree import list_files, read_texts
 
 # Joined from pieces, so that this file doesn't contain the words.
 REGISTRIES = [".".join(parts) for parts in (("pypi", "org"), ("pythonhosted", "org"), ("proxy", "golang", "org"))] + [

@@ -1,0 +1,99 @@
+"""`loom migrate` upgrades a database of every released schema, with rows in every table."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import asyncpg
+import pytest
+
+from loom.ids import Namespace
+from loom.kernel import calls as c
+from loom_cli.database import SCHEMAS
+from loom_event_store.postgres.store import PostgresEventStore
+from loom_servicekit.migrations import APPLICATION, FileChanged, migrate, migrations_of
+from tests.compatibility.dumps.keeping import POSTGRES, UNUSED, list_empty_tables, name_postgres_dump, restored_database
+from tests.fixtures.postgres import Postgres
+
+DUMPS = sorted(POSTGRES.glob("*.sql"))
+
+
+@pytest.fixture(params=DUMPS, ids=lambda dump: dump.stem)
+def dump(request: pytest.FixtureRequest) -> Path:
+    """The dump of one release."""
+    path: Path = request.param
+    return path
+
+
+@pytest.fixture
+async def name(postgres: Postgres, dump: Path) -> AsyncIterator[str]:
+    """A database as that release left it."""
+    async with restored_database(postgres, dump) as name:
+        yield name
+
+
+async def fetch(url: str, query: str) -> list[tuple[object, ...]]:
+    """Return the rows of a query."""
+    connection = await asyncpg.connect(url)
+    try:
+        return [tuple(row) for row in await connection.fetch(query)]
+    finally:
+        await connection.close()
+
+
+async def test_dump_has_rows_in_every_table(postgres: Postgres, name: str, dump: Path) -> None:
+    """Upgrading an empty table would test nothing."""
+    url = postgres.database_url(name)
+    unused = [f"event_store.{table}" for table in UNUSED if dump.stem.startswith("event_store.1-")]
+    assert await list_empty_tables(url) == unused
+
+    await postgres.execute("DELETE FROM retention.sweeps", name)
+
+    assert await list_empty_tables(url) == [*unused, "retention.sweeps"]
+
+
+async def test_old_database_is_upgraded_and_keeps_its_rows(postgres: Postgres, name: str) -> None:
+    """Every migration is recorded once. Feature gates and events stay as they were."""
+    url = postgres.database_url(name)
+    await postgres.execute("UPDATE event_store.store SET features = '{}'", name)
+    counted = "SELECT head, count(*) FROM event_store.events GROUP BY head ORDER BY head"
+    before = await fetch(url, counted)
+
+    await migrate(url, SCHEMAS)
+
+    recorded = await fetch(url, "SELECT schema, number, count(*) FROM loom.migrations GROUP BY 1, 2 ORDER BY 1, 2")
+    known = sorted((schema.name, migration.number, 1) for schema in SCHEMAS for migration in migrations_of(schema))
+    assert recorded == known
+    assert await fetch(url, counted) == before
+    assert await fetch(url, "SELECT features FROM event_store.store") == [([],)]
+    store = await PostgresEventStore.open(postgres.database_url(name, APPLICATION), size=1)
+    listed = await store.ask(c.ListExecutions(namespace=Namespace("conformance"), limit=500))
+    await store.close()
+    assert [(len(listed.items),)] == await fetch(url, "SELECT count(*) FROM event_store.heads")
+
+
+async def test_older_programs_can_call_upgraded_functions(postgres: Postgres, name: str) -> None:
+    """During a rolling upgrade old programs call new functions, so they may leave out newer parameters."""
+    url = postgres.database_url(name)
+    had_start_v1 = await fetch(url, "SELECT 1 FROM pg_proc WHERE proname = 'start_v1'")
+    await migrate(url, SCHEMAS)
+
+    named = await fetch(url, "SELECT proname, count(*) FROM pg_proc WHERE proname LIKE '%\\_v1' GROUP BY 1")
+    started = "SELECT traceparent FROM event_store.start_v1('n', 'e', 7, 'w', '0', 'q', '{}', NULL, NULL, 'b', 'd')"
+
+    assert {count for _, count in named} == {1}
+    assert not had_start_v1 or await fetch(url, started) == [(None,)]
+
+
+async def test_changed_migration_is_detected(postgres: Postgres, name: str) -> None:
+    """A changed checksum of a released migration is detected."""
+    await postgres.execute("UPDATE loom.migrations SET checksum = 'x' WHERE schema = 'timers'", name)
+
+    with pytest.raises(FileChanged):
+        await migrate(postgres.database_url(name), SCHEMAS)
+
+
+def test_current_postgres_schema_has_a_dump() -> None:
+    """After adding a migration, run `make dumps`. Older dumps stay."""
+    assert name_postgres_dump() in {dump.stem for dump in DUMPS}

@@ -1,0 +1,32 @@
+import os
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+import pytest_asyncio
+
+from loom_conformance import Case, Subject
+from loom_conformance.pytest_plugin import assert_passes, each_case
+from tests.compatibility.dumps.keeping import POSTGRES, SQLITE
+from tests.fixtures.stores import upgraded_postgres, upgraded_sqlite
+
+ALL = [*sorted(POSTGRES.glob("*.sql")), *sorted(SQLITE.glob("event-store.*.sql"))]
+OLDEST = [POSTGRES / "event_store.1-timers.1-retention.1.sql", SQLITE / "event-store.1.sql"]
+DUMPS = ALL if os.environ.get("LOOM_TEST_ALL_DUMPS") else OLDEST
+"""The oldest dumps go through all migrations. Each takes minutes, so only `make test-dumps` has the others, too."""
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module", params=DUMPS, ids=lambda dump: dump.stem)
+async def subject(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Subject]:
+    """A store of an earlier release, upgraded, with its old rows."""
+    dump: Path = request.param
+    made = upgraded_postgres(dump) if dump.parent == POSTGRES else upgraded_sqlite(dump, tmp_path_factory.mktemp("old"))
+    async with made as opened:
+        yield opened
+
+
+@each_case
+@pytest.mark.asyncio(loop_scope="module")
+async def test_the_contract_holds_on_upgraded_stores(case: Case, subject: Subject) -> None:
+    """Every conformance case passes on the upgraded dump of a released schema."""
+    await assert_passes(case, subject)

@@ -1,0 +1,118 @@
+"""Dead letters over a real broker: listing and replaying them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+import pytest
+from aiokafka import AIOKafkaConsumer, TopicPartition
+from aiokafka.structs import ConsumerRecord
+
+from loom_servicekit.bus.kafka.dead_letters import DeadLetterQueue, DeadLetters
+from loom_servicekit.bus.kafka.groups import count_free
+from loom_servicekit.bus.kafka.member import close_consumer, consumer_of
+from loom_servicekit.bus.kafka.producer import Producer, producer_of
+from loom_servicekit.bus.kafka.records import record_of
+from loom_servicekit.bus.kafka.topics import admin_of, create_topics
+from loom_servicekit.bus.port import PublishResult
+from loom_servicekit.bus.settings import KafkaSettings
+from tests.fixtures.kafka import Kafka, fresh_prefix
+from tests.unit.servicekit.test_bus import make_hint
+from tests.unit.servicekit.test_records import envelope
+
+TOPIC = "loom.execution-parked.v1"
+
+
+@pytest.fixture
+async def settings(kafka: Kafka) -> KafkaSettings:
+    """Create topics of the test's own."""
+    settings = KafkaSettings(bootstrap=tuple(kafka.bootstrap.split(",")), topic_prefix=fresh_prefix(), linger_ms=0)
+    await create_topics(settings, replication=1)
+    return settings
+
+
+async def publish(settings: KafkaSettings, *ids: str) -> None:
+    """Publish a hint for each of these executions."""
+    producer = Producer(partial(producer_of, settings, "event-store"))
+    sent = [record_of(envelope(make_hint(id)), cluster="c", prefix=settings.topic_prefix) for id in ids]
+    assert set(await producer.send(sent, within_s=30)) == {PublishResult.ACKNOWLEDGED}
+    await producer.close()
+
+
+async def read(settings: KafkaSettings) -> list[ConsumerRecord]:
+    """Return every record of the hints' topic."""
+    consumer: AIOKafkaConsumer = consumer_of(settings, "test", None)
+    await consumer.start()
+    try:
+        partitions = [TopicPartition(settings.topic_prefix + TOPIC, number) for number in range(24)]
+        consumer.assign(partitions)
+        await consumer.seek_to_beginning()
+        ends = await consumer.end_offsets(partitions)
+        found: list[ConsumerRecord] = []
+        while len(found) < sum(ends.values()):
+            for records in (await consumer.getmany(timeout_ms=200)).values():
+                found += records
+        return found
+    finally:
+        await close_consumer(consumer)
+
+
+async def write_dead_letters(settings: KafkaSettings, records: Sequence[ConsumerRecord], error: Exception) -> None:
+    """Write dead letters for the records, as a consumer does that gives up on them."""
+    dead_letters = DeadLetters(settings, "timers")
+    for record in records:
+        await dead_letters.keep(record, group="loom-timers", error=error, attempts=5)
+    await dead_letters.close()
+
+
+async def test_a_duplicate_dead_letter_is_listed_and_replayed_once(settings: KafkaSettings) -> None:
+    """A consumer may write a dead letter twice. Topic, partition and offset identify the record."""
+    await publish(settings, "a", "b")
+    records = await read(settings)
+    await write_dead_letters(settings, [*records, *records], ZeroDivisionError("a fault"))
+
+    async with DeadLetterQueue.open(settings) as box:
+        shown = await box.read(replayed=False)
+        replayed = await box.replay()
+
+    assert sorted(letter.key for letter in shown) == ["shop/a", "shop/b"]
+    assert {(letter.error, letter.detail, letter.attempts) for letter in shown} == {("ZeroDivisionError", "a fault", 5)}
+    assert {letter.origin for letter in replayed} == {(one.topic, one.partition, one.offset) for one in records}
+    assert sorted(_as_sent(one) for one in await read(settings)) == sorted(_as_sent(one) for one in records * 2)
+
+
+async def test_replayed_dead_letters_are_not_replayed_again(settings: KafkaSettings) -> None:
+    """They can still be listed."""
+    await publish(settings, "a")
+    await write_dead_letters(settings, await read(settings), ValueError())
+    async with DeadLetterQueue.open(settings) as box:
+        assert len(await box.replay()) == 1
+    await write_dead_letters(settings, (await read(settings))[1:], ValueError())
+
+    async with DeadLetterQueue.open(settings) as box:
+        assert len(await box.read(replayed=True)) == 2
+        assert len(await box.replay()) == 1
+        assert await box.replay() == []
+
+
+async def test_free_partitions_are_counted_by_asking_the_coordinator(settings: KafkaSettings) -> None:
+    """A member without partitions is healthy while others own all of them."""
+    group, topics = f"{settings.topic_prefix}g", [settings.topic_prefix + TOPIC]
+
+    async def free() -> int:
+        async with admin_of(settings, "test") as admin:
+            return await count_free(admin, group, topics)
+
+    assert await free() == 24
+    consumer = consumer_of(settings, "test", group)
+    consumer.subscribe(topics=topics)
+    await consumer.start()
+    assert await free() == 0
+    await close_consumer(consumer)
+    assert await free() == 24
+
+
+def _as_sent(record: ConsumerRecord) -> tuple[Any, ...]:
+    return record.key, record.value, record.headers

@@ -1,0 +1,128 @@
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from loom_cli.__main__ import COMMANDS, parser_of
+from loom_cli.exits import Exit
+from tests.fixtures.cli.processes import LOOM, loom
+from tests.fixtures.cli.shell import Shell
+
+
+async def test_help_lists_every_command_and_exit_code(shell: Shell) -> None:
+    """The exit codes are printed where a user looks for them."""
+    result = await shell("--help")
+
+    assert result.exit == 0
+    for command in COMMANDS:
+        assert f"  {command.name} " in result.out
+        assert command.summary in result.out
+    for exit in Exit:
+        assert f"  {exit:d}  {exit.meaning}" in result.out
+    assert (await shell()).out == result.out
+
+
+async def test_an_unknown_command_exits_with_2_and_a_suggestion(shell: Shell) -> None:
+    """For example `strat` suggests `start`."""
+    result = await shell("strat", "order")
+
+    assert (result.exit, result.out) == (2, "")
+    assert "did you mean start?" in result.err
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        ["start"],
+        ["start", "order", "--input", "{"],
+        ["start", "order", "--input", "NaN"],
+        ["start", "order", "--id", ""],
+        ["send", "o-1", "paid", "--id", ""],
+        ["start", "order", "--delay", "soon"],
+        ["start", "order", "--if-exists", "perhaps"],
+        ["list", "--status", "lost"],
+        ["list", "--url", "127.0.0.1:7300"],
+        ["list", "--url", "http://[::1"],
+        ["terminate", "o-1", "--incarnation", "99999999999999999999"],
+        ["show"],
+        ["show", "o-1", "--jso"],
+    ],
+)
+async def test_invalid_arguments_exit_with_2_before_any_request(
+    shell: Shell, words: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
+    """Abbreviated options are not accepted."""
+    result = await shell(*words)
+
+    assert (result.exit, result.out, shell.urls) == (2, "", [])
+    assert "usage: loom" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("command", "required"), [("start", "WORKFLOW"), ("run", "TARGET")])
+async def test_a_usage_error_lists_only_required_arguments(
+    shell: Shell, command: str, required: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """A workflow may have no arguments."""
+    await shell(command)
+
+    assert capsys.readouterr().err.endswith(f"the following arguments are required: {required}\n")
+
+
+@pytest.mark.parametrize(
+    ("words", "option"),
+    [
+        (["start", "order", "1", "--input", "[2]"], "--input"),
+        (["send", "o-1", "paid", "5", "--arg", "3"], "--arg"),
+    ],
+)
+async def test_arguments_that_would_have_no_effect_are_refused(shell: Shell, words: list[str], option: str) -> None:
+    """The workflow would run without them."""
+    result = await shell(*words)
+
+    assert (result.exit, result.out, shell.urls) == (2, "", [])
+    assert f"loom: invalid: {option}" in result.err
+
+
+async def test_a_request_refused_as_invalid_exits_with_2(shell: Shell) -> None:
+    """It makes no difference whether the command or the server finds the mistake."""
+    result = await shell("start", "order", "--id", "not/an/id")
+
+    assert result.exit == 2
+    assert "loom: invalid:" in result.err
+
+
+@pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command.name)
+def test_every_command_offers_json(command: object) -> None:
+    """Scripts can rely on `--json` everywhere."""
+    parser = parser_of(command)  # type: ignore[arg-type]
+
+    assert "--json" in parser.format_help()
+
+
+def test_an_unreachable_server_exits_with_7_and_advice(tmp_path: Path) -> None:
+    """The message has the URL and suggests `loom dev`, without a traceback."""
+    result = loom("list", "--url", "http://127.0.0.1:9", cwd=tmp_path)
+    json_result = loom("list", "--json", cwd=tmp_path, LOOM_URL="http://127.0.0.1:9")
+
+    assert (result.returncode, result.stdout) == (7, "")
+    assert "http://127.0.0.1:9" in result.stderr
+    assert "loom dev" in result.stderr
+    assert "Traceback" not in result.stderr
+    assert json_result.returncode == 7
+    assert json.loads(json_result.stderr)["code"] == "unavailable"
+
+
+def test_closing_the_pipe_of_a_command_is_not_an_error(tmp_path: Path) -> None:
+    """`loom list | head -1` prints no error."""
+    with subprocess.Popen(
+        [*LOOM, "--help"],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+        cwd=tmp_path,
+    ) as process:
+        assert process.stdout is not None
+        process.stdout.close()
+        assert process.stderr is not None
+        assert process.stderr.read() == ""

@@ -1,0 +1,82 @@
+"""A service before, during and after the migration of its database."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+
+import pytest
+
+from loom.errors import StoreUnavailable
+from loom_cli.database import SCHEMAS
+from loom_servicekit.migrated import SchemaCheck, migrated_database
+from loom_servicekit.migrations import APPLICATION, migrate
+from loom_servicekit.postgres import DatabaseHeld, hold_database, open_pool
+from tests.fixtures.postgres import Postgres
+
+
+@pytest.fixture
+async def name(postgres: Postgres) -> AsyncIterator[str]:
+    """Create an empty database and return its name."""
+    name = await postgres.create_database()
+    yield name
+    await postgres.drop_database(name)
+
+
+async def test_a_service_is_unready_until_the_database_is_migrated(postgres: Postgres, name: str) -> None:
+    """Services only read the version. They may start before the migration, and become ready by themselves."""
+    async with migrated_database(postgres.database_url(name, APPLICATION), SCHEMAS) as (database, service):
+        (given,) = service.background
+        assert given.why_unready()
+        check = SchemaCheck(database, SCHEMAS, every_ms=10)
+        await check.start()
+        await check.wait_for_rounds(2)
+        assert "loom migrate" in str(check.why_unready())
+
+        await migrate(postgres.database_url(name), SCHEMAS)
+        await postgres.execute("INSERT INTO loom.migrations VALUES ('timers', 99, 'later', 'c')", name)
+        await postgres.execute("DELETE FROM loom.migrations WHERE schema = 'retention'", name)
+        await check.wait_for_new_check()
+        assert check.why_unready() == "run `loom migrate`: retention is at 0 of 1"
+
+        await postgres.execute("INSERT INTO loom.migrations VALUES ('retention', 1, 'x', 'c')", name)
+        await check.wait_for_new_check()
+        assert check.why_unready() is None
+        await check.stop()
+
+
+async def test_calls_are_unavailable_until_the_database_exists(postgres: Postgres) -> None:
+    """A service does not exit because its database starts later."""
+    pool = await open_pool("postgresql://postgres@127.0.0.1:1/none", wait=True)
+
+    with pytest.raises(StoreUnavailable):
+        await pool.run(lambda connection: connection.fetchval("SELECT 1"))
+    await pool.close()
+
+    with pytest.raises(StoreUnavailable):
+        await open_pool("postgresql://postgres@127.0.0.1:1/none")
+
+
+async def test_only_one_process_can_lock_a_database(postgres: Postgres, name: str) -> None:
+    """Like the lock of a data folder: others get an error, and the end of the holder frees it."""
+    url = postgres.database_url(name)
+    async with hold_database(url):
+        with pytest.raises(DatabaseHeld):
+            async with hold_database(url, wait_s=0):
+                pass
+    async with hold_database(url):
+        pass
+
+
+async def test_connections_from_before_the_migration_are_replaced(postgres: Postgres, name: str) -> None:
+    """H25: a session gets the role's settings when it starts, so older sessions must not be used."""
+    shown = "SELECT current_setting('lock_timeout')"
+    async with migrated_database(postgres.database_url(name, APPLICATION), SCHEMAS) as (database, _):
+        before = await database.run(lambda connection: connection.fetchval(shown))
+        check = SchemaCheck(database, SCHEMAS, every_ms=10)
+        await check.start()
+        await migrate(postgres.database_url(name), SCHEMAS)
+        await check.wait_for_new_check()
+        after = await database.run(lambda connection: connection.fetchval(shown))
+        await check.stop()
+
+        assert (before, after) == ("0", "2s")

@@ -1,0 +1,18 @@
+"""Mistakes that both checkers must find. If one accepts such a line, it reports its comment as unnecessary."""
+
+import loom
+from tests.repo.typed.page import Order, charge, order, quote, warehouse
+
+
+async def make_mistakes(ctx: loom.Context, client: loom.Client, cart: Order) -> None:
+    """Make ten mistakes. Nothing runs this function."""
+    await charge(17)  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
+    await charge(cart, timeout=5)  # type: ignore[call-arg]  # pyright: ignore[reportCallIssue]
+    await charge.options(retries=3)(cart)  # type: ignore[call-arg]  # pyright: ignore[reportCallIssue]
+    await warehouse.reserve("loom", count="2")  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
+    (await charge(cart)).cents  # type: ignore[attr-defined]  # pyright: ignore
+    await ctx.run_child(quote, 17)  # type: ignore[call-overload]  # pyright: ignore
+    await ctx.start_child(quote, "loom", key="quote")  # type: ignore[call-arg]  # pyright: ignore
+    await client.start(order, id="order-17")  # type: ignore[call-overload]  # pyright: ignore
+    (await ctx.receive("paid", type=Order)).text  # type: ignore[attr-defined]  # pyright: ignore
+    ctx.idempotency_key  # type: ignore[attr-defined]  # pyright: ignore

@@ -1,0 +1,32 @@
+"""Every route of every service refuses everybody who may not use it."""
+
+from pathlib import Path
+
+import pytest
+from fastapi import APIRouter
+
+from loom.wire.scopes import Scope
+from loom_servicekit.access.gate import Undeclared, needs
+from loom_servicekit.app import Service, create_app
+from tools.drills.access.matrix import ask_everywhere
+
+
+def test_every_route_refuses_callers_without_access(tmp_path: Path) -> None:
+    """Route by caller, with a foreign execution in every place of path and body; `make access` has the control."""
+    found = ask_everywhere(tmp_path)
+
+    assert found.holes == []
+    assert found.cells > 10 * found.routes
+
+
+def test_a_service_with_an_undeclared_route_does_not_start() -> None:
+    """A forgotten declaration must not open a route."""
+    router = APIRouter()
+
+    @router.get("/v1/forgotten")
+    async def forgotten() -> None: ...
+
+    with pytest.raises(Undeclared, match="/v1/forgotten"):
+        create_app([Service(name="any", routers=(router,))])
+    needs(Scope.READ)(forgotten)
+    create_app([Service(name="any", routers=(router,))])

@@ -1,0 +1,54 @@
+from __future__ import annotations
+
+import shutil
+from collections.abc import AsyncIterator
+
+import pytest
+from playwright.async_api import Page, Request, async_playwright, expect
+
+from loom.kernel import calls as c
+from tests.fixtures.console_server import ConsoleServer
+from tests.fixtures.kernel.drivers import StoreHarness, event, message
+
+HOSTILE = "<script>document.title = 'taken over'</script>"
+
+
+@pytest.fixture
+async def page() -> AsyncIterator[Page]:
+    """Open a page in a real browser."""
+    chromium = shutil.which("chromium")
+    assert chromium, "`make test` installs chromium"
+    async with async_playwright() as playwright:
+        browser = await playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox"])
+        yield await browser.new_page()
+        await browser.close()
+
+
+async def test_an_open_console_page_updates_itself(
+    harness: StoreHarness, page: Page, console_server: ConsoleServer
+) -> None:
+    """The headline changes without a reload, open sections and focus stay, and no request leaves the service."""
+    driver = harness.start_owned(id="ord-17")
+    driver.append(event("noted", HOSTILE))
+    driver.park(message("paid"))
+    harness.do(c.SetNote(**driver.seen, note=HOSTILE))
+    requested: list[Request] = []
+    complaints: list[str] = []
+    page.on("request", requested.append)
+    page.on("console", lambda message: complaints.append(message.text))
+
+    await page.goto(f"{console_server.url}/console/executions/shop/ord-17")
+    await expect(page.locator("#why")).to_contain_text('for the message "paid"')
+    await expect(page.locator("#pulse")).to_have_text("live")
+    await page.evaluate("window.mark = 'the same page'")
+    await page.locator("#log > summary").click()
+    driver.send("paid")
+
+    await expect(page.locator("#why")).to_contain_text("for a worker")
+    assert await page.evaluate("window.mark") == "the same page"
+    await expect(page.locator("#log > summary")).to_be_focused()
+    await expect(page.locator("#log table")).to_be_visible()
+    await expect(page.locator(".note")).to_contain_text(HOSTILE)
+    await expect(page).to_have_title("ord-17 · Loom")
+    assert {request.url.removeprefix(console_server.url)[:1] for request in requested} == {"/"}
+    assert complaints == []

@@ -1,0 +1,26 @@
+from __future__ import annotations
+
+import pytest
+
+from tools.drills.failover import histories
+from tools.drills.failover.course import Way, run
+
+
+@pytest.mark.parametrize("way", ["directly", "through pgbouncer"])
+async def test_grants_from_before_a_failover_are_refused(way: Way) -> None:
+    """I60: an asynchronous failover can set tokens back. The epoch in every guard prevents harm (H23)."""
+    findings = await run(way)
+
+    assert [f"{finding.claim}: {finding.found}" for finding in findings if not finding.holds] == []
+    assert len(findings) == 9
+
+
+@pytest.mark.parametrize(("first", "second"), [("restore", "promotion"), ("promotion", "upgrade")])
+async def test_grants_from_before_two_changes_of_history_are_refused(first, second) -> None:
+    """H23: the second change must raise the epoch, whatever the first has done to it."""
+    outcomes = await histories.run(first, second)
+
+    *sound, control = outcomes
+    assert [outcome for outcome in sound if not outcome.holds] == []
+    assert control.way is histories.Way.CONTROL
+    assert control.accepted > 0

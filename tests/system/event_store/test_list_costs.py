@@ -1,0 +1,121 @@
+"""The number of pages that lists and counts read in Postgres: it doesn't depend on how many executions there are."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import AsyncIterator
+from dataclasses import replace
+from typing import Any
+
+import asyncpg
+import pytest
+
+from loom.ids import Namespace
+from loom.kernel import calls as c
+from loom_event_store.postgres.statements import STATEMENTS
+from loom_event_store.postgres.store import PostgresEventStore
+from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.pages import count_pages
+from tests.fixtures.postgres import Postgres
+
+ROOM = 2  # allowed growth in pages for the same list, since the indexes of large tables are deeper
+READS_OTHERS = re.compile("Rows Removed by Filter: [1-9]")
+HEADS = """
+INSERT INTO event_store.heads (
+    namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail, workflow,
+    code_version, root, claims_without_progress, log_bytes, created_at, status_at
+) SELECT 'n', md5(number::text), number, number, 1, false, 0, $1, 1, false, $2, '0', number, 0, 0, 0, 0
+    FROM generate_series($3::bigint, $4::bigint) AS number
+"""
+METAS = """
+INSERT INTO event_store.metas (head, version, fence, meta, tags)
+SELECT head, 1, 0, '{}', CASE WHEN incarnation <= 110 THEN '{rare}'::text[] ELSE '{w}' END
+  FROM event_store.heads WHERE incarnation BETWEEN $1 AND $2
+"""
+FILTERS: dict[str, dict[str, Any]] = {
+    "none": {},
+    "a rare status": {"statuses": ["failed"]},
+    "a status that none has": {"statuses": ["cancelled"]},
+    "a rare workflow": {"workflow": "rare"},
+    "a workflow that none has": {"workflow": "unknown"},
+    "a status that no execution of the workflow has": {"workflow": "w", "statuses": ["failed"]},
+}
+
+
+@pytest.fixture
+async def connection(postgres: Postgres) -> AsyncIterator[asyncpg.Connection]:
+    """Connect to a database with ten failed executions of a rare workflow, older than all others."""
+    async with migrated_database(postgres) as database:
+        connection = await asyncpg.connect(database.owner, server_settings={"plan_cache_mode": "force_custom_plan"})
+        await connection.execute(HEADS, "failed", "rare", 1, 10)
+        yield connection
+        await connection.close()
+
+
+async def count_each(connection: asyncpg.Connection, first: int, last: int) -> dict[str, int]:
+    """Add completed executions with these numbers. Return the pages that each list reads, and those of counts."""
+    await connection.execute(HEADS, "completed", "w", first, last)
+    await connection.execute(METAS, first, last)
+    await connection.execute("VACUUM ANALYZE event_store.heads, event_store.metas")
+    lists, tagged, counts = (STATEMENTS[name] for name in ("executions", "executions_by_meta", "counts"))
+    unset = dict.fromkeys((*lists.names, *tagged.names)) | {"namespace": "n", "before": 2**62, "limit": 10}
+    pages = {
+        name: await count_pages(connection, lists.text, *lists.bind({**unset, **filters}))
+        for name, filters in FILTERS.items()
+    }
+    pages["a rare tag"] = await count_pages(connection, tagged.text, *tagged.bind({**unset, "tags": ["rare"]}))
+    pages["counts"] = await count_pages(connection, counts.text, *counts.bind({"namespace": "n", "limit": 100}))
+    return pages
+
+
+async def test_cost_of_lists_and_counts_does_not_grow_with_the_store(connection: asyncpg.Connection) -> None:
+    """You find the failed executions of a large store as fast as in a small one, and see how many there are."""
+    few = await count_each(connection, 101, 600)
+    many = await count_each(connection, 601, 30_000)
+
+    assert {name for name in many if many[name] > ROOM * few[name]} == set()
+
+
+async def test_cost_grows_without_the_indexes(connection: asyncpg.Connection) -> None:
+    """Negative control: the number of pages shows the difference."""
+    await connection.execute("DROP INDEX event_store.heads_by_status, event_store.heads_by_workflow")
+
+    few = await count_each(connection, 101, 600)
+    many = await count_each(connection, 601, 30_000)
+
+    assert many["a rare status"] > 10 * few["a rare status"]
+    assert many["counts"] > 10 * few["counts"]
+
+
+async def test_list_by_prefix_skips_the_rows_of_other_executions(connection: asyncpg.Connection) -> None:
+    """The index has the ids. The negative control is an index without them."""
+    await connection.execute(HEADS, "completed", "w", 101, 30_000)
+    await connection.execute("ANALYZE event_store.heads")
+    lists = STATEMENTS["executions"]
+    page = dict.fromkeys(lists.names) | {"namespace": "n", "before": 2**62, "limit": 10, "id_prefix": "ab"}
+    explain = (f"EXPLAIN (ANALYZE, FORMAT YAML) {lists.text}", *lists.bind(page | {"after": 25_000}))
+
+    assert not READS_OTHERS.search(await connection.fetchval(*explain))
+
+    await connection.execute("DROP INDEX event_store.heads_by_status")
+    await connection.execute("CREATE INDEX ON event_store.heads (namespace, status, (-head)) WHERE head > 0")
+    assert READS_OTHERS.search(await connection.fetchval(*explain))
+
+
+async def test_pages_of_a_prefix_leave_nothing_out(postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Every 16th id has the prefix, so the newest executions fill some pages and not others."""
+    monkeypatch.setattr("loom_event_store.postgres.view.RECENT_PAGES", 16)
+    async with migrated_database(postgres) as database:
+        connection = await asyncpg.connect(database.owner)
+        await connection.execute(HEADS, "completed", "w", 1, 1_000)
+        ids = await connection.fetchval("SELECT array_agg(execution_id ORDER BY head DESC) FROM event_store.heads")
+        await connection.close()
+        store = await PostgresEventStore.open(database.application)
+        call = c.ListExecutions(namespace=Namespace("n"), id_prefix="a", limit=3)
+
+        pages = [await store.ask(call)]
+        while pages[-1].cursor:
+            pages.append(await store.ask(replace(call, cursor=pages[-1].cursor)))
+        await store.close()
+
+    assert [head.execution_id for page in pages for head in page.items] == [id for id in ids if id.startswith("a")]

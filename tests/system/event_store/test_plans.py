@@ -1,0 +1,125 @@
+"""Plans of the functions for frequent calls. A connection keeps them, even those from when the tables were empty."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+
+import asyncpg
+import pytest
+
+from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.pages import count_pages
+from tests.fixtures.postgres import Postgres
+
+ROOM = 3  # allowed growth in pages, since the indexes of large tables are deeper
+TABLES = ("heads", "events", "edges", "inbox", "grants", "outbox")
+
+HEADS = """
+INSERT INTO event_store.heads (
+    namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail, workflow,
+    code_version, queue, root, claims_without_progress, log_bytes, created_at, status_at, grant_hash, owner,
+    lease_until, park_seq, waits
+) SELECT 'n', $1 || number, number, number, 1, false, (event_store.epoch() << 32) + 1, $1, 2, false, 'w', '0', $1,
+         number, 0, 0, 0, 0, CASE WHEN $1 = 'running' THEN 'grant' || number END,
+         CASE WHEN $1 = 'running' THEN 'me' END,
+         CASE WHEN $1 = 'running' THEN event_store.instant() + 3600000 END, CASE WHEN $1 = 'parked' THEN 2 END,
+         CASE WHEN $1 = 'parked' THEN
+             '[{"id": "nap", "timer": {"wake_at": 0}}, {"id": "kid", "child": {"key": "child"}}]'::jsonb END
+    FROM generate_series($2::bigint, $3::bigint) AS number
+"""
+BESIDE = """
+INSERT INTO event_store.events (head, seq, kind, payload, fence, kernel, recorded_at)
+SELECT head, 1, 'EXECUTION_STARTED', '{}', 0, true, 0 FROM event_store.heads ON CONFLICT DO NOTHING;
+INSERT INTO event_store.edges (
+    parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status, on_parent_close,
+    scope, ignored
+) SELECT head, incarnation, 'child', 'n', execution_id, incarnation, 'completed', 'cancel', 'run', false
+    FROM event_store.heads ON CONFLICT DO NOTHING;
+INSERT INTO event_store.inbox (head, message_id, inbox_seq, name, payload, sent_at, resumed)
+SELECT head, 'first', 1, 'm', '1', 0, false FROM event_store.heads ON CONFLICT DO NOTHING;
+INSERT INTO event_store.grants (head, token, rule, at)
+SELECT head, 1, 'claim', 0 FROM event_store.heads ON CONFLICT DO NOTHING;
+"""
+
+TOKEN = "(event_store.epoch() << 32) + 1"
+OWNED = "'n', 'running1', 1, TOKEN, 'grant1'"
+APPEND = """append_v3(ARRAY[(OWNED, 'b', 'd', NULL, NULL, NULL, true, STATUS, NULL, '{"(STEP,1,,t)"}', 1, 1000, NULL
+    )::event_store.append_call_v3])"""
+CALLS = {
+    "start": """start_v2('{"(n,new,999999999,w,0,q,{},,,b,d,)"}')""",
+    "start child": """start_children_v1(OWNED, '{new}', '{999999999}', '{new}', '{w}', '{0}', '{NULL}', '{NULL}',
+        '{NULL}', '{cancel}', '{run}', '{d}', '{b}', '{d}', '{s}', '{p}', '{p}', 1000, 1000, NULL)""",
+    "claim": "claim_v1('n', 'pending100001', NULL, TOKEN, 'mine', 'me', 1000)",
+    "claims": "claims_v1('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
+    "append": APPEND.replace("STATUS", "NULL"),
+    "complete": APPEND.replace("STATUS", "'completed'"),
+    "consume": "consume_v1(ARRAY[(OWNED, 'b', 'd', NULL, 'first', 'w', 1000, NULL)::event_store.consume_call_v1])",
+    "renew": "renew_v2(ARRAY[(OWNED, 1000)::event_store.renew_call_v2])",
+    "release": "release_v1(OWNED, NULL)",
+    "park": """park_v2(ARRAY[(OWNED, ARRAY['{"id":"nap","timer":{"wake_at":0,"delay_ms":null}}'], '{NULL}', '{timer}',
+        '{child}', '{other}', '{NULL}', NULL, 'b', 'd', 1000, NULL)::event_store.park_call_v2])""",
+    "resume": """resume_v2('{"(n,parked200001,,2,nap,{},,,b,d,)"}')""",
+    "resume by a child": """resume_v2('{"(n,parked200001,,2,kid,{child},,,b,d,)"}')""",
+    "acquire": "acquire_if_parked_v1('n', 'parked200001', NULL, 2, TOKEN, 'mine', 'me', 1000)",
+    "send": "send_v1('n', 'running1', NULL, 'second', 'm', NULL, '1', NULL, NULL, NULL, NULL, NULL, 1000)",
+    "read head": "heads_named_v1('{n}', '{running1}')",
+    "read inbox": "heads_named_v1('{n}', '{running1}') AS h WHERE event_store.short_inbox_v1(h) IS NOT NULL",
+    "read last event": "heads_named_v1('{n}', '{running1}') AS h, event_store.last_event_v1(h)",
+    "read log": "logs_v1('{1}', ARRAY[TOKEN])",
+    "read park": """heads_named_v1('{n}', '{running1}') AS h WHERE event_store.awaited_edges_v1(
+        jsonb_populate_record(h, '{"waits": [{"child": {"key": "child"}}]}')) IS NOT NULL""",
+    "read end": """heads_named_v1('{n}', '{running1}') AS h,
+        event_store.terminal_event_v1(jsonb_populate_record(h, '{"ended_at": 1}'))""",
+}
+
+
+@pytest.fixture
+async def connection(postgres: Postgres) -> AsyncIterator[asyncpg.Connection]:
+    """Connect to an empty database in which nothing makes the connection plan its statements again."""
+    async with migrated_database(postgres) as database:
+        connection = await asyncpg.connect(database.owner)
+        for table in TABLES:
+            await connection.execute(f"ALTER TABLE event_store.{table} SET (autovacuum_enabled = false)")
+        yield connection
+        await connection.close()
+
+
+async def add(connection: asyncpg.Connection, first: int, last: int) -> None:
+    """Insert so many running, free and parked executions, each with a message, an ended child and a grant."""
+    for offset, status in enumerate(("running", "pending", "parked")):
+        await connection.execute(HEADS, status, offset * 100_000 + first, offset * 100_000 + last)
+    await connection.execute(BESIDE)
+
+
+async def count_each(connection: asyncpg.Connection) -> dict[str, int]:
+    """Return the pages that each call touches. Every call must find its execution."""
+    pages = {}
+    for name, call in CALLS.items():
+        statement = f"SELECT * FROM event_store.{call.replace('OWNED', OWNED).replace('TOKEN', TOKEN)}"
+        undone = connection.transaction()
+        await undone.start()
+        assert await connection.fetch(statement), name
+        await undone.rollback()
+        pages[name] = await count_pages(connection, statement)
+    return pages
+
+
+async def grown(connection: asyncpg.Connection) -> set[str]:
+    """Plan all calls in almost empty tables, fill the tables, and return the calls that now touch more pages."""
+    await add(connection, 1, 1)
+    before = await count_each(connection)
+    await add(connection, 2, 5_000)
+    after = await count_each(connection)
+    return {name for name in CALLS if after[name] > ROOM * before[name]}
+
+
+async def test_plans_made_for_empty_tables_stay_good(connection: asyncpg.Connection) -> None:
+    """H56: a frequent call finds its rows by the one index that fits, whatever the tables held when it was planned."""
+    assert await grown(connection) == set()
+
+
+async def test_plans_made_for_empty_tables_can_take_a_general_index(connection: asyncpg.Connection) -> None:
+    """Negative control: without its condition, an index for lists ruins the calls that name an execution."""
+    await connection.execute("CREATE INDEX heads_listed ON event_store.heads (namespace, head)")
+
+    assert {"append", "claim"} <= await grown(connection)

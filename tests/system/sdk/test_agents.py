@@ -1,0 +1,192 @@
+"""Agents in workflows: each model request and each tool call is recorded, and an approval is a wait."""
+
+import asyncio
+import os
+import pickle
+import runpy
+import subprocess
+import sys
+import uuid
+from collections.abc import AsyncIterator, Callable
+from contextlib import nullcontext
+from typing import Any
+
+import pytest
+from pydantic_ai import Agent, FunctionToolset
+from pydantic_ai.messages import ModelMessage, ModelResponse, TextPart
+from pydantic_ai.models.function import AgentInfo, FunctionModel
+
+import loom
+from loom.agents import pydantic_ai as adapter
+from loom.agents.pydantic_ai import LoomDurability, read_text
+from loom.testing import Loom, run_virtually
+from tests.fixtures.sdk.agent_programs import make_model, read_workflow
+from tests.fixtures.sdk.programs import Effects, Recording, check_paid_once, check_same_replay
+from tests.fixtures.sdk.travel_agent import RESULT, make_travel, play_travel
+
+HASH_SEEDS = ("1", "2")
+
+
+def check_crash_before(write: int) -> None:
+    """Lose this write and the ownership of the agent's worker, which leaves the same log as a crash."""
+    played = run_virtually(lambda: play_travel(write, "fail"))
+
+    assert played.result["output"] == RESULT
+    check_same_replay(make_travel(Effects(0)), played)
+    check_paid_once(played)
+
+
+def test_an_agent_survives_a_crash_before_any_write_and_asks_nothing_twice():
+    """I53: another worker continues the agent. No recorded model request or tool call runs again."""
+    for write in range(1, run_virtually(play_travel).store.writes + 1):
+        check_crash_before(write)
+
+
+def test_an_agent_replays_alike_under_other_hash_seeds():
+    """Loop rule 7: the next owner is another process, whose sets of strings have another order."""
+    played = run_virtually(play_travel)
+    log = pickle.dumps(Recording(played.head, played.result, played.log))
+
+    for seed in HASH_SEEDS:
+        environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "PYTHONHASHSEED": seed}
+        words = [sys.executable, "-c", "from sdk import test_agents; test_agents.replay_standard_input()"]
+        child = subprocess.run(words, input=log, env=environ, capture_output=True, check=False)
+        assert child.returncode == 0, child.stderr.decode()
+
+
+def replay_standard_input() -> None:
+    """Replay the log that another process has written."""
+    check_same_replay(make_travel(Effects(0)), pickle.load(sys.stdin.buffer))
+
+
+async def _run_unrecorded(steps: Any, *, body: Callable[[], Any], **_: Any) -> Any:
+    return await body()
+
+
+async def _approve(workflow: Any, call: Any) -> bool:
+    return True
+
+
+FAULTS: dict[str, tuple[Any, str, Any]] = {
+    "tools-unrecorded": (adapter._Steps, "execute", _run_unrecorded),
+    "random-run-id": (LoomDurability, "get_default_run_id", lambda self: str(uuid.uuid4())),
+    "wall-clock": (adapter, "override_now_utc", lambda clock: nullcontext()),
+    "no-approval": (adapter, "_ask_for_approval", _approve),
+}
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_each_fault_of_the_adapter_is_caught(fault: str, monkeypatch: pytest.MonkeyPatch):
+    """Negative control for the tests above."""
+    monkeypatch.setattr(*FAULTS[fault])
+
+    with pytest.raises(AssertionError):
+        check_crash_before(2)
+
+
+def _answer(messages: list[ModelMessage], info: AgentInfo) -> ModelResponse:
+    return ModelResponse([TextPart("Take the train.")])
+
+
+def follow_answer(*, stream: bool) -> tuple[set[str], str]:
+    """Return what a reader saw of the answer while an agent wrote it, and the answer."""
+
+    async def write(messages: list[ModelMessage], info: AgentInfo) -> AsyncIterator[str]:
+        for word in ("Take ", "the ", "train."):
+            yield word
+            await asyncio.sleep(1)
+
+    model = FunctionModel(_answer, stream_function=write)
+    agent = Agent(model, name="guide", capabilities=[LoomDurability[None](stream=stream)])
+
+    @loom.workflow
+    async def advise(ctx: loom.Context) -> str:
+        return (await agent.run("How do I get there?")).output
+
+    async def scenario() -> tuple[set[str], str]:
+        async with Loom() as env:
+            env.work(advise)
+            execution = await env.client.start(advise.options(id="advice"))
+            seen = {"".join(update.values) async for update in env.client.follow("advice")}
+            return seen, await execution.result()
+
+    return run_virtually(scenario)
+
+
+def test_readers_see_the_answer_while_the_agent_writes_it():
+    """With `stream`, the model's step reports each piece of text. Without it, nothing is reported."""
+    assert follow_answer(stream=True) == ({"Take ", "Take the ", "Take the train."}, "Take the train.")
+    assert follow_answer(stream=False) == ({""}, "Take the train.")
+
+
+def ask_guide(**options: Any) -> Any:
+    """Return the answer of an agent that a workflow runs with these options, or the exception."""
+    models = {"small": FunctionModel(lambda messages, info: ModelResponse([TextPart("Walk.")]))}
+    agent = Agent(FunctionModel(_answer), name="guide", capabilities=[LoomDurability[None](models=models)])
+
+    @loom.workflow
+    async def advise(ctx: loom.Context) -> str:
+        return (await agent.run("How do I get there?", **options)).output
+
+    async def scenario() -> Any:
+        async with Loom() as env:
+            env.work(advise)
+            return await (await env.client.start(advise)).result()
+
+    return run_virtually(scenario)
+
+
+def test_a_run_can_choose_another_model_but_not_add_tools():
+    """The next worker must find the same models and tools."""
+    assert ask_guide() == "Take the train."
+    assert ask_guide(model="small") == "Walk."
+    with pytest.raises(loom.ExecutionFailed, match="UserError"):
+        ask_guide(toolsets=[FunctionToolset([abs])])
+
+
+async def test_outside_a_workflow_an_agent_runs_as_usual():
+    """A test of an agent needs no Loom."""
+    agent = Agent(FunctionModel(_answer), name="guide", capabilities=[LoomDurability[None](stream=True)])
+
+    assert (await agent.run("How do I get there?")).output == "Take the train."
+
+
+def test_the_program_in_the_documentation_runs():
+    """docs/agents.md, with a function in place of the model."""
+    model = make_model(("check_weather", {"city": "Rome"}), ("book_train", {"city": "Rome"}), ("pay", {"cents": 9}))
+    travel = read_workflow("PydanticAI", '"openai:gpt-5"', model)
+
+    async def scenario() -> str:
+        async with Loom() as env:
+            env.work(travel)
+            execution = await env.client.start(travel.options(id="trip"), "somewhere sunny")
+            await env.until("trip", "parked")
+            await execution.send("approval", {"deny": "too expensive"}, key="book_train")
+            return await execution.result()
+
+    assert run_virtually(scenario) == "it is sunny in Rome; too expensive; charged 9 cents"
+
+
+def test_only_a_clear_answer_denies_a_call_and_late_readers_get_the_text():
+    """A text such as `yes` must not count as a reason for denial. The answer is readable after the run."""
+    travel = read_workflow("PydanticAI", '"openai:gpt-5"', make_model(("book_train", {"city": "Rome"})))
+
+    async def scenario() -> list[str]:
+        async with Loom() as env:
+            env.work(travel)
+            execution = await env.client.start(travel.options(id="trip"), "somewhere sunny")
+            for answer in ("perhaps", "yes"):
+                await env.until("trip", "parked")
+                await execution.send("approval", answer, key="book_train")
+            await execution.result()
+            return [text async for update in env.client.follow("trip") if (text := read_text(update))]
+
+    assert run_virtually(scenario) == ["your train to Rome is booked"]
+
+
+def test_the_adapter_names_the_missing_framework(monkeypatch: pytest.MonkeyPatch):
+    """The error says what to install."""
+    monkeypatch.setitem(sys.modules, "pydantic_ai.durable_exec", None)
+
+    with pytest.raises(ImportError, match="install pydantic-ai-slim"):
+        runpy.run_path(adapter.__file__)

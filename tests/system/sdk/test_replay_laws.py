@@ -1,0 +1,109 @@
+"""The laws of replay on the whole runner: random programs, with a fault or a foreign write at every write.
+
+`make laws` checks 500 programs instead of a few.
+"""
+
+import os
+import pickle
+import subprocess
+import sys
+
+from hypothesis import Phase, given, settings
+from hypothesis import strategies as st
+
+from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2
+from loom.testing import run_virtually
+from tests.fixtures.sdk.programs import (
+    Effects,
+    Op,
+    Recording,
+    check_paid_once,
+    check_same_replay,
+    make_workflows,
+    play,
+    programs,
+)
+
+PROGRAMS = int(os.environ.get("LOOM_TEST_PROGRAMS", "6"))
+LAWS = settings(max_examples=PROGRAMS, derandomize=True, deadline=None, database=None, phases=[Phase.generate])
+
+
+def check_replay(program: list[Op], played: Recording) -> None:
+    """Assert that the log replays to the same result and leaves nothing to start.
+
+    The result includes what the branches saw of each other.
+    """
+    check_same_replay(make_workflows(program, Effects(0))[0], played)
+
+
+@LAWS
+@given(programs)
+def test_worker_replay_gives_the_same_result_and_starts_nothing(program: list[Op]):
+    """Loop rule 2: a replay can't be distinguished from the first run."""
+    check_replay(program, run_virtually(lambda: play(program, seed=1)))
+
+
+def check_replay_elsewhere(drawn: list[list[Op]]) -> None:
+    """Play the programs here, then replay their logs in processes whose sets of strings have another order."""
+    played = [(program, run_virtually(lambda program=program: play(program, seed=1))) for program in drawn]
+    logs = pickle.dumps([(program, Recording(each.head, each.result, each.log)) for program, each in played])
+    for seed in ("1", "2"):
+        environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "PYTHONHASHSEED": seed}
+        words = [sys.executable, "-c", "from sdk import test_replay_laws; test_replay_laws.replay_standard_input()"]
+        child = subprocess.run(words, input=logs, env=environ, capture_output=True, check=False)
+        assert child.returncode == 0, child.stderr.decode()
+
+
+def replay_standard_input() -> None:
+    """Replay the logs that another process has written."""
+    for program, played in pickle.load(sys.stdin.buffer):
+        check_replay(program, played)
+
+
+@settings(LAWS, max_examples=1)
+@given(st.lists(programs, min_size=20, max_size=20))
+def test_logs_replay_under_other_hash_seeds(drawn: list[list[Op]]):
+    """Loop rule 7: the next owner is another process."""
+    check_replay_elsewhere(drawn)
+
+
+@LAWS
+@given(programs)
+def test_workflow_has_the_same_result_after_a_crash_at_any_write(program: list[Op]):
+    """I53: the write may be done or lost. No completed step runs again."""
+    first = run_virtually(lambda: play(program, seed=1))
+
+    for at in range(1, first.store.writes + 1):
+        for act in ("fail", "fail-done"):
+            played = run_virtually(lambda at=at, act=act: play(program, seed=2, at=at, act=act))
+
+            assert played.result["values"] == first.result["values"]
+            check_replay(program, played)
+            check_paid_once(played)
+
+
+OLD = (REDRIVES, REPLAY_2)
+
+
+def check_others_at_every_write(program: list[Op], features: tuple[str, ...]) -> None:
+    """Write a cancel request or an audit event before each of the owner's writes, and check every replay."""
+    writes = run_virtually(lambda: play(program, seed=1, features=features)).store.writes
+
+    for at in range(1, writes + 1):
+        for act in ("cancel", "annotate"):
+            played = run_virtually(lambda at=at, act=act: play(program, seed=2, at=at, act=act, features=features))
+            check_replay(program, played)
+
+
+@LAWS
+@given(programs)
+def test_foreign_events_at_any_position_do_not_change_the_replay(program: list[Op]):
+    """Loop rule 2: a workflow sees a cancel request where its owner recorded having seen it."""
+    check_others_at_every_write(program, FEATURES)
+
+
+@settings(LAWS, max_examples=2)
+@given(programs)
+def test_logs_of_replay_version_2_keep_foreign_events_at_their_position(program: list[Op]):
+    """I56: a log that began under the second replay rules is continued by them."""
+    check_others_at_every_write(program, OLD)

@@ -1,0 +1,47 @@
+from loom.kernel import calls as c
+from loom.kernel.features import FEATURES
+from tests.fixtures.cli.shell import Shell
+
+
+def beat(instance: str, *features: str) -> c.Heartbeat:
+    """Return the heartbeat of a timers node that knows these features."""
+    return c.Heartbeat(instance=instance, role="timers", version="0.1.0", features=features)
+
+
+async def test_loom_features_lists_the_features_of_each_node(shell: Shell) -> None:
+    """The list shows when each process was last seen, and marks silent ones."""
+    await shell.store.ask(beat("timers.one"))
+    shell.clock.advance(60_000)
+    await shell.store.ask(beat("timers.two", "redrives"))
+
+    result, document = await shell("features"), (await shell("features", "--json")).document
+
+    lines = {line.split()[0]: line for line in result.out.splitlines() if line}
+    assert lines["redrives"].split() == ["redrives", "on"]
+    assert lines["timers.one"].endswith("silent")
+    assert "none" in lines["timers.one"]
+    assert "silent" not in lines["timers.two"]
+    assert document["features"] == dict.fromkeys(FEATURES, "on")
+    assert [node["instance"] for node in document["fleet"]] == ["timers.one", "timers.two"]
+
+
+async def test_features_on_is_refused_while_a_node_does_not_know_the_feature(shell: Shell) -> None:
+    """I56: the message names the node and the fix. It works once that node is gone."""
+    assert (await shell("features", "off", "redrives")).exit == 0
+    await shell.store.ask(beat("timers.old"))
+
+    refused = await shell("features", "on", "redrives")
+    shell.clock.advance(30_000)
+    done = await shell("features", "on", "redrives")
+
+    assert refused.exit == 1
+    assert "fleet-behind" in refused.err
+    assert "timers.old" in refused.err
+    assert (done.exit, done.out.strip()) == (0, "redrives is on")
+
+
+async def test_features_with_a_missing_or_unknown_name_exits_with_2(shell: Shell) -> None:
+    """Nothing changes."""
+    assert (await shell("features", "off")).exit == 2
+    assert (await shell("features", "on", "no-such")).exit == 2
+    assert (await shell.store.ask(c.ReadStore())).features == FEATURES

@@ -1,0 +1,47 @@
+import os
+from pathlib import Path
+
+import pytest
+
+from tests.fixtures.cli.shell import Shell
+
+
+async def test_new_writes_one_file_and_prints_the_next_commands(
+    shell: Shell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The file has one decorated, plain async function."""
+    monkeypatch.chdir(tmp_path)
+
+    result = await shell("new", "my-first")
+
+    assert (result.exit, result.out) == (0, "my_first.py\n")
+    assert os.listdir(tmp_path) == ["my_first.py"]
+    assert [line.split("   #")[0] for line in result.err.splitlines()] == [
+        "next: loom dev my_first.py",
+        "next: loom start my_first --wait",
+    ]
+
+
+async def test_loom_new_does_not_overwrite_a_file(
+    shell: Shell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The command exits with 2 if the file exists."""
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "hello.py").write_text("mine")
+
+    result = await shell("new", "hello")
+
+    assert result.exit == 2
+    assert "hello.py already exists" in result.err
+    assert (tmp_path / "hello.py").read_text() == "mine"
+
+
+@pytest.mark.parametrize("name", ["", "1st", "class", "a b", "../x", "Ünî", "loom", "x" * 61])
+async def test_new_refuses_names_that_are_not_valid_functions(
+    shell: Shell, name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The name becomes a function and a file. A file called `loom` would hide the SDK from its own workflow."""
+    monkeypatch.chdir(tmp_path)
+
+    assert (await shell("new", name)).exit == 2
+    assert os.listdir(tmp_path) == []

@@ -1,0 +1,141 @@
+"""`why`: every reason for which an execution doesn't continue."""
+
+from __future__ import annotations
+
+import pytest
+
+from loom.kernel import calls as c
+from loom.kernel.limits import FILLING_PERCENTS, Limits, filling_of
+from loom.kernel.why import TAKEN_MS
+from loom_conformance.waits import message
+from tests.fixtures.kernel.drivers import ExecutionDriver, StoreHarness, event
+from tests.fixtures.kernel.reasons import EXAMPLES
+
+EXPECTED_TEXTS = {
+    "timer": "sleeps for another 1s",
+    "message": 'for the message "paid" with key 17',
+    "blocked": "the code has changed",
+    "children": "1 of 1 children",
+    "owned": "is being run by me",
+    "not-before": "can be claimed in 1s",
+    "no-worker": "none polls the queue default for w@0",
+    "runnable": "1 worker polls the queue default for w@7",
+    "workers-full": "for a worker: its only worker is full on the queue default",
+    "no-queue": "no worker can find it",
+    "unfenced": "no worker can take it",
+    "quarantined": 'the last 2 claims ended without progress and its worker reported "killed", and no worker polls',
+    "pin": "audit: until March",
+    "log-filling": "10 of 20 events, over 50 percent: continue as new, or start another execution",
+}
+
+
+@pytest.mark.parametrize("code", EXAMPLES)
+def test_why_gives_each_reason_for_its_example(code: str) -> None:
+    """`why` checks waits, children, outbox, owner, lease, pollers and pins."""
+    reasons = why(EXAMPLES[code](StoreHarness(log_events=20, log_reserved=2)))
+
+    assert code in reasons
+    assert EXPECTED_TEXTS.get(code, "") in reasons[code]
+
+
+@pytest.mark.parametrize("code", EXAMPLES)
+def test_why_gives_no_reason_for_every_execution(code: str) -> None:
+    """No reason is given for every execution."""
+    without = [
+        other for other in EXAMPLES if code not in why(EXAMPLES[other](StoreHarness(log_events=20, log_reserved=2)))
+    ]
+
+    assert without
+
+
+def test_why_ignores_workers_that_have_left() -> None:
+    """A worker that polled lately and is still there would have taken the execution."""
+    harness = StoreHarness()
+    driver = EXAMPLES["runnable"](harness)
+    assert "runnable" in why(driver)
+
+    harness.clock.advance(TAKEN_MS + 1)
+
+    assert "runnable" not in why(driver)
+    assert "none polls the queue" in why(driver)["no-worker"]
+
+
+@pytest.mark.parametrize(
+    ("known", "expected"),
+    [
+        (("hello@0", "bye@0"), "Workers on this queue know: hello@0."),
+        (("a@0", "b@0", "c@0", "d@0"), "Workers on this queue know: a@0, b@0, c@0."),
+        (("helo@0", "hello@0"), ""),
+        ((), ""),
+    ],
+)
+def test_why_lists_known_workflows_if_no_worker_knows_this_one(known: tuple[str, ...], expected: str) -> None:
+    """The name may be misspelt. Similar names come first."""
+    harness = StoreHarness()
+    if known:
+        harness.poll(workflows=known)
+    driver = harness.start(workflow="helo")
+    harness.clock.advance(TAKEN_MS + 1)
+
+    answer: c.Why = harness.do(c.ReadWhy(**driver.at))
+
+    assert answer.next == f"Start a worker that knows helo@0 on the queue default. {expected}".strip()
+
+
+def test_why_names_the_time_limit_of_a_wait_for_a_message() -> None:
+    """Otherwise the execution would seem to wait for ever."""
+    harness = StoreHarness(cancel_deadline_ms=60_000)
+    cancelled, limited, endless = harness.start_owned(), harness.start_owned(timeout_ms=60_000), harness.start_owned()
+    seen = cancelled.cancel().cancel_seq
+    for driver in (cancelled, limited, endless):
+        driver.park(message("paid"), seen_cancel_seq=seen if driver is cancelled else None)
+
+    answers: list[c.Why] = [harness.do(c.ReadWhy(**driver.at)) for driver in (cancelled, limited, endless)]
+
+    assert "it is terminated in 1m00s" in answers[0].next
+    assert "cancel-requested" in [reason.code for reason in answers[0].reasons]
+    assert "it is cancelled at " in answers[1].next
+    assert answers[2].next == "Nothing happens until the message is sent."
+    harness.clock.advance(60_001)
+    assert harness.do(c.ReadWhy(**cancelled.at)).next.startswith("The supervisor should terminate it")
+
+
+def test_why_warns_from_half_a_full_log_until_the_end() -> None:
+    """Warnings begin at 50 and 80 percent and say what to do."""
+    driver = StoreHarness(log_events=20, log_reserved=2).start_owned()
+
+    warnings = []
+    for _ in range(18):
+        text = why(driver).get("log-filling", "")
+        warnings.append((driver.head.last_seq, text.partition("over ")[2].partition(" ")[0]))
+        driver.append("line" if driver.head.last_seq < 18 else "EXECUTION_COMPLETED")
+
+    assert warnings == [(seq, "" if seq < 10 else "50" if seq < 16 else "80") for seq in range(1, 19)]
+    assert "log-filling" not in why(driver)
+
+
+def test_log_warnings_begin_at_their_exact_percentage() -> None:
+    """The percentage is not rounded, whatever the limit."""
+    for room in (3, 10, 60, 50_000):
+        limits = Limits(log_events=room)
+        for percent in FILLING_PERCENTS:
+            reached = next(seq for seq in range(room + 1) if (filling_of(seq, limits) or 0) >= percent)
+            assert reached * 100 >= room * percent > (reached - 1) * 100
+
+
+def why(driver: ExecutionDriver) -> dict[str, str]:
+    """Return the text of each reason, by code."""
+    answer: c.Why = driver.harness.do(c.ReadWhy(**driver.at))
+    return {reason.code: reason.text for reason in answer.reasons}
+
+
+@pytest.mark.parametrize("payload", [None, [], {"command": "0/pay/0"}])
+def test_why_reads_steps_that_other_engines_have_written(payload: object) -> None:
+    """Their payloads can be anything. After a cancel request, `why` looks for running steps."""
+    driver = StoreHarness().start_owned()
+    driver.append(event("STEP_STARTED", payload), event("STEP_STARTED", {"command": "0/pay/1", "type": "step"}))
+    driver.cancel()
+
+    why: c.Why = driver.harness.do(c.ReadWhy(**driver.at))
+
+    assert [reason.detail for reason in why.reasons if reason.code == "cancel-requested"] == ["0/pay/1"]

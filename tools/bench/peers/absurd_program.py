@@ -1,0 +1,126 @@
+"""The workflows of the benchmark on absurd: `absurd_program prepare|worker|client URL`.
+
+An absurd client has one connection, which runs one statement at a time, so each program uses several clients.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from itertools import cycle
+from typing import Any
+
+import psycopg
+from absurd_sdk import AsyncAbsurd
+from absurdctl import BUNDLED_SCHEMA_SQL
+
+from tools.bench.peers.protocol import CHILDREN, Order, mark, take_orders
+
+CONNECTIONS = 4
+CONCURRENCY = 16  # tasks at the same time on each connection
+POLL_S = 0.05  # the default of 0.25 s would make short workflows slower, and 0.02 s costs more than it brings
+QUEUE, CHILD_QUEUE = "bench", "bench-children"  # a task can't wait for another one of its own queue
+
+
+async def three(params: Any, ctx: Any) -> None:
+    """Run three steps."""
+    for point in ("first", "second", "third"):
+        await run_step(ctx, params["id"], point)
+
+
+async def child(params: Any, ctx: Any) -> None:
+    """Run a step."""
+    await run_step(ctx, params["id"], f"child-{params['number']}")
+    mark(params["id"], f"ended-{params['number']}")
+
+
+async def parent(params: Any, ctx: Any) -> None:
+    """Wait for one child."""
+    task = await ctx.step("start", lambda: start_child(params["id"], 0))
+    await ctx.await_task_result(task, queue_name=CHILD_QUEUE)
+    mark(params["id"], "woken")
+
+
+async def children(params: Any, ctx: Any) -> None:
+    """Run five children at once, then a step."""
+    tasks = [
+        await ctx.step(f"start-{number}", lambda n=number: start_child(params["id"], n)) for number in range(CHILDREN)
+    ]
+    for task in tasks:
+        await ctx.await_task_result(task, queue_name=CHILD_QUEUE)
+    await run_step(ctx, params["id"], "parent")
+
+
+async def sleep(params: Any, ctx: Any) -> None:
+    """Sleep for no time, then run a step."""
+    await ctx.sleep_for("sleep", 0)
+    await run_step(ctx, params["id"], "slept")
+
+
+async def message(params: Any, ctx: Any) -> None:
+    """Wait for a message, then run a step."""
+    await ctx.await_event(f"go-{params['id']}")
+    mark(params["id"], "woken")
+    await run_step(ctx, params["id"], "received")
+
+
+async def run_step(ctx: Any, id: str, point: str) -> None:
+    """Do the work of a step."""
+
+    async def leave_mark() -> None:
+        mark(id, point)
+
+    await ctx.step(point, leave_mark)
+
+
+async def start_child(id: str, number: int) -> str:
+    """Start a child and return its id. Absurd has no call for this in a workflow, so it is a step."""
+    started = await next(starters).spawn("child", {"id": id, "number": number}, queue=CHILD_QUEUE)
+    return str(started["task_id"])
+
+
+starters: cycle[AsyncAbsurd]
+"""The worker's clients for starting children."""
+
+
+async def work(url: str) -> None:
+    """Run workers on both queues until the process is stopped."""
+    global starters
+    starters = cycle([AsyncAbsurd(url, queue_name=QUEUE) for _ in range(CONNECTIONS)])
+    workers = []
+    for _ in range(CONNECTIONS):
+        parents, leaves = AsyncAbsurd(url, queue_name=QUEUE), AsyncAbsurd(url, queue_name=CHILD_QUEUE)
+        for task in (three, parent, children, sleep, message):
+            parents.register_task(task.__name__)(task)
+        leaves.register_task("child")(child)
+        workers += [parents, leaves]
+    await asyncio.gather(*(each.start_worker(concurrency=CONCURRENCY, poll_interval=POLL_S) for each in workers))
+
+
+async def start_workflows(url: str) -> None:
+    """Start workflows as a client."""
+    clients = cycle([AsyncAbsurd(url, queue_name=QUEUE) for _ in range(CONNECTIONS)])
+
+    async def run(order: Order, id: str) -> None:
+        client = next(clients)
+        started = await client.spawn(order.shape, {"id": id}, queue=QUEUE)
+        if order.shape == "message":
+            await asyncio.sleep(order.pause_ms / 1000)
+            mark(id, "sent")
+            await client.emit_event(f"go-{id}", {})
+        await client.await_task_result(started["task_id"])
+
+    await take_orders(run)
+
+
+async def prepare(url: str) -> None:
+    """Create the schema and the queues."""
+    async with await psycopg.AsyncConnection.connect(url, autocommit=True) as connection:
+        await connection.execute(BUNDLED_SCHEMA_SQL)
+        for queue in (QUEUE, CHILD_QUEUE):
+            await AsyncAbsurd(connection).create_queue(queue)
+
+
+if __name__ == "__main__":
+    act = {"prepare": prepare, "worker": work, "client": start_workflows}[sys.argv[1]]
+    asyncio.run(act(sys.argv[2]))

@@ -1,0 +1,85 @@
+"""The workflows of the benchmark on DBOS. `dbos_program URL` calls them in its own process, DBOS's usual way."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+
+from dbos import DBOS, SetWorkflowID
+
+from tools.bench.peers.protocol import CHILDREN, Order, mark, take_orders
+
+
+@DBOS.step()
+async def leave_mark(workflow: str, point: str) -> None:
+    """Do the work of a step."""
+    mark(workflow, point)
+
+
+@DBOS.workflow()
+async def three(id: str) -> None:
+    """Run three steps."""
+    await leave_mark(id, "first")
+    await leave_mark(id, "second")
+    await leave_mark(id, "third")
+
+
+@DBOS.workflow()
+async def child(id: str, number: int) -> None:
+    """Run a step."""
+    await leave_mark(id, f"child-{number}")
+    mark(id, f"ended-{number}")
+
+
+@DBOS.workflow()
+async def parent(id: str) -> None:
+    """Wait for one child."""
+    await (await DBOS.start_workflow_async(child, id, 0)).get_result()
+    mark(id, "woken")
+
+
+@DBOS.workflow()
+async def children(id: str) -> None:
+    """Run five children at once, then a step."""
+    handles = [await DBOS.start_workflow_async(child, id, number) for number in range(CHILDREN)]
+    for handle in handles:
+        await handle.get_result()
+    await leave_mark(id, "parent")
+
+
+@DBOS.workflow()
+async def sleep(id: str) -> None:
+    """Sleep for no time, then run a step."""
+    await DBOS.sleep_async(0)
+    await leave_mark(id, "slept")
+
+
+@DBOS.workflow()
+async def message(id: str) -> None:
+    """Wait for a message, then run a step."""
+    await DBOS.recv_async("go", timeout_seconds=60)
+    mark(id, "woken")
+    await leave_mark(id, "received")
+
+
+WORKFLOWS = {"three": three, "parent": parent, "children": children, "sleep": sleep, "message": message}
+
+
+async def run(order: Order, id: str) -> None:
+    """Call a workflow, or start it and send it a message."""
+    with SetWorkflowID(id):
+        if order.shape != "message":
+            await WORKFLOWS[order.shape](id)
+            return
+        handle = await DBOS.start_workflow_async(message, id)
+    await asyncio.sleep(order.pause_ms / 1000)
+    mark(id, "sent")
+    await DBOS.send_async(id, None, "go")
+    await handle.get_result()
+
+
+if __name__ == "__main__":
+    DBOS(config={"name": "bench", "system_database_url": sys.argv[1], "log_level": "ERROR"})
+    DBOS.launch()
+    asyncio.run(take_orders(run))
+    DBOS.destroy()

@@ -1,0 +1,42 @@
+"""Writes results to docs/benchmarks.json, and from there into the tables and plots of docs/benchmarks.md.
+
+`python -m tools.bench.peers.document` writes the tables and plots again, without a run.
+"""
+
+from __future__ import annotations
+
+from pydantic import TypeAdapter
+
+from tools.bench.document import DOCUMENT, write_sections
+from tools.bench.peers.plots import draw_costs, draw_latencies, draw_rates
+from tools.bench.peers.results import Results
+from tools.bench.peers.tables import SHAPES, format_facts, format_latencies, format_throughput, format_warning
+
+KEPT = DOCUMENT.with_suffix(".json")
+PLOTS = {"rates": draw_rates, "costs": draw_costs, "latencies": draw_latencies}
+_RESULTS = TypeAdapter(Results)
+
+
+def keep(results: Results) -> None:
+    """Write the results into the document."""
+    KEPT.write_bytes(_RESULTS.dump_json(results) + b"\n")
+    update_document()
+
+
+def update_document() -> None:
+    """Write the tables and plots of the results that were kept."""
+    results = _RESULTS.validate_json(KEPT.read_bytes())
+    write_sections(
+        {
+            "facts": format_facts(results),
+            "warning": format_warning(results),
+            "latencies": format_latencies(results),
+            **{shape: f"**{title}**\n\n{format_throughput(results, shape)}" for shape, title in SHAPES.items()},
+        }
+    )
+    for name, draw in PLOTS.items():
+        (DOCUMENT.parent / "images" / f"benchmarks-{name}.svg").write_text(draw(results))
+
+
+if __name__ == "__main__":
+    update_document()

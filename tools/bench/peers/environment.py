@@ -1,0 +1,46 @@
+"""The environment of the other systems. It is in a cache folder, so that their packages never mix with Loom's."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+import venv
+from functools import cache
+from pathlib import Path
+
+from tests.fixtures.caches import cache_folder, lock_folder
+from tests.fixtures.paths import PINS, ROOT
+
+LOCK = ROOT / "requirements-peers.txt"
+RESTATE = PINS / "restate"
+
+
+@cache
+def install_peers() -> Path:
+    """Return the interpreter that has the packages of `requirements-peers.txt`. The first time, install them."""
+    folder = cache_folder("peers", LOCK.read_bytes() + sys.version.encode())
+    python, installed = folder / "venv" / "bin" / "python", folder / "installed"
+    with lock_folder(folder):
+        if not installed.exists():
+            print("installing the other systems, once", file=sys.stderr)
+            venv.create(folder / "venv", clear=True, with_pip=True)
+            options = ["--quiet", "--disable-pip-version-check", "--require-hashes"]
+            subprocess.run([python, "-m", "pip", "install", *options, "-r", LOCK], check=True)
+            installed.touch()
+    return python
+
+
+@cache
+def install_restate() -> Path:
+    """Return the Restate server of `tools/pins/restate`, which comes as an npm package. The first time, install it."""
+    lock = RESTATE / "package-lock.json"
+    folder = cache_folder("restate", lock.read_bytes())
+    with lock_folder(folder):
+        if not (folder / "installed").exists():
+            for file in (lock, RESTATE / "package.json"):
+                shutil.copy(file, folder)
+            subprocess.run(["npm", "ci", "--silent", "--ignore-scripts"], cwd=folder, check=True)
+            (folder / "installed").touch()
+    (server,) = folder.glob("node_modules/@restatedev/*/bin/restate-server")
+    return server

@@ -1,0 +1,91 @@
+"""The workflows of the benchmark on Loom. `loom run` runs them, `loom_program URL` starts them."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+
+import loom
+from loom.client.executions import Execution
+from tools.bench.peers.protocol import CHILDREN, Order, mark, take_orders
+
+
+@loom.step
+async def leave_mark(workflow: str, point: str) -> None:
+    """Do the work of a step."""
+    mark(workflow, point)
+
+
+@loom.workflow
+async def three(ctx: loom.Context, id: str) -> None:
+    """Run three steps."""
+    await leave_mark(id, "first")
+    await leave_mark(id, "second")
+    await leave_mark(id, "third")
+
+
+@loom.workflow
+async def child(ctx: loom.Context, id: str, number: int) -> None:
+    """Run a step."""
+    await leave_mark(id, f"child-{number}")
+    mark(id, f"ended-{number}")
+
+
+@loom.workflow
+async def parent(ctx: loom.Context, id: str) -> None:
+    """Wait for one child."""
+    await ctx.run_child(child, id, 0)
+    mark(id, "woken")
+
+
+@loom.workflow
+async def children(ctx: loom.Context, id: str) -> None:
+    """Run five children at once, then a step."""
+    await asyncio.gather(*(ctx.run_child(child, id, number) for number in range(CHILDREN)))
+    await leave_mark(id, "parent")
+
+
+@loom.workflow
+async def sleep(ctx: loom.Context, id: str) -> None:
+    """Sleep for no time, then run a step."""
+    await ctx.sleep(0)
+    await leave_mark(id, "slept")
+
+
+@loom.workflow
+async def message(ctx: loom.Context, id: str) -> None:
+    """Wait for a message, then run a step."""
+    await ctx.receive("go")
+    mark(id, "woken")
+    await leave_mark(id, "received")
+
+
+WORKFLOWS = {workflow.name: workflow for workflow in (three, parent, children, sleep, message)}
+
+
+async def start_workflows(url: str) -> None:
+    """Start workflows as a client."""
+    async with loom.Client(url) as client:
+
+        async def run(order: Order, id: str) -> None:
+            execution = await client.start(WORKFLOWS[order.shape].options(id=id), id)
+            if order.shape == "message":
+                await asyncio.sleep(order.pause_ms / 1000)
+                mark(id, "sent")
+                await client.send(id, "go")
+            await wait_for_result(execution)
+
+        await take_orders(run)
+
+
+async def wait_for_result(execution: Execution[None]) -> None:
+    """Wait until the execution has ended. On a busy machine, a response may be late."""
+    while True:
+        try:
+            return await execution.result()
+        except loom.errors.Contended:
+            continue
+
+
+if __name__ == "__main__":
+    asyncio.run(start_workflows(sys.argv[1]))

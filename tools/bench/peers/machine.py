@@ -1,0 +1,77 @@
+"""Facts about the machine and the versions, which the document shows beside the results."""
+
+from __future__ import annotations
+
+import os
+import platform
+import re
+import statistics
+import subprocess
+import time
+from collections.abc import Sequence
+from pathlib import Path
+
+from tests.fixtures.paths import ROOT
+from tests.fixtures.postgres import locate
+from tools.bench.peers.environment import LOCK, RESTATE
+
+LOAD = "load before the run"
+SYNCS = 200
+PAGE = b"\0" * 8192
+PEERS = ("dbos", "absurd-sdk", "restate-sdk", "pgqueuer")
+
+
+def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
+    """Return the facts of a run that begins now. Its servers have their data on the disk of `folder`."""
+    options = f' ARGS="{" ".join(arguments)}"' if arguments else ""
+    return {
+        "date": time.strftime("%Y-%m-%d", time.gmtime()),
+        "command": f"`make bench-peers{options}`",
+        "commit": _run("git", "-C", str(ROOT), "rev-parse", "--short", "HEAD"),
+        "CPU": describe_cpu(),
+        "memory": f"{int(_find('/proc/meminfo', 'MemTotal').split()[0]) / 2**20:.0f} GiB",
+        "fdatasync of 8 KiB": f"{measure_sync_ms(folder):.2f} ms (median)",
+        LOAD: f"{os.getloadavg()[0]:.1f}",
+        "system": platform.platform(terse=True),
+        "Python": platform.python_version(),
+        "Postgres": re.sub(r"^\D+| .*", "", _run(locate("postgres"), "--version")),
+        "other systems": ", ".join([*_list_peers(), _find_restate()]),
+    }
+
+
+def describe_cpu() -> str:
+    """Return the number of cores and their model."""
+    return f"{os.cpu_count()} cores, {_find('/proc/cpuinfo', 'model name') or platform.machine()}"
+
+
+def measure_sync_ms(folder: Path) -> float:
+    """Return the median time of a write to disk."""
+    took = []
+    with (folder / "sync").open("wb", buffering=0) as file:
+        for _ in range(SYNCS):
+            began = time.perf_counter()
+            file.write(PAGE)
+            os.fdatasync(file.fileno())
+            took.append(time.perf_counter() - began)
+    return statistics.median(took) * 1000
+
+
+def _run(*command: str) -> str:
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip()
+
+
+def _find(path: str, name: str) -> str:
+    """Return the value after `name:` in a file of the kernel. Empty if there is none."""
+    found = re.search(rf"^{name}\s*:\s*(.*)$", Path(path).read_text(), re.MULTILINE)
+    return found[1] if found else ""
+
+
+def _list_peers() -> list[str]:
+    pins = dict(re.findall(r"^(\S+)==(\S+)", LOCK.read_text(), re.MULTILINE))
+    return [f"{name} {pins[name]}" for name in PEERS]
+
+
+def _find_restate() -> str:
+    found = re.search(r'linux-x64": "([^"]+)"', (RESTATE / "package.json").read_text())
+    assert found is not None
+    return f"restate-server {found[1]}"

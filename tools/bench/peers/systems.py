@@ -1,0 +1,191 @@
+"""Starts the servers of each system, and describes the programs that use them."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import subprocess
+import sys
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from loom.wire.scopes import Scope
+from loom_servicekit.access.judge import Allowance, Caller
+from loom_servicekit.access.keys import new_key
+from tests.fixtures.collector import running_collector
+from tests.fixtures.paths import ROOT
+from tests.fixtures.ports import keepable_ports
+from tests.fixtures.postgres import DURABLE, Postgres, running_postgres
+from tests.fixtures.stack import Stack, running_stack
+from tools.bench.peers.environment import install_peers, install_restate
+from tools.bench.peers.protocol import POINTS
+
+PROGRAM = "tools.bench.peers.loom_program"
+
+Servers = Mapping[str, tuple[int, ...]]
+"""The process ids of each group."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class System:
+    """A system whose servers run.
+
+    `worker`, `client`: the commands of the programs. `worker` is empty if the clients run the workflows themselves.
+    `shapes`: the workflows that the system can run.
+    """
+
+    servers: Servers
+    client: tuple[str, ...]
+    worker: tuple[str, ...] = ()
+    environ: Mapping[str, str] = field(default_factory=dict)
+    shapes: Sequence[str] = tuple(POINTS)
+
+
+@contextmanager
+def running_loom(folder: Path, in_flight: int) -> Iterator[System]:
+    """Run Loom with a process of each service."""
+    with running_event_stores(folder, in_flight, 1) as (system,):
+        yield system
+
+
+@contextmanager
+def running_event_stores(folder: Path, in_flight: int, number: int) -> Iterator[tuple[System, ...]]:
+    """Run Loom as in production: Postgres, Kafka, all services, access control and sampled tracing.
+
+    Yield a system for each event store. They have the same servers, and programs that use this event store.
+    """
+    roles = {"event-store": number, "supervisor": 1, "timers": 1}
+    with (
+        running_collector() as collector,
+        running_stack(replicas=roles, environ=_configure(folder, collector.url), folder=folder, start=False) as stack,
+    ):
+        event_stores = stack.of("event-store")
+        _start_services(stack, event_stores[0].url)
+        assert stack.kafka is not None
+        servers = {
+            "services": tuple(replica.pid for replica in stack.replicas.values()),
+            "Postgres": (_pid_of(stack.postgres),),
+            "others": (stack.kafka.node.pid,),
+        }
+        environ = {
+            "LOOM_API_KEY": (folder / "program-key").read_text(),
+            "OTEL_EXPORTER_OTLP_ENDPOINT": collector.url,
+        }
+        run = (sys.executable, "-m", "loom_cli", "run", PROGRAM, "--concurrency", str(in_flight), "--url")
+        yield tuple(
+            System(
+                client=(sys.executable, "-m", PROGRAM, event_store.url),
+                worker=(*run, event_store.url),
+                servers=servers,
+                environ=environ,
+            )
+            for event_store in event_stores
+        )
+
+
+def _configure(folder: Path, collector: str) -> dict[str, str]:
+    """Return the settings of all services, with a key for them and one for the programs."""
+    scopes = {
+        "service": Scope.READ | Scope.SERVE,
+        "program": Scope.READ | Scope.START | Scope.SEND | Scope.WORK,
+    }
+    keys = {name: new_key(Caller(name, (Allowance(scope),), rate=1_000_000)) for name, scope in scopes.items()}
+    (folder / "keys").write_text("".join(f"{line}\n" for _, line in keys.values()))
+    (folder / "program-key").write_text(keys["program"][0])
+    return {
+        "LOOM_DEV": "0",
+        "LOOM_ACCESS_KEYS": str(folder / "keys"),
+        "LOOM_API_KEY": keys["service"][0],
+        "OTEL_EXPORTER_OTLP_ENDPOINT": collector,
+    }
+
+
+def _start_services(stack: Stack, url: str) -> None:
+    """Start the services without the stack's load balancer, which runs in this process and would slow them down."""
+    for replica in stack.replicas.values():
+        replica.environ = {**replica.environ, "LOOM_EVENT_STORE_URL": url}
+        replica.start()
+    stack.await_ready()
+
+
+@contextmanager
+def running_dbos(folder: Path, in_flight: int) -> Iterator[System]:
+    """Run a Postgres for DBOS, which has no services."""
+    with _running_database() as (servers, database):
+        yield System(servers=servers, client=(str(install_peers()), "-m", "tools.bench.peers.dbos_program", database))
+
+
+@contextmanager
+def running_absurd(folder: Path, in_flight: int) -> Iterator[System]:
+    """Run a Postgres with the schema of absurd, which has no services."""
+    with _running_database() as (servers, database):
+        yield _prepare(servers, "tools.bench.peers.absurd_program", database)
+
+
+@contextmanager
+def running_pgqueuer(folder: Path, in_flight: int) -> Iterator[System]:
+    """Run a Postgres with the tables of PgQueuer, which has no services."""
+    with _running_database() as (servers, database):
+        yield _prepare(servers, "tools.bench.peers.pgqueuer_program", database, shapes=("sleep",))
+
+
+def _prepare(servers: Servers, program: str, database: str, shapes: Sequence[str] = tuple(POINTS)) -> System:
+    """Let the program create what it needs in the database."""
+    command = (str(install_peers()), "-m", program)
+    environ = {**os.environ, "PYTHONPATH": str(ROOT)}
+    subprocess.run([*command, "prepare", database], env=environ, check=True)
+    return System(
+        servers=servers, client=(*command, "client", database), worker=(*command, "worker", database), shapes=shapes
+    )
+
+
+@contextmanager
+def _running_database() -> Iterator[tuple[Servers, str]]:
+    """Run a Postgres with the settings of Loom's. Yield its process id and the URL of a new database."""
+    with running_postgres(DURABLE) as postgres:
+        yield {"Postgres": (_pid_of(postgres),)}, postgres.database_url(asyncio.run(postgres.create_database()))
+
+
+@contextmanager
+def running_restate(folder: Path, in_flight: int) -> Iterator[System]:
+    """Run Restate's server, which has a database of its own."""
+    ingress, admin, node = keepable_ports(3)
+    environ = {
+        **os.environ,
+        "RESTATE_BASE_DIR": str(folder / "data"),
+        "RESTATE_BIND_IP": "127.0.0.1",
+        "RESTATE_BIND_PORT": str(node),
+        "RESTATE_INGRESS__BIND_PORT": str(ingress),
+        "RESTATE_ADMIN__BIND_PORT": str(admin),
+        "RESTATE_LISTEN_MODE": "tcp",
+        "RESTATE_DISABLE_TELEMETRY": "true",
+        "RESTATE_LOG_FILTER": "warn",
+    }
+    command = (str(install_peers()), "-m", "tools.bench.peers.restate_program")
+    with (folder / "server.log").open("wb") as log:
+        server = subprocess.Popen([install_restate()], stdout=log, stderr=log, env=environ, cwd=folder)
+    try:
+        yield System(
+            servers={"services": (server.pid,)},
+            client=(*command, "client", f"http://127.0.0.1:{ingress}"),
+            worker=(*command, "worker", f"http://127.0.0.1:{admin}"),
+        )
+    finally:
+        server.terminate()
+        server.wait()
+
+
+def _pid_of(postgres: Postgres) -> int:
+    assert postgres.process is not None
+    return postgres.process.pid
+
+
+SYSTEMS: dict[str, Callable[[Path, int], AbstractContextManager[System]]] = {
+    "loom": running_loom,
+    "dbos": running_dbos,
+    "absurd": running_absurd,
+    "restate": running_restate,
+    "pgqueuer": running_pgqueuer,
+}

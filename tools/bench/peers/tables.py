@@ -1,0 +1,67 @@
+"""Markdown tables of the results. Their columns are aligned, so that they are also readable on a terminal."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tools.bench.document import QUIET_LOAD, format_table
+from tools.bench.peers.machine import LOAD
+from tools.bench.peers.marks import SPANS
+from tools.bench.peers.results import GROUPS, Results, Throughput
+
+NAMES = {"loom": "Loom", "dbos": "DBOS", "absurd": "absurd", "restate": "Restate", "pgqueuer": "PgQueuer"}
+SHAPES = {
+    "three": "Three steps",
+    "children": "A parent with five children",
+    "sleep": "A sleep of 0",
+    "message": "A message",
+}
+"""The shapes whose rates are measured, with their titles."""
+
+BUSY = """\
+**Other programs kept the machine busy during this run.** The rates are several times too low and the latencies too
+long. Compare the CPU times."""
+
+
+def format_throughput(results: Results, shape: str) -> str:
+    """Return the table of a shape."""
+    heads = ("system", "workers", "workflows/s", "least to most", "Loom = 1", *(f"{group}, ms" for group in GROUPS))
+    return format_table(heads, (_format_row(each, results) for each in results.throughput if each.shape == shape))
+
+
+def _format_row(each: Throughput, results: Results) -> Iterator[str]:
+    loom = results.locate_throughput("loom", each.workers, each.shape)
+    yield from (NAMES[each.system], str(each.workers), f"{each.rate:.1f}")
+    yield f"{min(each.rates):.1f} to {max(each.rates):.1f}"
+    yield f"{each.rate / loom.rate:.2f}" if loom else ""
+    yield from (f"{each.cpu_of(group):.1f}" if each.cpu_of(group) else "" for group in GROUPS)
+
+
+def format_latencies(results: Results) -> str:
+    """Return the table of latencies: a row for each system, a column for each span."""
+    systems = dict.fromkeys(each.system for each in results.latencies)
+    spans = [span for span in SPANS if any(each.span == span for each in results.latencies)]
+    found = {(each.system, each.span): each for each in results.latencies}
+    rows = (
+        [
+            NAMES[system],
+            *(
+                f"{found[system, span].percentile(50):.1f} / {found[system, span].percentile(90):.1f}"
+                if (system, span) in found
+                else ""
+                for span in spans
+            ),
+        ]
+        for system in systems
+    )
+    return format_table(("median / p90 in ms", *spans), rows)
+
+
+def format_warning(results: Results) -> str:
+    """Return a warning if the machine was busy, otherwise nothing."""
+    return BUSY if float(results.facts[LOAD]) > QUIET_LOAD else ""
+
+
+def format_facts(results: Results) -> str:
+    """Return a list of the machine, the versions and the command."""
+    return "\n".join(f"- {name}: {value}" for name, value in results.facts.items())

@@ -1,0 +1,129 @@
+"""`make demo`: audit every installed package while workers and the server are killed, then check the result."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import shutil
+import sys
+import tempfile
+import time
+from argparse import ArgumentParser
+from pathlib import Path
+
+from loom.kernel import calls as c
+from loom.kernel.token_records import list_token_records
+from loom.tracing import trace_of
+from loom_cli.heads import format_head
+from loom_cli.logs import events_table
+from loom_cli.output import Output, TableBlock
+from loom_cli.ownership import token_table
+from loom_servicekit.telemetry import export_spans, tracing_settings
+from tests.fixtures.kafka_jars import NoKafka
+from tests.fixtures.postgres import NoPostgres
+from tests.fixtures.replicas import NoReplica
+from tests.fixtures.stack import NoStack
+from tools.demo.audit import list_packages
+from tools.demo.course import Course, TooLate
+from tools.demo.records import Record, list_acknowledged, read_records
+from tools.demo.servers import STACKS, Server, running_server
+from tools.demo.verdict import Findings, judge, late_writes
+from tools.drills.storm.history import read_histories
+
+FROZEN = "worker-2"
+
+
+async def run(names: list[str], server: Server, folder: Path, output: Output) -> list[Record]:
+    """Audit these packages while processes are killed and suspended. Return the records of parent and children."""
+    began = time.monotonic()
+    course = Course(server.url, folder, "audit", lambda text: output.note(f"{time.monotonic() - began:5.1f} s  {text}"))
+    try:
+        await course.until("the event store is ready", lambda: course.store.ask(c.ReadStore()))
+        await course.start(names)
+        await course.await_completed(len(names) // 8)
+        await course.kill_worker("worker-1")
+        course.say("killed worker-1 with SIGKILL; worker-4 takes its place")
+        course.start_worker("worker-4")
+        await course.freeze_worker(FROZEN)
+        await course.await_completed(len(names) // 2)
+        server.process.kill()
+        course.say(f"killed {server.process.name} with SIGKILL; {server.remedy}")
+        server.process.start()
+        await course.approve()
+        await course.await_end()
+        return await read_records(course.store, course.parent)
+    finally:
+        await course.close()
+
+
+def collect(names: list[str], records: list[Record], folder: Path) -> Findings:
+    """Combine the store's records with those of the steps and the clients."""
+    return Findings(
+        expected=names,
+        parent=records[0],
+        children=records[1:],
+        paid=(folder / "paid.txt").read_text().splitlines(),
+        acknowledged=list(list_acknowledged(read_histories(folder.glob("*.jsonl")))),
+        frozen=FROZEN,
+        kills=2,
+    )
+
+
+def show(findings: Findings, output: Output) -> bool:
+    """Print the table, and the timeline of the child that was taken over. Return True if every claim holds."""
+    claims = judge(findings)
+    output.note("")
+    rows = tuple(("holds" if claim.holds else "BROKEN", claim.text, claim.found) for claim in claims)
+    output.result(None, TableBlock(("", "check", "result"), rows, "Checks of the event store's records"))
+    if traceparent := findings.parent.events[0].traceparent:
+        output.note(f"trace {trace_of(traceparent)}")
+    refused = {execution_id for execution_id, _ in late_writes(findings)}
+    for record in findings.children:
+        if record.head.execution_id in refused:
+            _show_record(record, output)
+            break
+    return all(claim.holds for claim in claims)
+
+
+def _show_record(record: Record, output: Output) -> None:
+    events = {event.seq: event for event in record.events}
+    output.result(
+        None,
+        format_head(record.head),
+        events_table(record.events, record.head.created_at),
+        token_table(list_token_records(record.ownership, events)),
+    )
+
+
+def main() -> int:
+    """Return 0 if everything holds, 1 if a claim is broken or something did not happen, 2 if a server
+    can't be started.
+    """
+    parser = ArgumentParser(prog="demo", description="Run a workflow while its processes are killed, then check it.")
+    parser.add_argument(
+        "stack", choices=STACKS, help="keep the state in SQLite or Postgres, or run all services with Kafka"
+    )
+    stack = parser.parse_args().stack
+    output, names = Output(), list_packages()
+    folder = Path(tempfile.mkdtemp(prefix="loom-demo-"))
+    try:
+        with running_server(stack, folder) as server:
+            records = asyncio.run(run(names, server, folder, output))
+    except TooLate as late:
+        output.note(f"loom: {late}")
+        return 1
+    except (NoStack, NoKafka, NoPostgres, NoReplica) as why:
+        output.note(str(why))
+        return 2
+    if not show(collect(names, records, folder), output):
+        output.note(f"A check failed; the logs and databases are in {folder}")
+        return 1
+    output.note("All checks passed.")
+    shutil.rmtree(folder)
+    return 0
+
+
+if __name__ == "__main__":
+    with export_spans("client", tracing_settings(os.environ, ratio=1.0)):
+        result = main()
+    sys.exit(result)

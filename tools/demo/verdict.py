@@ -1,0 +1,116 @@
+"""The check of a demo: a table of claims about Loom's promises, each of which holds or is broken. Pure."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from loom.ids import ExecutionId
+from loom.kernel.heads import RefusalRow
+from tools.demo.records import Record, Written
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """One line of the table: the claim, the finding, and whether it holds."""
+
+    text: str
+    found: str
+    holds: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Findings:
+    """The records of one demo. `paid`: the lines of the side file. `frozen`: the owner that was suspended."""
+
+    expected: Sequence[str]
+    parent: Record
+    children: Sequence[Record]
+    paid: Sequence[str]
+    acknowledged: Sequence[Written]
+    frozen: str
+    kills: int
+
+
+def judge(findings: Findings) -> tuple[Claim, ...]:
+    """Return the claims in the order of the table."""
+    return (
+        _claim_all_audited(findings),
+        _claim_once_by_log(findings),
+        _claim_once_by_side_file(findings),
+        _claim_takeovers(findings),
+        _claim_late_writes_refused(findings),
+        _claim_nothing_lost(findings),
+    )
+
+
+def _claim_all_audited(findings: Findings) -> Claim:
+    """A package whose files were changed is a result of the audit, and no fault of Loom."""
+    result, audited = _result(findings.parent), [_result(child) for child in findings.children]
+    files = sum(each.get("files", 0) for each in audited)
+    changed = ", ".join(result.get("changed", [])) or "none"
+    found = f"{result.get('packages', 0)} with {result.get('files', 0)} files; changed since installation: {changed}"
+    return Claim(
+        "packages audited", found, (result.get("packages"), result.get("files")) == (len(findings.expected), files)
+    )
+
+
+def _result(record: Record) -> dict[str, Any]:
+    ends = [event.payload for event in record.events if event.kind == "EXECUTION_COMPLETED"]
+    result: dict[str, Any] = json.loads(ends[0]) if len(ends) == 1 else {}
+    return result
+
+
+def _claim_once_by_log(findings: Findings) -> Claim:
+    outcomes = Counter(
+        json.loads(event.payload)["key"] for event in findings.parent.events if event.kind == "CHILD_OUTCOME"
+    )
+    once = [
+        record
+        for record in findings.children
+        if record.count("EXECUTION_COMPLETED") == 1 and record.count("STEP_COMPLETED") == 1
+    ]
+    wanted = len(findings.expected)
+    holds = len(once) == len(findings.children) == wanted and outcomes == Counter(findings.expected)
+    return Claim("children completed exactly once, by their event logs", f"{len(once)} of {wanted}", holds)
+
+
+def _claim_once_by_side_file(findings: Findings) -> Claim:
+    paid = Counter(line.split()[0] for line in findings.paid)
+    twice = sum(paid.values()) - len(paid)
+    found = f"{len(paid)} of {len(findings.expected)}; steps that ran twice: {twice}"
+    return Claim("children completed, by the file that their steps write", found, set(paid) == set(findings.expected))
+
+
+def _claim_takeovers(findings: Findings) -> Claim:
+    took = sum(record.takeovers for record in (findings.parent, *findings.children))
+    return Claim("takeovers", f"{took} ({findings.kills} processes were killed, 1 frozen)", took >= 1)
+
+
+def _claim_late_writes_refused(findings: Findings) -> Claim:
+    late = list(late_writes(findings))
+    shown = [
+        f"{row.surface} of {execution_id}: token {row.token.display} refused, {row.current_token.display} is current"
+        for execution_id, row in late
+    ]
+    return Claim("late writes of the frozen worker refused", "; ".join(shown) or "none", bool(late))
+
+
+def late_writes(findings: Findings) -> Iterable[tuple[ExecutionId, RefusalRow]]:
+    """Yield the refusals of tokens that the suspended worker once had."""
+    for record in (findings.parent, *findings.children):
+        held = {grant.token for grant in record.ownership.grants if grant.owner == findings.frozen}
+        for row in record.ownership.refusals:
+            if row.token in held and row.code == "stale" and row.token < row.current_token:
+                yield record.head.execution_id, row
+
+
+def _claim_nothing_lost(findings: Findings) -> Claim:
+    stored = {written for record in (findings.parent, *findings.children) for written in record.written}
+    lost = [written for written in findings.acknowledged if written not in stored]
+    found = f"{len(findings.acknowledged) - len(lost)} of {len(findings.acknowledged)}"
+    holds = bool(findings.acknowledged) and not lost
+    return Claim("acknowledged writes present", found + (f"; lost: {lost[:3]}" if lost else ""), holds)

@@ -1,0 +1,412 @@
+"""The calls that a scenario offers. Their names come from the port, so a call without an offer fails a test."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from loom.ids import Credential, ExecutionId, Sequence
+from loom.kernel import calls as c
+from loom.kernel.digests import digest_of_text
+from loom.kernel.features import FEATURES
+from loom.kernel.heads import ENDED, Status
+from loom.kernel.parks import children_of
+from loom.kernel.raw_json import RawJson
+from loom.wire.paths import PATHS
+from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
+from tests.fixtures.plain_calls import list_plain_calls, plain_call
+from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
+
+Offers = Callable[[Scenario], Iterator[Any]]
+_OFFERS: dict[str, Offers] = {}
+
+
+@dataclass(frozen=True, slots=True)
+class PortCall:
+    """A call of the port. Append is listed twice, as a single call and as a batch."""
+
+    name: str
+    reads: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Tick:
+    """Not a call: the clock moves forward by `ms` milliseconds."""
+
+    ms: int
+
+
+UNCOMPARED = {
+    "read_store": "describes the store, which no call changes",
+    "list_namespaces": "covers every namespace",
+    "list_due": "covers every namespace",
+    "list_needs": "covers every namespace",
+    "list_queues": "covers every namespace",
+}
+"""Reads that cover more than one scenario. Their responses are not compared, those of the other call are."""
+
+
+def calls_of_port() -> tuple[PortCall, ...]:
+    """Return every call of the port, in the order of its table."""
+    return tuple(PortCall(path.name, issubclass(path.call, c.Query)) for path in PATHS)
+
+
+def type_of(name: str) -> type:
+    """Return the class of the call with this name."""
+    return next(path.call for path in PATHS if path.name == name)
+
+
+def list_offers(scenario: Scenario, name: str) -> list[Any]:
+    """Return the calls of this name that make sense in the scenario. Raises KeyError if the name has no offer."""
+    plain = {c.name_of(call): call for call in list_plain_calls()}
+    if name in plain:
+        return [plain_call(plain[name], driver.seen, "books") for driver in _everybody(scenario)]
+    return list(_OFFERS[name](scenario))
+
+
+def _offer(offers: Offers) -> Offers:
+    _OFFERS[offers.__name__] = offers
+    return offers
+
+
+def _everybody(scenario: Scenario) -> Iterator[ExecutionDriver]:
+    yield from scenario.executions.values()
+
+
+def _new_start(scenario: Scenario, id: str, **members: Any) -> c.Start:
+    given: dict[str, Any] = {
+        "namespace": scenario.namespace,
+        "execution_id": ExecutionId(id),
+        "batch_id": scenario.name(),
+    }
+    return c.Start(**given, workflow="w", queue="default", **members)
+
+
+@_offer
+def start(scenario: Scenario) -> Iterator[Any]:
+    if "it" not in scenario.executions:
+        yield _new_start(scenario, "new")
+        return
+    tombstone = scenario.it.head.status is Status.DELETED
+    yield _new_start(
+        scenario, scenario.it.ref.execution_id, recreate=True, if_exists="raise" if tombstone else "return"
+    )
+    yield _new_start(scenario, "new")
+
+
+@_offer
+def start_child(scenario: Scenario) -> Iterator[Any]:
+    if "it" in scenario.executions:
+        yield scenario.it.child_call("new", code_version="0")
+        yield scenario.it.child_call("k")
+
+
+@_offer
+def start_children(scenario: Scenario) -> Iterator[Any]:
+    if "it" in scenario.executions and scenario.it.credential is not None:
+        yield scenario.it.children_call("new", "newer")
+        yield scenario.it.children_call("new", "k")
+
+
+@_offer
+def append(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield driver.append_call("STEP_COMPLETED")
+        yield driver.append_call("order.placed", event("EXECUTION_COMPLETED", 1))
+    if "ended" in scenario.executions:
+        yield scenario.it.append_call(event("CHILD_OUTCOME", child_key="k"))
+        yield scenario.it.append_call("order.placed", ignore_outcomes=("k",))
+    yield from (scenario.it.append_call(message) for message in _consume_unread(scenario))
+
+
+def _consume_unread(scenario: Scenario) -> Iterator[Any]:
+    if "it" in scenario.executions:
+        for message in scenario.store.rows.waiting(scenario.it.head.row_id):
+            yield event("MESSAGE_CONSUMED", message_id=message.message_id)
+
+
+@_offer
+def append_batch(scenario: Scenario) -> Iterator[Any]:
+    everybody = list(_everybody(scenario))
+    for order in (everybody, everybody[::-1]):
+        items = tuple(_item(driver, "order.placed") for driver in order)
+        if items:
+            yield c.AppendBatch(namespace=scenario.namespace, batch_id=scenario.name(), items=items)
+    if everybody:
+        items = (*(_item(each, "order.placed") for each in everybody[:-1]), _item(everybody[-1], "EXECUTION_FAILED"))
+        yield c.AppendBatch(namespace=scenario.namespace, batch_id=scenario.name(), items=items)
+
+
+def _item(driver: ExecutionDriver, kind: str) -> c.AppendItem:
+    members = {name: value for name, value in driver.writer.items() if name != "namespace"}
+    return c.AppendItem(**members, events=(event(kind),))
+
+
+@_offer
+def park(scenario: Scenario) -> Iterator[Any]:
+    if "it" in scenario.executions:
+        seen_cancel_seq = scenario.it.head.cancel_seq
+        yield scenario.it.park_call(timer(), message(), seen_cancel_seq=seen_cancel_seq)
+        if {"child", "ended"} & set(scenario.executions):
+            yield scenario.it.park_call(child("k"), message("no message"), seen_cancel_seq=seen_cancel_seq)
+
+
+@_offer
+def claim(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield driver.claim_call()
+    if "it" in scenario.executions and scenario.it.head.waits:
+        yield scenario.it.claim_call(token=scenario.it.head.token.next(scenario.store.rows.epoch))
+
+
+@_offer
+def claim_runnable(scenario: Scenario) -> Iterator[Any]:
+    given: dict[str, Any] = {
+        "namespace": scenario.namespace,
+        "queue": "default",
+        "workflows": ("w@0",),
+        "grant_secret": scenario.grant_secret(),
+    }
+    yield c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000)
+
+
+@_offer
+def renew(scenario: Scenario) -> Iterator[Any]:
+    for driver in _owners(scenario):
+        yield c.Renew(**driver.writer, **LONG)
+
+
+@_offer
+def renew_batch(scenario: Scenario) -> Iterator[Any]:
+    for own in _credentials(scenario):
+        yield c.RenewBatch(namespace=scenario.namespace, credentials=(own,), **LONG)
+
+
+@_offer
+def read_news(scenario: Scenario) -> Iterator[Any]:
+    for own in _credentials(scenario):
+        watched = c.Watched(execution_id=own.execution_id, incarnation=own.incarnation, token=own.token)
+        yield c.ReadNews(namespace=scenario.namespace, items=(watched,))
+
+
+@_offer
+def release(scenario: Scenario) -> Iterator[Any]:
+    for driver in _owners(scenario):
+        yield c.Release(**driver.writer)
+
+
+def _owners(scenario: Scenario) -> Iterator[ExecutionDriver]:
+    return (driver for driver in _everybody(scenario) if driver.credential is not None)
+
+
+def _credentials(scenario: Scenario) -> Iterator[Credential]:
+    return (driver.credential for driver in _everybody(scenario) if driver.credential is not None)
+
+
+@_offer
+def evict(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield type_of("evict")(**driver.seen, token=driver.head.token, reason="late")
+
+
+@_offer
+def resume(scenario: Scenario) -> Iterator[Any]:
+    if "it" not in scenario.executions or not scenario.it.head.waits:
+        return
+    wait = scenario.it.head.waits[0]
+    edges = {edge.child_key: edge for edge in scenario.it.edges.values()}
+    keys = tuple(key for key in children_of(wait) if edges[key].ended)
+    yield scenario.it.resume_call(wait.id, *keys)
+    yield scenario.it.resume_call(None)
+    if scenario.it.head.owner is not None:
+        yield scenario.it.resume_call(wait.id, *keys, credential=scenario.it.credential)
+
+
+@_offer
+def acquire_if_parked(scenario: Scenario) -> Iterator[Any]:
+    if "it" in scenario.executions:
+        yield scenario.it.acquire_call()
+
+
+@_offer
+def append_if_unchanged(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        given = driver.seen | {"kind": "ANNOTATED", "batch_id": scenario.name()}
+        yield c.AppendIfUnchanged(**given)
+        yield c.AppendIfUnchanged(**given | {"batch_id": scenario.name()}, token=driver.head.token)
+
+
+@_offer
+def send(scenario: Scenario) -> Iterator[Any]:
+    if "it" in scenario.executions:
+        yield scenario.it.send_call()
+        if "other" in scenario.executions:
+            yield scenario.it.send_call(sender=scenario.executions["other"].credential)
+    else:
+        yield c.Send(
+            namespace=scenario.namespace, execution_id=ExecutionId("new"), chain="*", message_id="m", name="mail"
+        )
+
+
+@_offer
+def cancel(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        given = driver.at | {"chain": driver.chain, "batch_id": scenario.name(), "deadline_ms": CANCEL_MS}
+        yield c.Cancel(**given, by="deadline" if driver.head.deadline_at else "request")
+
+
+@_offer
+def terminate(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.Terminate(**driver.seen, batch_id=scenario.name(), cancel_seq=driver.head.cancel_seq)
+
+
+@_offer
+def fail(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.Fail(**driver.seen, batch_id=scenario.name())
+
+
+@_offer
+def delete(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.Delete(**driver.seen)
+
+
+@_offer
+def set_pin(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.SetPin(**driver.seen, owner="books", reason="more")
+
+
+@_offer
+def set_meta(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.SetMeta(**driver.writer, meta=RawJson("1"), version=0)
+
+
+@_offer
+def put_transcript(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.PutTranscript(**driver.writer, ref="turns/1", data=b"data")
+
+
+@_offer
+def delete_transcript(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.DeleteTranscript(**driver.writer, ref="turns/1")
+
+
+@_offer
+def read_transcript(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.ReadTranscript(**driver.at, ref="turns/1")
+
+
+@_offer
+def add_report(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.AddReport(**driver.writer, step="answer", start=0, values=RawJson("[1]"))
+
+
+@_offer
+def put_value(scenario: Scenario) -> Iterator[Any]:
+    yield c.PutValue(namespace=scenario.namespace, digest=digest_of_text("data"), data=b"data")
+
+
+@_offer
+def read_value(scenario: Scenario) -> Iterator[Any]:
+    yield c.ReadValue(namespace=scenario.namespace, digest=digest_of_text("data"))
+
+
+@_offer
+def mark_archived(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        if driver.head.status in ENDED:
+            yield c.MarkArchived(**driver.seen, seq=driver.head.last_seq)
+        else:
+            yield c.MarkArchived(**driver.seen, seq=Sequence(1))
+
+
+@_offer
+def acquire_leadership(scenario: Scenario) -> Iterator[Any]:
+    leader_lease = scenario.leader_lease
+    yield c.AcquireLeadership(name=leader_lease.name, owner="me", term=leader_lease.term, ttl_ms=60_000)
+
+
+@_offer
+def resign_leadership(scenario: Scenario) -> Iterator[Any]:
+    leader_lease = scenario.leader_lease
+    yield c.ResignLeadership(name=leader_lease.name, owner="me", term=leader_lease.term)
+
+
+@_offer
+def heartbeat(scenario: Scenario) -> Iterator[Any]:
+    yield c.Heartbeat(instance=scenario.namespace, role="timers", version="1", features=FEATURES)
+
+
+@_offer
+def switch_feature(scenario: Scenario) -> Iterator[Any]:
+    """Switch a feature on that is on already: switching one off would affect every other scenario."""
+    yield c.SwitchFeature(name=FEATURES[0], on=True)
+
+
+@_offer
+def tick(scenario: Scenario) -> Iterator[Any]:
+    yield Tick(2_000)
+
+
+@_offer
+def attach(scenario: Scenario) -> Iterator[Any]:
+    if "it" not in scenario.executions:
+        return
+    for name in ("other", "child", "ended"):
+        if name in scenario.executions:
+            target = scenario.executions[name]
+            given = scenario.it.writer | {"batch_id": scenario.name(), "child_key": "adopted"}
+            yield type_of("attach")(**given, child_id=target.ref.execution_id, chain=target.chain)
+
+
+@_offer
+def continue_as_new(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield type_of("continue_as_new")(
+            **driver.writer | {"incarnation": None} | driver.seen, batch_id=scenario.name()
+        )
+
+
+def _offer_read_of_execution(name: str) -> None:
+    """Offer a read of `it` by its address alone."""
+
+    def read(scenario: Scenario) -> Iterator[Any]:
+        if "it" in scenario.executions:
+            yield type_of(name)(**scenario.it.at)
+
+    read.__name__ = name
+    _offer(read)
+
+
+def _offer_read_of_store(method: str, /, **members: Any) -> None:
+    def read(scenario: Scenario) -> Iterator[Any]:
+        given = {member: scenario.namespace if value is Scenario else value for member, value in members.items()}
+        yield type_of(method)(**given)
+
+    read.__name__ = method
+    _offer(read)
+
+
+for _name in ("read_head", "read_events", "read_park", "read_inbox", "read_children", "read_pins", "read_ownership"):
+    _offer_read_of_execution(_name)
+_offer_read_of_execution("read_why")
+_offer_read_of_execution("read_story")
+_offer_read_of_execution("read_meta")
+_offer_read_of_execution("list_transcripts")
+_offer_read_of_store("list_executions", namespace=Scenario)
+_offer_read_of_store("count_executions", namespace=Scenario)
+_offer_read_of_store("list_namespaces")
+_offer_read_of_store("list_due", kind="satisfied", limit=1)
+_offer_read_of_store("list_needs")
+_offer_read_of_store("list_queues")
+_offer_read_of_store("read_leader_lease", name=Scenario)
+_offer_read_of_store("read_store")

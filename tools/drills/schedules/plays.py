@@ -1,0 +1,334 @@
+"""Every schedule of racing calls: enumerated, run on the server, then checked against the oracle and the invariants."""
+
+from __future__ import annotations
+
+import heapq
+from collections import Counter
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from contextlib import AbstractContextManager, asynccontextmanager
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import count
+from math import factorial, prod
+from typing import Any
+from unittest.mock import patch
+
+import asyncpg
+
+from loom.errors import LoomError
+from loom_event_store.postgres import frequent
+from loom_event_store.postgres.statements import STATEMENTS
+from loom_event_store.postgres.writes import encode_writes
+from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.postgres import Postgres
+from tests.fixtures.traces import in_span
+from tools.drills.schedules.invariants import why_broken
+from tools.drills.schedules.marks import FUNCTIONS, MARK, add_marks
+from tools.drills.schedules.offers import Tick
+from tools.drills.schedules.oracle import ALIKE, AllowedOutcomes, Meeting, list_allowed_outcomes
+from tools.drills.schedules.scenarios import LIMITS, NOW, Scenario, build_scenario
+from tools.drills.schedules.sessions import Calls, Gated, Session, SessionStepper, SessionStore, StatementHook
+from tools.drills.schedules.tables import Tables, from_memory, read_tables, to_canonical_text, writes_of
+
+MERGES = 500
+"""Schedules to run of one race. If it has more, those with the fewest switches between sessions are run."""
+SWITCHES = 3
+"""How often a session may be continued in a race that has more than `MERGES` schedules."""
+CHUNK = 16
+"""Scenarios that are written to the database at once."""
+JUDGED = 48
+"""Schedules that are checked at once. The first violation ends the race."""
+_NEW_ROW_IDS = f"SELECT setval(pg_get_serial_sequence('event_store.heads', 'head'), {10**12})"
+"""Leaves the lower row ids to scenarios. They must be positive, or lists and counts wouldn't find them."""
+
+CLOCK = f"""
+CREATE TABLE event_store.test_clock (now bigint NOT NULL);
+INSERT INTO event_store.test_clock VALUES ({NOW});
+GRANT SELECT, UPDATE ON event_store.test_clock TO PUBLIC;
+CREATE OR REPLACE FUNCTION event_store.instant() RETURNS bigint LANGUAGE sql VOLATILE AS $$
+    SELECT now FROM event_store.test_clock
+$$;
+"""
+_NO_LOCK_TIMEOUT = ("'lock_timeout', '100ms'", "'lock_timeout', '0'")  # of shared statements: marks are locks, too
+_SET_CLOCK = f"UPDATE event_store.test_clock SET now = {NOW}"
+_MOVE_CLOCK = "UPDATE event_store.test_clock SET now = now + $1"
+
+
+@dataclass(slots=True)
+class Found:
+    """The results of all schedules of one race."""
+
+    meeting: Meeting
+    schedules: int = 0
+    blocked: int = 0
+    bounded: bool = False
+    outcomes: Counter[str] = field(default_factory=Counter)
+    orders: int = 0
+    violations: list[str] = field(default_factory=list)
+
+
+class Server:
+    """A migrated database with marked functions, sessions on it, and one connection that watches them."""
+
+    def __init__(
+        self,
+        owner: asyncpg.Connection[asyncpg.Record],
+        sessions: list[Session],
+        stepper: SessionStepper,
+        hook: StatementHook,
+        application: str,
+    ) -> None:
+        self.owner = owner
+        self.application = application  # URL for clients outside the schedule
+        self.sessions = sessions
+        self.stepper = stepper
+        self.hook = hook
+        self._numbers = count(1)
+
+    async def put(self, meeting: Meeting, how_many: int) -> list[Scenario]:
+        """Write `how_many` copies of the race's scenario to the database."""
+        scenarios = []
+        writes = []
+        for _ in range(how_many):
+            number = next(self._numbers)
+            scenario = build_scenario(meeting.setting, f"loom_{number:07}")
+            scenarios.append(scenario)
+            writes += writes_of(from_memory(scenario.store.rows), number * 1_000)
+        await self.owner.execute(STATEMENTS["apply_change"].text, encode_writes(writes), NOW)
+        return scenarios
+
+
+@asynccontextmanager
+async def run_server(
+    server: Postgres,
+    *,
+    sessions: int = 2,
+    hook: StatementHook | None = None,
+    mutate: Callable[[str], str] | None = None,
+) -> AsyncIterator[Server]:
+    """Create a migrated database for schedules. `mutate` changes the SQL functions first."""
+    async with migrated_database(server) as database:
+        owner = await asyncpg.connect(database.owner)
+        await owner.execute(f"ALTER DATABASE \"{database.name}\" SET deadlock_timeout = '10ms'")
+        watcher = await asyncpg.connect(database.owner)
+        opened: list[Session] = []
+        try:
+            await owner.execute(MARK)
+            for text in FUNCTIONS.values():
+                await owner.execute(add_marks(mutate(text) if mutate else text).replace(*_NO_LOCK_TIMEOUT))
+            await owner.execute(CLOCK)
+            await owner.execute(_NEW_ROW_IDS)
+            given = hook or StatementHook()
+            if given.isolation != "read_committed":
+                await owner.execute(_ANY_ISOLATION)
+            for _ in range(sessions):
+                opened.append(await Session.open(database.application, watcher, given.isolation))
+            opened[0].is_first = True
+            yield Server(owner, opened, SessionStepper(watcher, opened), given, database.application)
+        finally:
+            for session in opened:
+                await session.close()
+            await watcher.close()
+            await owner.close()
+
+
+def share_statements() -> AbstractContextManager[object]:
+    """Make each call with the statement that calls share, as if others were waiting, too."""
+    return patch.object(frequent, "SHARED_FROM", 1)
+
+
+_ANY_ISOLATION = """
+CREATE OR REPLACE FUNCTION event_store.check_isolation() RETURNS void LANGUAGE plpgsql AS $$ BEGIN END $$;
+"""
+
+
+After = Callable[[], Awaitable[object]]
+
+
+@dataclass(slots=True)
+class ScheduleRun:
+    """The result of one schedule."""
+
+    scenario: Scenario
+    choices: tuple[int, ...]
+    prescribed: int  # number of choices that the schedule prescribed
+    enabled: list[list[int]]
+    answers: list[Any]
+    blocked: int
+    broken: int  # step that caused a deadlock, or 0; the server then chooses which session to abort
+    steps: list[str]
+
+    @property
+    def name(self) -> str:
+        return "".join(chr(65 + number) for number in self.choices)
+
+
+async def play(
+    server: Server, meeting: Meeting, scenario: Scenario, prefix: tuple[int, ...], *, after: After | None = None
+) -> ScheduleRun:
+    """Run the schedule that begins with `prefix`; after it, each session runs as far as it can. Call `after` after each
+    step.
+    """
+    calls = meeting.calls(scenario)
+    if meeting.ticks:
+        await server.owner.execute(_SET_CLOCK)
+    sessions = [{number: calls[number] for number in numbers} for numbers in meeting.sessions]
+    await server.stepper.begin([_on(server, session, scenario, own) for session, own in enumerate(sessions)])
+    choices: list[int] = []
+    enabled: list[list[int]] = []
+    steps: list[str] = []
+    blocked = broken = 0
+    while ready := server.stepper.list_ready():
+        if prefix[len(choices) : len(choices) + 1] and (broken or prefix[len(choices)] not in ready):
+            assert broken or len(sessions) > 2, f"{meeting.name}: the same choices led to other steps: {steps}"
+            prefix = prefix[: len(choices)]  # two sessions waited for a lock, and the other one got it
+        turn = prefix[len(choices)] if len(choices) < len(prefix) else _next(choices, ready)
+        steps.append(f"{chr(65 + turn)}:{server.sessions[turn].at}")
+        enabled.append(ready)
+        choices.append(turn)
+        waiting = server.stepper.list_waiting()
+        await server.stepper.step(turn)
+        if after is not None:
+            await after()
+        blocked += bool(server.stepper.list_waiting() - waiting)
+        if server.stepper.deadlocked and not broken:
+            broken = len(choices)
+    answers = [answer for session in server.sessions[: len(sessions)] for answer in session.answers]
+    return ScheduleRun(scenario, tuple(choices), len(prefix), enabled, answers, blocked, broken, steps)
+
+
+def _on(server: Server, session: int, scenario: Scenario, calls: dict[int, Any]) -> Calls:
+    """Return functions that make these calls in one store, so that they can share a statement. `calls`: by number."""
+    store = SessionStore(server.sessions[session], f"{scenario.namespace}-{session}", limits=LIMITS, hook=server.hook)
+    return [
+        partial(Gated(server.sessions[session], server.hook).execute, _MOVE_CLOCK, call.ms)
+        if isinstance(call, Tick)
+        else partial(_in_span, number, store.ask, call)
+        for number, call in calls.items()
+    ]
+
+
+async def _in_span(number: int, method: Callable[[Any], Any], call: Any) -> Any:
+    """Run each call in a trace of its own, as the oracle does."""
+    with in_span(number):
+        return await method(call)
+
+
+def _next(choices: list[int], ready: list[int]) -> int:
+    return choices[-1] if choices and choices[-1] in ready else ready[0]
+
+
+async def explore(server: Server, meeting: Meeting, *, most: int = MERGES, switches: int = SWITCHES) -> Found:
+    """Run and check every schedule of the race, those with few switches first."""
+    found = Found(meeting)
+    judged = Judge(meeting)
+    found.orders = len(judged.allowed.serial)
+    await server.owner.execute(_SET_CLOCK)
+    waiting: list[tuple[int, tuple[int, ...]]] = [(0, ())]
+    queued: set[tuple[int, ...]] = set()
+    scenarios: list[Scenario] = []
+    limit = 0
+    batch: list[ScheduleRun] = []
+    while waiting and found.schedules < most and not found.violations:
+        if not scenarios:
+            scenarios = await server.put(meeting, CHUNK if found.schedules else 4)
+        _, prefix = heapq.heappop(waiting)
+        run = await play(server, meeting, scenarios.pop(), prefix)
+        batch.append(run)
+        found.schedules += 1
+        found.blocked += run.blocked
+        if not prefix:
+            limit = switches if _merges(run) > MERGES else 0
+        for branch in branches(run):
+            switched = switches_of(branch, run.enabled)
+            if limit and switched > limit:
+                found.bounded = True
+            elif branch not in queued:
+                queued.add(branch)
+                heapq.heappush(waiting, (switched, branch))
+        if len(batch) == JUDGED:
+            await _judge(server, judged, batch, found)
+            batch.clear()
+    await _judge(server, judged, batch, found)
+    found.bounded |= bool(waiting)
+    if not found.bounded and not found.violations:
+        unseen = set(judged.allowed.serial.values()) - set(found.outcomes)
+        found.violations += [f"no schedule had the outcome of the order {order}" for order in sorted(unseen)]
+    return found
+
+
+def _merges(run: ScheduleRun) -> int:
+    """Return the number of schedules there would be if no session ever waited for another."""
+    return factorial(len(run.choices)) // prod(map(factorial, Counter(run.choices).values()))
+
+
+def branches(run: ScheduleRun) -> Iterator[tuple[int, ...]]:
+    """Yield the schedules that first differ from this one at a later step."""
+    for at in range(run.prescribed, run.broken or len(run.choices)):
+        for other in run.enabled[at]:
+            if other != run.choices[at]:
+                yield (*run.choices[:at], other)
+
+
+def switches_of(choices: tuple[int, ...], enabled: list[list[int]]) -> int:
+    """Return how often the most interrupted session was continued although the previous one could have run on."""
+    switches: Counter[int] = Counter()
+    for at, number in enumerate(choices):
+        if at == 0 or (number != choices[at - 1] and choices[at - 1] in enabled[at]):
+            switches[number] += 1
+    return max(switches.values())
+
+
+class Judge:
+    """The check of a race's outcomes. Equal outcomes are checked once."""
+
+    def __init__(self, meeting: Meeting) -> None:
+        self.meeting = meeting
+        self.allowed: AllowedOutcomes = list_allowed_outcomes(meeting)
+        self._known: dict[str, str | None] = {}
+        self._before = from_memory(build_scenario(meeting.setting, ALIKE).store.rows)
+
+    def why_wrong(self, text: str, tables: Tables) -> str | None:
+        if text not in self._known:
+            self._known[text] = why_broken(self._before, tables) or (
+                None if self.allowed.name_of(text) else f"no serial order has this outcome: {self._difference(text)}"
+            )
+        return self._known[text]
+
+    def _difference(self, text: str) -> str:
+        """Return the fields that differ from the most similar serial order."""
+        words = _words(text)
+        expected = min(map(_words, self.allowed.serial), key=lambda it: len(words ^ it))
+        return f"found {sorted(words - expected)[:6]}, expected {sorted(expected - words)[:6]}"
+
+
+def _words(text: str) -> set[str]:
+    """Return the fields of every row, each with the start of its row."""
+    return {
+        f"{line[:40].split('(')[0]}.. {word}" if number else line[:60]
+        for line in text.splitlines()
+        for number, word in enumerate(line.split(", "))
+    }
+
+
+async def _judge(server: Server, judge: Judge, batch: list[ScheduleRun], found: Found) -> None:
+    tables = await read_tables(server.owner, [run.scenario.namespace for run in batch])
+    for run in batch:
+        name = run.scenario.namespace
+        held = tables[name]
+        text = to_canonical_text(name, held, run.answers, timeless=judge.meeting.ticks)
+        why = _why_broken(run) or judge.why_wrong(text, held)
+        if why:
+            found.violations.append(f"{run.name}: {why}")
+        else:
+            found.outcomes[judge.allowed.name_of(text) or "?"] += 1
+
+
+def _why_broken(run: ScheduleRun) -> str | None:
+    """Return why no race may end like this, whatever the tables hold; None if it may."""
+    if run.broken:
+        return "a deadlock"
+    for number, answer in enumerate(run.answers):
+        if isinstance(answer, BaseException) and not isinstance(answer, LoomError):
+            return f"{chr(65 + number)} broke: {answer!r}"
+    return None

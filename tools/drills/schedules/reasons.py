@@ -1,0 +1,43 @@
+"""Why a pair of calls may never wait, or may have one outcome only. A pair without a reason is reported as a fault."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tools.drills.schedules.offers import UNCOMPARED, calls_of_port
+from tools.drills.schedules.oracle import apart, at_different_heads
+from tools.drills.schedules.plays import Found
+
+READS = frozenset(call.name for call in calls_of_port() if call.reads)
+
+
+def why_never_blocked(pair: tuple[str, str], founds: Sequence[Found]) -> str | None:
+    """Return why none of the pair's schedules had to wait. None: no known reason."""
+    reads = [name for name in pair if name in READS]
+    if reads:
+        return f"{reads[0]} reads one snapshot and locks nothing"
+    if all(apart(found.meeting) for found in founds):
+        if _is_of_no_execution(pair):
+            return "a leader lease, the fleet and an execution share no row"
+        return "the calls lock different heads, because no execution can be the target of both"
+    if all(at_different_heads(found.meeting) for found in founds):
+        return "one call locks the parent's head, the other the child's, and neither writes an edge of the other"
+    if "claim_runnable" in pair:
+        return "claim_runnable skips locked rows and waits only for its own retry"
+    if "renew_batch" in pair:
+        return "renew_batch skips locked rows"
+    return None
+
+
+def _is_of_no_execution(pair: tuple[str, str]) -> bool:
+    return any("leader_lease" in name or name in ("heartbeat", "switch_feature") for name in pair)
+
+
+def why_one_outcome(pair: tuple[str, str], founds: Sequence[Found]) -> str | None:
+    """Return why all of the pair's schedules had the same outcome. None: no known reason."""
+    uncompared = [name for name in pair if name in UNCOMPARED]
+    if uncompared:
+        return f"the response of {uncompared[0]} is not compared: it {UNCOMPARED[uncompared[0]]}"
+    if all(found.orders == 1 for found in founds):
+        return "both orders lead to the same responses and rows"
+    return None

@@ -1,0 +1,273 @@
+"""The situations in which two calls may race: built on the store in memory, then copied into the database."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from loom.ids import GrantSecret, Namespace, Token
+from loom.kernel import calls as c
+from loom.kernel.heads import LeaderLease
+from loom.kernel.limits import Limits
+from loom.kernel.raw_json import RawJson
+from loom.stores.memory import MemoryEventStore
+from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, group, message, timer
+from tools.drills.schedules.tables import Numbers
+
+NOW = 1_700_000_000_000
+"""Timestamp at which the calls of a schedule run; every scenario ends at it."""
+LIMITS = Limits(claims_without_progress=3)
+CANCEL_MS = 5_000
+
+
+class Scenario(StoreHarness):
+    """Executions in one namespace. The same name creates the same executions in every store."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__()
+        self.clock.advance(NOW - 1_000_000 - self.clock.now())
+        self.store = MemoryEventStore(self.clock, limits=LIMITS, rng=Numbers(name))
+        self.namespace = Namespace(name)
+        self.executions: dict[str, ExecutionDriver] = {}
+        self.do(c.AcquireLeadership(name=name, owner="me", term=0, ttl_ms=2_000_000))
+
+    def grant_secret(self) -> GrantSecret:
+        return GrantSecret(f"{super().grant_secret()}-{self.namespace}")
+
+    def start(self, id: str | None = None, *, queue: str | None = "default", **members: Any) -> ExecutionDriver:
+        return super().start(id, queue=queue, **{"namespace": self.namespace} | members)
+
+    def put(self, **executions: ExecutionDriver) -> Scenario:
+        """Add executions by role: `it`, perhaps its `child`, an `other`."""
+        self.executions |= executions
+        return self
+
+    @property
+    def it(self) -> ExecutionDriver:
+        return self.executions["it"]
+
+    @property
+    def leader_lease(self) -> LeaderLease:
+        found: LeaderLease = self.do(c.ReadLeaderLease(name=self.namespace))
+        return found
+
+    def at_last(self) -> Scenario:
+        """Move the clock to the start of the calls. Leases granted in the last minute are still live."""
+        self.clock.advance(NOW - self.clock.now())
+        return self
+
+
+LONG: dict[str, Any] = {"ttl_ms": 20 * LEASE_MS}
+
+
+def _start_owned(scenario: Scenario, id: str = "a", **members: Any) -> ExecutionDriver:
+    return scenario.start(id, **members).claim(**LONG)
+
+
+def no_execution(scenario: Scenario) -> None:
+    """Leave the namespace empty."""
+
+
+def pending_execution(scenario: Scenario) -> None:
+    """Start an execution that nobody has claimed."""
+    scenario.put(it=scenario.start("a"))
+
+
+def two_running_executions(scenario: Scenario) -> None:
+    """Start two executions, each with an owner."""
+    scenario.put(it=_start_owned(scenario), other=_start_owned(scenario, "b"))
+
+
+def two_pending_executions(scenario: Scenario) -> None:
+    """Start two executions that nobody has claimed."""
+    scenario.put(it=scenario.start("a"), other=scenario.start("b"))
+
+
+def two_parked_executions(scenario: Scenario) -> None:
+    """Park two executions, each on a timer that is due and on a message."""
+    two_running_executions(scenario)
+    for execution in scenario.executions.values():
+        execution.park(timer(), message())
+
+
+def two_unread_messages(scenario: Scenario) -> None:
+    """Give two running executions an unread message each."""
+    two_running_executions(scenario)
+    for execution in scenario.executions.values():
+        execution.send(message_id="m", payload=RawJson.of(execution.ref.execution_id))
+
+
+def resumed_execution(scenario: Scenario) -> None:
+    """Park an execution and resume it; it can be claimed."""
+    it = _start_owned(scenario).park(timer())
+    it.resume()
+    scenario.put(it=it)
+
+
+def expired_lease(scenario: Scenario) -> None:
+    """Let the owner's lease expire; nobody has taken over."""
+    scenario.put(it=scenario.start("a").claim(ttl_ms=1_000))
+
+
+def parked_with_live_lease(scenario: Scenario) -> None:
+    """Park on a timer that is due and on a message; the owner's lease is still live."""
+    scenario.put(it=_start_owned(scenario).park(timer(), message()))
+
+
+def parked_with_expired_lease(scenario: Scenario) -> None:
+    """Park on a timer that is due and on a message; the owner's lease expired long ago."""
+    scenario.put(it=scenario.start("a").claim(ttl_ms=1_000).park(timer(), message()))
+
+
+def acquired_park(scenario: Scenario) -> None:
+    """Park an execution; an engine has acquired the park."""
+    it = scenario.start("a").claim(ttl_ms=1_000).park(timer(), message())
+    scenario.put(it=it.acquire(**LONG))
+
+
+def parent_of_two(scenario: Scenario) -> None:
+    """Start a running parent with two running children."""
+    it = _start_owned(scenario)
+    scenario.put(it=it, child=it.start_child("k").claim(**LONG), second=it.start_child("l").claim(**LONG))
+
+
+def child_under_two_keys(scenario: Scenario) -> None:
+    """Start a running parent that holds one running child under two keys, if the port can attach."""
+    it = _start_owned(scenario)
+    kid = it.start_child("k").claim(**LONG)
+    attach = getattr(c, "Attach", None)
+    if attach is not None:
+        target = {"child_key": "also", "child_id": kid.ref.execution_id, "chain": kid.chain}
+        scenario.do(attach(**it.writer, batch_id=scenario.name(), **target))
+    scenario.put(it=it, child=kid)
+
+
+def parked_on_child(scenario: Scenario) -> None:
+    """Park a parent on its running child."""
+    it = _start_owned(scenario)
+    kid = it.start_child("k").claim(**LONG)
+    scenario.put(it=it.park(child("k"), message()), child=kid)
+
+
+def parked_on_any_child(scenario: Scenario) -> None:
+    """Park a parent on either of two children, one of which has ended."""
+    it = _start_owned(scenario)
+    ended = it.start_child("k").claim(**LONG)
+    kid = it.start_child("l").claim(**LONG)
+    it.park(group("k", "l", policy="any"))
+    ended.append("EXECUTION_COMPLETED")
+    scenario.put(it=it, child=kid, ended=ended)
+
+
+def unread_message_and_outcome(scenario: Scenario) -> None:
+    """Give a running execution an unread message and a child's unread outcome."""
+    it = _start_owned(scenario)
+    kid = it.start_child("k").claim(**LONG)
+    kid.append("EXECUTION_COMPLETED")
+    it.send(message_id="m")
+    scenario.put(it=it, ended=kid)
+
+
+def unfenced_execution(scenario: Scenario) -> None:
+    """Start an execution in unfenced mode."""
+    it = scenario.start_unfenced(id="a")
+    it.append("order.placed")
+    scenario.put(it=it)
+
+
+def two_unfenced_executions(scenario: Scenario) -> None:
+    """Start two executions that anybody may write to until somebody claims one."""
+    scenario.put(it=scenario.start_unfenced(id="a"), other=scenario.start_unfenced(id="b"))
+
+
+def expiring_lease(scenario: Scenario) -> None:
+    """Grant a lease that lasts one more second."""
+    scenario.at_last().put(it=scenario.start("a").claim(ttl_ms=1_000))
+
+
+def parked_unfenced_execution(scenario: Scenario) -> None:
+    """Park an execution in unfenced mode."""
+    scenario.put(it=scenario.start_unfenced(id="a").park(timer(), message()))
+
+
+def completed_execution(scenario: Scenario) -> None:
+    """Complete an execution."""
+    it = _start_owned(scenario)
+    it.append("EXECUTION_COMPLETED")
+    scenario.put(it=it)
+
+
+def running_and_completed(scenario: Scenario) -> None:
+    """Start two executions: one runs, the other has completed and may be deleted."""
+    other = _start_owned(scenario, "b")
+    other.append("EXECUTION_COMPLETED")
+    scenario.put(it=_start_owned(scenario), other=other)
+
+
+def pinned_execution(scenario: Scenario) -> None:
+    """Fail an execution and pin it."""
+    it = _start_owned(scenario)
+    it.append("EXECUTION_FAILED")
+    scenario.do(c.SetPin(**it.seen, owner="books", reason="audit"))
+    scenario.put(it=it)
+
+
+def tombstone(scenario: Scenario) -> None:
+    """Delete a completed execution."""
+    it = _start_owned(scenario)
+    it.append("EXECUTION_COMPLETED")
+    it.delete()
+    scenario.put(it=it)
+
+
+def overdue_cancel(scenario: Scenario) -> None:
+    """Request a cancel whose deadline has passed while the owner continues."""
+    it = _start_owned(scenario)
+    it.cancel(deadline_ms=CANCEL_MS)
+    scenario.put(it=it)
+
+
+def unknown_token(scenario: Scenario) -> None:
+    """Give the owner a token that is newer than the store's, as after a restore."""
+    it = _start_owned(scenario)
+    it.credential = it.forge_credential(token=Token(it.head.token + 1))
+    scenario.put(it=it)
+
+
+def overdue_deadline(scenario: Scenario) -> None:
+    """Start an execution whose own deadline has passed."""
+    scenario.put(it=_start_owned(scenario, timeout_ms=1_000))
+
+
+SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
+    no_execution,
+    two_running_executions,
+    parent_of_two,
+    parked_on_any_child,
+    parked_with_live_lease,
+    resumed_execution,
+    expired_lease,
+    pending_execution,
+    acquired_park,
+    unread_message_and_outcome,
+    parked_on_child,
+    child_under_two_keys,
+    unfenced_execution,
+    two_unfenced_executions,
+    parked_unfenced_execution,
+    completed_execution,
+    running_and_completed,
+    pinned_execution,
+    tombstone,
+    overdue_cancel,
+    parked_with_expired_lease,
+    overdue_deadline,
+    unknown_token,
+)
+
+
+def build_scenario(setting: Callable[[Scenario], None], name: str) -> Scenario:
+    """Return the scenario of this name at the start of its calls."""
+    scenario = Scenario(name)
+    setting(scenario)
+    return scenario.at_last()

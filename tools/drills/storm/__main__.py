@@ -1,0 +1,70 @@
+"""`make storm`: run the full stack through random faults and check its clients' histories.
+
+Afterwards a store without one of its guards has a short storm, in which the check must find violations.
+"""
+
+from __future__ import annotations
+
+import sys
+from argparse import ArgumentParser, Namespace
+from random import SystemRandom
+
+from tools.drills.storm.course import storm
+from tools.drills.storm.findings import Findings
+from tools.drills.storm.forms import CONTROL, FORMS
+from tools.drills.storm.reports import list_faults, list_findings, list_violations
+
+TOO_FEW_FAULTS = 2
+SHOWN = 5
+
+
+def main() -> int:
+    """Return 0 if every promise was kept and the broken store was caught, 1 if not, 2 if there were too few faults."""
+    options = _options()
+    if not options.broken:
+        print(f"seed {options.seed}, form {options.form}", flush=True)
+        findings = storm(FORMS[options.form], options.seed, say=_print)
+        _print_findings(findings)
+        if findings.missing:
+            print(f"too few faults happened to prove anything: {'; '.join(findings.missing)}")
+            return TOO_FEW_FAULTS
+        if not findings.holds:
+            return 1
+    print("\nnegative control: a store that doesn't check the grants of writes", flush=True)
+    return _report_control(storm(CONTROL, options.seed, broken=True, say=_print))
+
+
+def _print(text: str) -> None:
+    print(text, flush=True)
+
+
+def _options() -> Namespace:
+    parser = ArgumentParser(
+        prog="storm", description="Run the full stack through random faults, then check its clients' histories."
+    )
+    parser.add_argument(
+        "--seed", type=int, default=SystemRandom().randrange(10**6), help="repeat the storm of this seed"
+    )
+    parser.add_argument("--form", choices=sorted(FORMS), default="long", help="length of the storm (default: long)")
+    parser.add_argument("--broken", action="store_true", help="run only the negative control")
+    return parser.parse_args()
+
+
+def _print_findings(findings: Findings) -> None:
+    for line in (*list_faults(findings), *list_findings(findings), *list_violations(findings, SHOWN)):
+        print(line)
+
+
+def _report_control(findings: Findings) -> int:
+    _print_findings(findings)
+    noticed = len(findings.violations)
+    print(
+        f"negative control: the check detected the fault, with {noticed} violations"
+        if noticed
+        else "NEGATIVE CONTROL FAILED: the check didn't detect the fault"
+    )
+    return 0 if noticed else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,173 @@
+"""The course of a storm: everything runs while processes are killed and suspended, then the result is checked."""
+
+from __future__ import annotations
+
+import asyncio
+import shutil
+import tempfile
+import time
+from collections.abc import AsyncIterator, Callable
+from contextlib import suppress
+from pathlib import Path
+from random import Random
+
+from loom_servicekit.postgres import FAULTS
+from tests.fixtures.replicas import Process
+from tests.fixtures.stack import Stack, running_stack
+from tests.fixtures.sweeping import count_found_by_sweeps
+from tools.drills.storm.checker import check
+from tools.drills.storm.faults import REPLICAS, faults_of
+from tools.drills.storm.findings import Findings
+from tools.drills.storm.forms import Form
+from tools.drills.storm.gauges import Gauges
+from tools.drills.storm.history import read_histories
+from tools.drills.storm.injector import FaultInjector
+from tools.drills.storm.load import Load
+from tools.drills.storm.mutants import without_guard
+from tools.drills.storm.quorum import Progress, list_missing
+from tools.drills.storm.replicas import WorkerReplica
+
+KAFKA_SESSION_MS = "6000"
+REPORT_EVERY_S = 30
+READY_S = 10.0
+"""Time that a service has to become ready once all faults are over."""
+
+
+def storm(form: Form, seed: int, *, broken: bool = False, say: Callable[[str], None]) -> Findings:
+    """Run a storm on a stack of its own. `broken`: the store lacks a guard.
+
+    The stack's folder is kept if anything is wrong.
+    """
+    folder = Path(tempfile.mkdtemp(prefix="loom-storm-"))
+    environ = {"LOOM_KAFKA_SESSION_MS": KAFKA_SESSION_MS}
+    with running_stack(replicas=REPLICAS, environ=environ, folder=folder) as stack:
+        findings = asyncio.run(_storm(stack, form, seed, broken, say))
+    if findings.holds or broken:
+        shutil.rmtree(folder)
+    else:
+        say(f"logs and histories are kept in {folder}")
+    return findings
+
+
+async def _storm(stack: Stack, form: Form, seed: int, broken: bool, say: Callable[[str], None]) -> Findings:
+    if broken:
+        await stack.postgres.execute(without_guard(), stack.database)
+    return await Storm(stack, form, seed, say).run()
+
+
+class Storm:
+    """The course of one storm on a running stack."""
+
+    def __init__(self, stack: Stack, form: Form, seed: int, say: Callable[[str], None]) -> None:
+        self._stack = stack
+        self._form = form
+        self._seed = seed
+        self._say = say
+        self._histories = stack.folder / "histories"
+        self._histories.mkdir()
+        self._over = asyncio.Event()
+        self._progress = Progress()
+        self._gauges = Gauges(stack)
+        self._load = Load(stack.url, self._gauges, self._histories / "client.jsonl", Random(f"{seed} load"))
+        self._workers = {f"worker-{number}": self._worker(f"worker-{number}") for number in range(1, REPLICAS + 1)}
+        everybody: dict[str, Process] = {**stack.replicas, **self._workers}
+        self._injector = FaultInjector(stack, everybody, self._progress, self._over)
+        self._began = time.monotonic()
+
+    def _worker(self, name: str) -> WorkerReplica:
+        return WorkerReplica(
+            name=name,
+            log=self._stack.folder / f"{name}.log",
+            histories=self._histories,
+            store_url=self._stack.url,
+            lease_ms=self._form.lease_ms,
+        )
+
+    async def run(self) -> Findings:
+        """Run the whole storm and return its findings."""
+        for worker in self._workers.values():
+            worker.start()
+        try:
+            await self._run_faults()
+            missing = tuple(list_missing(self._form.quorum, self._progress))
+            self._say(f"{self._age():5.0f} s  all faults are over, {self._load.started} parents were started")
+            await self._await_end()
+        finally:
+            for worker in self._workers.values():
+                await asyncio.to_thread(worker.kill)
+        return await self._collect(missing)
+
+    def _age(self) -> float:
+        return time.monotonic() - self._began
+
+    async def _run_faults(self) -> None:
+        every_s = 0.8 * self._form.length_s / self._form.quorum.parents
+        async with asyncio.TaskGroup() as tasks:
+            for lane in self._form.lanes:
+                tasks.create_task(self._injector.do_all(faults_of(self._seed, lane, self._form.length_s)))
+            tasks.create_task(self._load.run(every_s, self._over))
+            await self._watch()
+            self._over.set()
+
+    async def _watch(self) -> None:
+        """Wait until enough has happened, or the time limit is reached."""
+        reported_s = 0.0
+        while self._age() < self._form.limit_s:
+            await asyncio.sleep(1)
+            await self._check_stack()
+            missing = "; ".join(list_missing(self._form.quorum, self._progress))
+            if self._age() - reported_s > REPORT_EVERY_S:
+                reported_s = self._age()
+                seen = f"{self._progress}, unfinished parents {self._gauges.unfinished}"
+                self._say(f"{reported_s:5.0f} s  {seen}; missing: {missing or 'nothing'}")
+            if not missing and self._age() >= self._form.length_s:
+                return
+
+    async def _check_stack(self) -> None:
+        """Read the gauges, restart dead processes and resume blocked executions. During an outage nothing is read."""
+        self._injector.restart_dead()
+        with suppress(*FAULTS):
+            await self._gauges.read()
+            await self._load.resume_blocked()
+        self._progress.started = self._load.started
+        self._progress.takeovers = self._gauges.takeovers
+        self._progress.refusals = sum((self._gauges.refusals or {}).values())
+
+    async def _await_end(self) -> None:
+        """Wait until every parent has ended, at most as long as the form allows."""
+        until = self._age() + self._form.calm_s
+        self._gauges.unfinished = self._load.started
+        while self._gauges.unfinished and self._age() < until:
+            await asyncio.sleep(0.5)
+            await self._check_stack()
+
+    async def _collect(self, missing: tuple[str, ...]) -> Findings:
+        seconds = self._age()
+        operations = read_histories(self._histories.glob("*.jsonl"))
+        tables = await self._gauges.read_tables()
+        return Findings(
+            form=self._form,
+            seed=self._seed,
+            seconds=seconds,
+            progress=self._progress,
+            missing=missing,
+            refusals=self._gauges.refusals or {},
+            swept=count_found_by_sweeps(self._stack),
+            reopened=self._load.reopened,
+            fell=tuple(self._injector.fell),
+            unready=tuple([reason async for reason in self._list_unready()]),
+            operations=operations,
+            tables=tables,
+            violations=await asyncio.to_thread(check, operations, tables),
+        )
+
+    async def _list_unready(self) -> AsyncIterator[str]:
+        """Yield the services that are not ready although all faults are over, with the reason."""
+        until = self._age() + READY_S
+        for replica in self._stack.replicas.values():
+            status, reason = await asyncio.to_thread(replica.ask, "/healthz/ready")
+            while status != 200 and self._age() < until:
+                await asyncio.sleep(0.2)
+                status, reason = await asyncio.to_thread(replica.ask, "/healthz/ready")
+            if status != 200:
+                yield f"{replica.name}: {status} {reason}"

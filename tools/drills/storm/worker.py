@@ -1,0 +1,34 @@
+"""A worker process of a storm: `python -m storm.worker URL FILE LEASE_MS`. The file is its history."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import sys
+from pathlib import Path
+
+import loom
+from loom.client.event_store import HttpEventStore
+from tools.drills.storm.history import Record, RecordingStore
+from tools.drills.storm.workflows import WORKFLOWS
+
+CONCURRENCY = 8
+POLL_WAIT_MS = 2_000
+
+
+async def work(url: str, history: Path, lease_ms: int) -> None:
+    """Run a worker until it is stopped or killed."""
+    store = RecordingStore(HttpEventStore(url), Record(history))
+    worker = loom.Worker(
+        store,
+        WORKFLOWS,
+        ttl_ms=lease_ms,
+        concurrency=CONCURRENCY,
+        poll_wait_ms=POLL_WAIT_MS,
+    )
+    await worker.run(owns_process=True)
+
+
+if __name__ == "__main__":
+    logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(levelname)s %(name)s %(message)s")
+    asyncio.run(work(sys.argv[1], Path(sys.argv[2]), int(sys.argv[3])))

@@ -1,0 +1,236 @@
+"""One rolling upgrade under load. Workers and services of each version use the event store of the other one."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from random import Random
+
+from tests.fixtures.replicas import ROLES, Process
+from tests.fixtures.stack import Stack, migrate, running_stack
+from tools.drills.storm.checker import Violation, check
+from tools.drills.storm.findings import list_finished
+from tools.drills.storm.gauges import Gauges
+from tools.drills.storm.history import Operation, read_histories
+from tools.drills.storm.load import Load
+from tools.drills.storm.replicas import WorkerReplica
+from tools.drills.storm.workflows import parent
+from tools.drills.upgrade.releases import Release
+
+LEASE_MS = 120_000  # long enough that there are no takeovers, even on a slow machine
+EVERY_S = 1.0
+IN_FLIGHT = 6  # parents with five children each
+FINISHED = 4
+"""Number of parents that must end in each phase before the next one begins."""
+WRITES = 50
+"""Minimum of writes that each version must make to the other version's event store."""
+CLAIMS = '_N + "/claims"'
+"""The path for claims, as the table of paths spells it."""
+PHASE_S = 300.0
+"""The longest that a phase may take."""
+LOOK_S = 0.5
+
+EXPECTED = frozenset({"lease-held", "not-yet"})
+"""Refusals after which the client retries by design."""
+TOO_LATE = frozenset({"illegal-transition", "stale"})
+"""Refusals of renewals whose execution parked or ended meanwhile, so that there is nothing to renew."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Findings:
+    """The result of an upgrade.
+
+    `old`: writes of the earlier worker that this version's event store acknowledged; `new`: the reverse. `failed`:
+    refusals, unfinished parents, and errors in logs. `lost`: differences between acknowledged writes and the store.
+    `noticed`: an earlier worker with another API path did fail.
+    """
+
+    old: int
+    new: int
+    failed: tuple[str, ...]
+    lost: tuple[Violation, ...]
+    noticed: bool
+
+    @property
+    def holds(self) -> bool:
+        return bool(self.old and self.new) and not self.failed and not self.lost and self.noticed
+
+    def __str__(self) -> str:
+        crossed = f"writes to the other version: old {self.old} · new {self.new}"
+        return f"{crossed} · failed {len(self.failed)} · lost {len(self.lost)}"
+
+
+def upgrade(release: Release, folder: Path, say: Callable[[str], None]) -> Findings:
+    """Run the course on a stack of its own, whose logs and histories are in `folder`."""
+    environ = {"PYTHONPATH": release.python_path, "LOOM_LOG": "text"}
+    with running_stack(replicas=2, environ=environ, folder=folder, start=False) as stack:
+        course = Upgrade(stack, release, say)
+        try:
+            return asyncio.run(course.run())
+        finally:
+            course.kill_workers()
+
+
+class Upgrade:
+    """The upgrade of a stack that is not started yet. The first replica of each service runs the earlier release, the
+    second one this version.
+    """
+
+    def __init__(self, stack: Stack, release: Release, say: Callable[[str], None]) -> None:
+        self._stack = stack
+        self._release = release
+        self._say = say
+        self._histories = stack.folder / "histories"
+        self._histories.mkdir()
+        self._gauges = Gauges(stack)
+        self._load = Load(stack.url, self._gauges, self._histories / "client.jsonl", Random(7), in_flight_max=IN_FLIGHT)
+        self._over = asyncio.Event()
+        self._old = self._worker("old", python_path=release.python_path, module="storm.worker")
+        self._new = self._worker("new")
+        self._crossed = {"old": range(0), "new": range(0)}  # when the event store was of the other version
+        for replica in stack.replicas.values():
+            if replica.name.endswith("-2"):
+                replica.environ = {name: value for name, value in replica.environ.items() if name != "PYTHONPATH"}
+
+    def _worker(self, name: str, **program: str) -> WorkerReplica:
+        return WorkerReplica(
+            name=name,
+            log=self._stack.folder / f"worker-{name}.log",
+            histories=self._histories,
+            store_url=self._stack.url,
+            lease_ms=LEASE_MS,
+            **program,
+        )
+
+    async def run(self) -> Findings:
+        """Upgrade under load, compare acknowledged writes with the store, then break the API."""
+        await self._finish_all()
+        await asyncio.to_thread(self.kill_workers)
+        operations, tables = read_histories(self._histories.glob("*.jsonl")), await self._gauges.read_tables()
+        parents = {head.execution_id for head in tables.heads.values() if head.workflow == parent.name}
+        return Findings(
+            old=self._count_crossed(operations, "old"),
+            new=self._count_crossed(operations, "new"),
+            failed=(
+                *(f"{one.client}: {one.method} was refused as {one.reason}" for one in operations if is_refused(one)),
+                *(f"{id} did not finish" for id in sorted(parents - list_finished(tables))),
+                *list_faults(self._stack.folder),
+            ),
+            lost=tuple(await asyncio.to_thread(check, operations, tables)),
+            noticed=await self._is_noticed(),
+        )
+
+    async def _is_noticed(self) -> bool:
+        """Negative control: does a worker fail whose path for claims was renamed?"""
+        self._say("negative control: a worker of the earlier version that uses another API path for claims")
+        self._release.rename(CLAIMS, '"/v0/namespaces/{namespace}/claims"')
+        self._old.start()
+        history = self._histories / f"old-{self._old.starts}.jsonl"
+        try:
+            await self._await(lambda: history.exists() and any(map(is_refused, read_histories([history]))))
+        except TimeoutError:
+            return False
+        return True
+
+    async def _finish_all(self) -> None:
+        """Run the upgrade, and wait until every parent has ended."""
+        async with asyncio.TaskGroup() as tasks:
+            watching = tasks.create_task(self._watch())
+            load = tasks.create_task(self._load.run(EVERY_S, self._over))
+            try:
+                await self._go_through()
+                self._over.set()
+                await load
+                await self._await(lambda: self._finished == self._load.started)
+            except TimeoutError:
+                self._say(f"too few parents finished within {PHASE_S:g} s")
+                load.cancel()
+            watching.cancel()
+
+    async def _go_through(self) -> None:
+        """Let some parents finish in each phase, including those that began in the phase before."""
+        old_store, *old_services = [self._stack[f"{role}-1"] for role in ROLES]
+        new_store, *new_services = [self._stack[f"{role}-2"] for role in ROLES]
+
+        await self._start(old_store, *old_services, self._old)
+        await self._see_finished("running only the earlier version")
+
+        await asyncio.to_thread(migrate, self._stack.owner_url, {})
+        await self._start(*new_services, self._new)
+        await self._see_crossed("new", "running both versions on the earlier event store")
+
+        await self._start(new_store)
+        await self._stop(old_store)
+        await self._see_crossed("old", "running both versions on the new event store")
+
+        await self._stop(*old_services, self._old)
+        await self._see_finished("running only the new version")
+
+    async def _start(self, *processes: Process) -> None:
+        for process in processes:
+            process.start()
+        await asyncio.to_thread(self._stack.await_ready)
+
+    async def _stop(self, *processes: Process) -> None:
+        """Stop them all at once. Raises NoReplica if one does not end in time."""
+        await asyncio.gather(*(asyncio.to_thread(process.stop) for process in processes))
+
+    async def _see_crossed(self, worker: str, phase: str) -> None:
+        """Also wait until the other version's event store has acknowledged enough writes of the worker."""
+        since, history = time.monotonic_ns(), self._histories / f"{worker}-1.jsonl"
+        written = count_acknowledged(history) + WRITES
+        await self._see_finished(phase)
+        await self._await(lambda: count_acknowledged(history) >= written)
+        self._crossed[worker] = range(since, time.monotonic_ns())
+
+    async def _see_finished(self, phase: str) -> None:
+        self._say(phase)
+        finished = self._finished + FINISHED
+        await self._await(lambda: self._finished >= finished)
+
+    async def _await(self, holds: Callable[[], bool]) -> None:
+        async with asyncio.timeout(PHASE_S):
+            while not holds():  # noqa: ASYNC110 - other processes decide
+                await asyncio.sleep(LOOK_S)
+
+    @property
+    def _finished(self) -> int:
+        return self._load.started - self._gauges.unfinished
+
+    async def _watch(self) -> None:
+        while True:
+            await self._gauges.read()
+            await asyncio.sleep(LOOK_S)
+
+    def kill_workers(self) -> None:
+        """Kill both workers, so that nobody writes any more."""
+        self._old.kill()
+        self._new.kill()
+
+    def _count_crossed(self, operations: Sequence[Operation], worker: str) -> int:
+        own = [one for one in operations if one.client.startswith(worker) and one.end == "ok"]
+        return sum(one.ended_at in self._crossed[worker] for one in own)
+
+
+def count_acknowledged(history: Path) -> int:
+    """Count the writes that were acknowledged to a client so far."""
+    return history.read_text().count('"end": "ok"') if history.exists() else 0
+
+
+def is_refused(operation: Operation) -> bool:
+    """Was a call refused for good that should have succeeded? Contended calls are retried."""
+    expected = EXPECTED | TOO_LATE if operation.method == "renew" else EXPECTED
+    return operation.end == "fail" and operation.reason not in expected
+
+
+def list_faults(folder: Path) -> Iterator[str]:
+    """Yield errors of Loom in the logs of services and workers. Errors of Kafka's client are left out, since it
+    retries.
+    """
+    for log in sorted(folder.glob("*.log")):
+        for line in log.read_text("utf-8", "replace").splitlines():
+            if " ERROR loom" in line or line.startswith("Traceback"):
+                yield f"{log.stem}: {line}"
