@@ -9,7 +9,7 @@ ITEMS = [
 
 def test_cases_are_counted_by_implementation() -> None:
     """The summary counts the passed cases of each implementation and ignores other tests."""
-    counts = count_cases([*ITEMS, "tests/repo/test_text.py::test_the_contract_holds"])
+    counts = count_cases([*ITEMS, "tests/repo/test_locks.py::test_the_contract_holds"])
 
     assert closing_line(counts) == "cases: " + " · ".join(f"{store} 2" for store in STORES)
     assert list_short(counts) == []

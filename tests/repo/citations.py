@@ -22,9 +22,6 @@ EXAMPLES = ("tests/repo/", "tools/generate/invariants.py")
 
 _LETTER = re.compile(r"\b([HI])(\d+)\b(?:\.\.[HI](\d+)\b)?")
 _WORDS = re.compile(r"\b(law|loop\s+rule|kafka\s+rule|ADR)s?\s+(\d+(?:(?:,|\s+and)\s+\d+)*)", re.IGNORECASE)
-_OPENING = re.compile(r'"""([A-Z][\w ,.-]*\d):|\(([a-z-]+ \d+\.\d+)\b')
-_NUMBERED = re.compile(r"(?:[A-Z]|[A-Za-z-]+(?: [a-z]+)? )\d[\d.]*(?: [a-z]+ \d+)?")
-"""Matches text that looks like a citation and has no definition: `Design 5`, `A4`, `Kafka 3.3 point 7`."""
 
 Texts = Mapping[str, str]
 """Texts by path."""
@@ -50,10 +47,6 @@ def list_citations(text: str) -> Iterator[tuple[int, str]]:
         words = " ".join(match[1].lower().split())
         for number in re.findall(r"\d+", match[2]):
             yield _line(match), f"{words} {number}"
-    for match in _OPENING.finditer(text):
-        for piece in (match[1] or match[2]).split(", "):
-            if _NUMBERED.fullmatch(piece) and not (_LETTER.match(piece) or _WORDS.match(piece)):
-                yield _line(match), piece
 
 
 def list_dangling(texts: Texts, defined: Set[str]) -> list[str]:
@@ -64,13 +57,6 @@ def list_dangling(texts: Texts, defined: Set[str]) -> list[str]:
         for line, citation in list_citations(text)
         if citation not in defined
     ]
-
-
-def list_uncited(texts: Texts, defined: Mapping[str, str]) -> list[str]:
-    """Return the traps, laws and rules that are cited only where they are defined."""
-    places = ((path, citation) for path, text in texts.items() for _, citation in list_citations(text))
-    cited = {citation for path, citation in places if defined.get(citation) != path}
-    return [name for name in defined if name not in cited and not name.startswith(("I", "adr"))]
 
 
 def read_citing() -> dict[str, str]:

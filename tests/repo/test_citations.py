@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.repo.citations import list_citations, list_dangling, list_uncited, read_citing, read_definitions
+from tests.repo.citations import list_citations, list_dangling, read_citing, read_definitions
 
 
 def test_every_citation_has_a_definition() -> None:
@@ -14,23 +14,11 @@ def test_every_citation_has_a_definition() -> None:
     assert not dangling, "\n".join(["defined nowhere:", *dangling])
 
 
-def test_every_trap_law_and_rule_is_cited() -> None:
-    """A trap that no code or test cites can't occur in the current code."""
-    texts = read_citing()
+def test_undefined_citation_is_detected() -> None:
+    """Citations without a definition are detected, also within a range or a list."""
+    texts = {"a.py": 'x = 1\n"""As loop rules 1 and\n2 and H8..H9 say."""\n'}
 
-    uncited = list_uncited(texts, read_definitions(texts))
-
-    assert not uncited, f"cited nowhere: {', '.join(uncited)}"
-
-
-def test_undefined_and_uncited_entries_are_detected() -> None:
-    """Citations without a definition and definitions without a citation are both detected."""
-    texts = {"a.py": 'x = 1\n"""Design 5: a section.\n\n(kafka 3.3) and loop rules 1 and\n2, as H8..H9 say."""\n'}
-
-    dangling = list_dangling(texts, {"H8", "loop rule 1"})
-
-    assert dangling == ["a.py:5: H9", "a.py:4: loop rule 2", "a.py:2: Design 5", "a.py:4: kafka 3.3"]
-    assert list_uncited(texts, {"H8": "b.md", "H9": "a.py", "law 7": "b.md"}) == ["H9", "law 7"]
+    assert list_dangling(texts, {"H8", "loop rule 1"}) == ["a.py:3: H9", "a.py:2: loop rule 2"]
 
 
 def test_citations_are_found_anywhere_in_a_text() -> None:

@@ -23,7 +23,7 @@ def _list_names(tree: ast.AST) -> Iterator[tuple[str, int]]:
 
 def test_no_test_is_disabled() -> None:
     """Every test runs and must pass. Fix or remove a failing one."""
-    tests = [(path, text) for path, text in read_texts(".py") if path.startswith("tests/")]
+    tests = [(path, text) for path, text in read_texts(".py") if path.startswith(("tests/", "tools/"))]
 
     assert tests
     assert {path: lines for path, text in tests if (lines := list_evasions(text))} == {}
