@@ -53,16 +53,23 @@ IMAGES = $(BIN)/python -m tools.images
 TEST_WORKERS ?= 2
 ARGS         ?=
 
+# Run the tests in these paths, unless ARGS names others.
+pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
+
+# The targets of `make test-long`, beside short forms of `schedules` and `bench`.
+LONG := chart test-brokers test-dumps agents laws conformance access boot-storm failover frozen killpoints neighbours \
+        upgrade fuzz soak storm
+
 # The stack of the demo: one process on sqlite or postgres, or full, which has all services as in `make up`.
 STACK         ?= sqlite
 
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-long test-brokers test-dumps laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-brokers test-dumps laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test test-dumps up upgrade \
+bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test test-dumps test-system up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -116,30 +123,36 @@ check: $(STAMP) ## Check lint rules, format, types, imports and the repository's
 	$(BIN)/mypy --platform=darwin --cache-dir=.mypy_cache/darwin shared services
 	$(BIN)/basedpyright --project .
 	$(BIN)/lint-imports
-	$(BIN)/pytest -q tests/repo
+	$(BIN)/pytest -q -o testpaths="tests/repo"
 
-test: $(STAMP) ## Run the tests, except those of the Helm charts
+test: $(STAMP) ## Run the quick tests: unit, integration and conformance
+	$(KAFKA)
+	$(call pytest,tests/unit tests/integration tests/conformance)
+
+test-system: $(STAMP) ## Run the tests that start Loom's processes or a browser, and those of earlier releases
 	$(PGBOUNCER)
 	$(CHROMIUM)
 	$(KAFKA)
-	$(BIN)/pytest -n $(TEST_WORKERS) $(or $(ARGS),tests --ignore=tests/long)
+	$(call pytest,tests/system tests/compatibility)
 
-test-long: ## Run the long tests that CI leaves out: chart, access, fuzz, upgrade, test-brokers and test-dumps
-	@$(MAKE) --no-print-directory chart access fuzz upgrade test-brokers test-dumps
+test-long: ## Run all long proofs, which take hours
+	@$(MAKE) --no-print-directory --keep-going $(LONG)
+	@$(MAKE) --no-print-directory schedules ARGS="--most 30"
+	@$(MAKE) --no-print-directory bench ARGS="--short --rounds 9"
 
 test-brokers: $(STAMP) ## Run the tests that need three Kafka brokers
 	$(KAFKA)
-	$(BIN)/pytest -n0 tests/long/test_three_brokers.py $(ARGS)
+	$(call pytest,tests/long/test_three_brokers.py) -n0
 
 test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
-	LOOM_TEST_ALL_DUMPS=1 $(BIN)/pytest -n $(TEST_WORKERS) tests/compatibility/test_upgraded.py $(ARGS)
+	LOOM_TEST_ALL_DUMPS=1 $(call pytest,tests/compatibility/test_upgraded.py)
 
 laws: $(STAMP) ## Crash and replay 500 random workflows; ARGS="-k crash" checks one of the laws
-	LOOM_TEST_PROGRAMS=500 $(BIN)/pytest -p no:logging -n $(TEST_WORKERS) tests/system/sdk/test_replay_laws.py $(ARGS)
+	LOOM_TEST_PROGRAMS=500 $(call pytest,tests/system/sdk/test_replay_laws.py) -p no:logging --timeout 7200
 
 agents: $(STAMP) ## Run agents of all frameworks in workflows, and replay them under ten hash seeds
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-agents.txt
-	$(BIN)/pytest -n0 tests/long/test_frameworks.py $(ARGS)
+	$(call pytest,tests/long/test_frameworks.py) -n0 --timeout 1800
 
 up: $(STAMP) ## Start Postgres, Kafka and two replicas of each service on this machine, without Docker
 	$(KAFKA)
@@ -184,7 +197,7 @@ dist: $(STAMP) ## Build the Python package in dist/, and run the README's first 
 chart: $(STAMP) ## Check the Helm charts for every supported version of Kubernetes
 	$(HELM)
 	@$(GO_PROGRAMS) build kubeconform promtool
-	$(BIN)/pytest -n $(TEST_WORKERS) tests/long/chart
+	$(call pytest,tests/long/chart)
 
 chart-docs: $(STAMP) ## Write the schemas and READMEs of the Helm charts from their values
 	@$(BIN)/python -m tools.generate.chart_docs

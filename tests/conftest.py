@@ -47,7 +47,7 @@ def pytest_collection_finish() -> None:
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
-    """Fail the run if an implementation passed fewer conformance cases than the memory store."""
+    """Fail the run if an implementation passed fewer conformance cases than another one."""
     if session.exitstatus == 0 and list_short(_counts(session.config)):
         session.exitstatus = 1
 

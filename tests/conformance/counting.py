@@ -17,12 +17,12 @@ def count_cases(passed: Iterable[str]) -> Counter[str]:
 
 
 def list_short(counts: Counter[str]) -> list[str]:
-    """Return the implementations that ran and passed fewer cases than the memory store."""
-    return [store for store in STORES if 0 < counts[store] < counts["memory"]]
+    """Return the implementations that ran and passed fewer cases than another one."""
+    return [store for store in STORES if 0 < counts[store] < max(counts.values())]
 
 
 def closing_line(counts: Counter[str]) -> str:
-    """Return the summary line: `cases: memory 879 · sqlite 879 · …`, and who passed fewer than memory."""
+    """Return the summary line: `cases: memory 879 · sqlite 879 · …`, and who passed fewer than another one."""
     line = "cases: " + " · ".join(f"{store} {counts[store]}" for store in STORES if counts[store])
     short = list_short(counts)
-    return f"{line}; fewer than memory: {', '.join(short)}" if short else line
+    return f"{line}; too few: {', '.join(short)}" if short else line

@@ -16,8 +16,8 @@ def test_cases_are_counted_by_implementation() -> None:
 
 
 def test_implementation_with_fewer_cases_is_reported() -> None:
-    """An implementation that passed fewer cases than memory is reported. One that didn't run is not."""
+    """An implementation that passed fewer cases than another is reported. One that didn't run is not."""
     counts = count_cases(ITEMS[:3] + ITEMS[4:6])
 
     assert list_short(counts) == ["sqlite"]
-    assert closing_line(counts).endswith("; fewer than memory: sqlite")
+    assert closing_line(counts).endswith("; too few: sqlite")

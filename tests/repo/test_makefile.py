@@ -56,7 +56,7 @@ def list_targets_ignoring_arguments(document: str, makefile: str) -> list[str]:
     """Return the targets that are documented with ARGS, one per line, and whose recipe doesn't use them."""
     documented = {name for line in document.splitlines() if "ARGS=" in line for name in TARGET_AT_START.findall(line)}
     recipes = dict(RECIPE.findall(makefile))
-    return sorted(name for name in documented if "$(ARGS)" not in recipes[name])
+    return sorted(name for name in documented if not re.search(r"\$\((ARGS|call pytest)\b", recipes[name]))
 
 
 def test_documented_arguments_reach_their_make_target() -> None:

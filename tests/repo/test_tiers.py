@@ -1,0 +1,40 @@
+"""Each test file belongs to exactly one of the targets that run tests."""
+
+import re
+import subprocess
+from pathlib import PurePosixPath
+
+from tests.fixtures.paths import ROOT
+from tests.repo.tree import list_files
+
+TARGETS = ("check", "test", "test-system", "test-long")
+RUN = re.compile(r'^\S*pytest .*testpaths="([^"]+)"', re.MULTILINE)
+"""A run of pytest. One that begins with a variable repeats tests of another target on more examples: not counted."""
+
+
+def read_paths(target):
+    """Return the files and folders whose tests a target runs."""
+    dry_run = ["make", "--dry-run", target, "ARGS="]
+    commands = subprocess.run(dry_run, cwd=ROOT, check=True, capture_output=True, text=True).stdout
+    return [path for paths in RUN.findall(commands) for path in paths.split()]
+
+
+def find_misplaced(files, paths):
+    """Return the test files that are run never or twice, with the paths that contain them."""
+    tests = [file for file in map(PurePosixPath, files) if file.match("test_*.py")]
+    found = {str(file): [path for path in paths if file.is_relative_to(path)] for file in tests}
+    return {file: containing for file, containing in found.items() if len(containing) != 1}
+
+
+def test_each_test_file_belongs_to_exactly_one_target():
+    """A test that no target runs proves nothing."""
+    assert find_misplaced(list_files(), [path for target in TARGETS for path in read_paths(target)]) == {}
+
+
+def test_misplaced_test_file_is_detected():
+    """A file outside every tier is detected, and so is one that two targets run."""
+    files = ["tests/a/test_once.py", "tests/b/test_twice.py", "tests/ab/test_never.py", "tests/ab/helper.py"]
+
+    misplaced = find_misplaced(files, ["tests/a", "tests/b", "tests/b"])
+
+    assert misplaced == {"tests/b/test_twice.py": ["tests/b", "tests/b"], "tests/ab/test_never.py": []}
