@@ -10,6 +10,7 @@ import pytest
 
 from tests.conformance.counting import closing_line, count_cases, list_short
 from tests.fixtures.cli.shell import Shell
+from tests.fixtures.event_stores import with_template
 from tests.fixtures.kafka import Kafka, running_kafka, started_kafka
 from tests.fixtures.postgres import Postgres, running_postgres
 
@@ -17,7 +18,7 @@ from tests.fixtures.postgres import Postgres, running_postgres
 @pytest.fixture(scope="session")
 def postgres() -> Iterator[Postgres]:
     """Run one server for the session. Tests create databases of their own in it."""
-    with running_postgres() as server:
+    with running_postgres() as bare, with_template(bare) as server:
         yield server
 
 

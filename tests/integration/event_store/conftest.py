@@ -8,13 +8,17 @@ from pathlib import Path
 import pytest
 
 from loom_conformance import Subject
-from tests.fixtures.stores import memory, postgres, sqlite
+from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.stores import STORES, on_postgres
 
-BODIES = {"memory": memory, "sqlite": sqlite, "postgres": postgres}
 
-
-@pytest.fixture(params=BODIES)
+@pytest.fixture(params=["memory", "sqlite", "postgres"])
 async def subject(request: pytest.FixtureRequest, tmp_path: Path) -> AsyncIterator[Subject]:
-    """Create each kind of store in turn."""
-    async with BODIES[request.param](tmp_path) as subject:
-        yield subject
+    """Create each kind of store in turn. Those on Postgres share the session's server."""
+    if request.param == "postgres":
+        server = request.getfixturevalue("postgres")
+        async with migrated_database(server) as database, on_postgres("postgres", database) as subject:
+            yield subject
+    else:
+        async with STORES[request.param](tmp_path) as subject:
+            yield subject

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -18,7 +17,6 @@ from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, group
 from tests.fixtures.stores import memory_subject
-from tests.integration.event_store.conftest import BODIES
 from tests.integration.event_store.families import EVENTS, Family, LostWakeUp, MemorySweeper, SqlSweeper, explore
 
 PAGE = 5
@@ -89,15 +87,14 @@ async def test_no_order_of_events_loses_a_wake_up() -> None:
     assert {event for way in driver for event in way} == set(EVENTS)
 
 
-@pytest.mark.parametrize("name", ["sqlite", "postgres"])
-async def test_no_order_of_events_loses_a_wake_up_in_a_database(name: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("subject", ["sqlite", "postgres"], indirect=True)
+async def test_no_order_of_events_loses_a_wake_up_in_a_database(subject: Subject) -> None:
     """The same events are possible at the same times, and a sweep always finds a parent that can continue."""
     driver = await explore(begin_in_memory, FEWER_PARKS)
 
-    async with BODIES[name](tmp_path) as subject:
-        for way in driver:
-            family = await Family(subject, SqlSweeper(subject.store)).begin()  # type: ignore[arg-type]
-            assert [event for event in way if not await family.play(event)] == []
+    for way in driver:
+        family = await Family(subject, SqlSweeper(subject.store)).begin()
+        assert [event for event in way if not await family.play(event)] == []
 
 
 class MarksUnderAnyPark(MemorySweeper):
