@@ -276,7 +276,7 @@ openapi: $(STAMP) ## Write docs/openapi.json and the tables of docs/protocol.md
 	@$(BIN)/python -m loom_event_store.protocol docs/protocol.md
 
 asyncapi: $(STAMP) ## Write docs/asyncapi.yaml
-	@$(BIN)/python -m loom_servicekit.asyncapi > docs/asyncapi.yaml.new
+	@$(BIN)/python -m loom_servicekit.bus.asyncapi > docs/asyncapi.yaml.new
 	@mv docs/asyncapi.yaml.new docs/asyncapi.yaml
 
 clean: ## Remove .venv and the caches

@@ -23,7 +23,7 @@ from loom.stores.memory import MemoryEventStore
 from loom_event_store.relay import Relay
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import TOPICS
+from loom_servicekit.bus.topics import TOPICS
 from tests.fixtures.bus.ground import PARKED, envelopes, read_all, running_bus, settings_of
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka, Node, fresh_prefix, open_admin, started_kafka

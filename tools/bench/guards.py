@@ -12,7 +12,7 @@ from loom.kernel.decisions import appending, parking, resuming
 from loom.kernel.legality import Writer
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit.tables import read_scripts
+from loom_servicekit.database.tables import read_scripts
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.postgres import Postgres
 

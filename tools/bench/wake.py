@@ -30,9 +30,10 @@ from loom.stores.timer_store import MemoryTimerStore
 from loom_event_store.app import build_service as build_event_store
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import Server, create_app, server
 from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.bus.settings import KafkaSettings
+from loom_servicekit.process.app import create_app
+from loom_servicekit.process.server import Server, server
 from loom_supervisor.app import build_service as build_supervisor
 from loom_supervisor.settings import SupervisorSettings
 from tests.fixtures.event_stores import migrated_database

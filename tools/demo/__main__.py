@@ -18,7 +18,7 @@ from loom_cli.heads import format_head
 from loom_cli.logs import events_table
 from loom_cli.output import Output, TableBlock
 from loom_cli.ownership import token_table
-from loom_servicekit.telemetry import export_spans, tracing_settings
+from loom_servicekit.observing.span_export import export_spans, tracing_settings
 from tests.fixtures.kafka_jars import NoKafka
 from tests.fixtures.postgres import NoPostgres
 from tests.fixtures.replicas import NoReplica

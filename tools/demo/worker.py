@@ -10,7 +10,7 @@ from pathlib import Path
 
 import loom
 from loom.client.event_store import HttpEventStore
-from loom_servicekit.telemetry import export_spans, tracing_settings
+from loom_servicekit.observing.span_export import export_spans, tracing_settings
 from tools.demo.audit import WORKFLOWS
 from tools.drills.storm.history import Record, RecordingStore
 

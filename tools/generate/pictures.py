@@ -16,8 +16,8 @@ from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.console_server import run_server
 from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, check_refused, child, event, message, operator
 from tests.fixtures.paths import ROOT

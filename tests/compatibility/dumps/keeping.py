@@ -17,10 +17,10 @@ from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite.store import SqliteEventStore
 from loom_retention.schema import SCHEMA as RETENTION
 from loom_retention.store import SqlCatalogue
-from loom_servicekit.migrations import migrations_of
-from loom_servicekit.postgres import open_pool
-from loom_servicekit.sqlite import read_migrations
-from loom_servicekit.storage import tables_in
+from loom_servicekit.database.migrations import migrations_of
+from loom_servicekit.database.postgres import open_pool
+from loom_servicekit.database.sqlite import read_migrations
+from loom_servicekit.database.storage import tables_in
 from loom_timers.schema import SCHEMA as TIMERS
 from loom_timers.store import SqlTimerStore
 from tests.compatibility.dumps.filling import UNREACHED, fill_catalogue, fill_store, fill_timers

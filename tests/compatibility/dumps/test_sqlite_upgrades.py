@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from loom_servicekit.sqlite import NewerFile, open_file, read_migrations
+from loom_servicekit.database.sqlite import NewerFile, open_file, read_migrations
 from tests.compatibility.dumps.keeping import FILES, SQLITE, UNUSED, count_migrations, restore_sqlite
 from tests.compatibility.dumps.upgrading import upgrade
 from tests.fixtures.cli.processes import loom

@@ -7,7 +7,7 @@ from contextlib import closing
 from pathlib import Path
 from threading import Barrier
 
-from loom_servicekit.sqlite import open_file
+from loom_servicekit.database.sqlite import open_file
 
 
 def upgrade(path: Path, migrations: tuple[str, ...], gate: Barrier, faults: multiprocessing.Queue[str]) -> None:

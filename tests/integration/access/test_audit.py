@@ -11,7 +11,8 @@ from loom.wire.scopes import Scope
 from loom_servicekit.access.gate import Gate, needs
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import KeyFile, new_key
-from loom_servicekit.app import Service, create_app
+from loom_servicekit.process.app import create_app
+from loom_servicekit.service import Service
 
 
 @pytest.mark.parametrize(

@@ -14,8 +14,9 @@ from starlette.types import Scope
 from loom.client.keys import ApiKey
 from loom.errors import Unauthenticated
 from loom_servicekit.access.gate import needs
-from loom_servicekit.app import Service, create_app
-from loom_servicekit.bodies import SMALL_BYTES, BodyLimit
+from loom_servicekit.http.bodies import SMALL_BYTES, BodyLimit
+from loom_servicekit.process.app import create_app
+from loom_servicekit.service import Service
 
 
 async def test_unauthenticated_requests_do_not_use_up_memory_for_bodies() -> None:

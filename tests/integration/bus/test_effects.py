@@ -22,7 +22,7 @@ from loom_event_store.relay import LEADER_TTL_MS, Relay
 from loom_servicekit.bus.consumer import Consumer
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import DEAD_LETTERS
+from loom_servicekit.bus.topics import DEAD_LETTERS
 from tests.fixtures.bus.ground import CREATED_AT, open_topics, read_all, read_lag, rewind, running_bus
 from tests.fixtures.bus.waiting import PATIENCE_S, until
 from tests.fixtures.cluster import Cluster, Owner, on_child, on_timer

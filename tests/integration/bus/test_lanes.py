@@ -15,7 +15,7 @@ from loom.kernel.hints import ExecutionParked, Hint
 from loom_servicekit.bus.lanes import LANES
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import DEAD_LETTERS
+from loom_servicekit.bus.topics import DEAD_LETTERS
 from tests.fixtures.bus.ground import (
     PARKED,
     envelopes,

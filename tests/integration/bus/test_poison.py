@@ -12,7 +12,7 @@ from loom.kernel.hints import Envelope, ExecutionParked, Hint
 from loom_servicekit.bus.kafka.records import record_of
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import DEAD_LETTERS
+from loom_servicekit.bus.topics import DEAD_LETTERS
 from tests.fixtures.bus.ground import (
     CREATED_AT,
     PARKED,

@@ -13,7 +13,7 @@ from loom_servicekit.bus.kafka import member
 from loom_servicekit.bus.kafka.topics import TopicsCheck, admin_of, create_topics
 from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.bus.port import PublishResult
-from loom_servicekit.topics import TOPICS
+from loom_servicekit.bus.topics import TOPICS
 from tests.fixtures.bus.ground import PARKED, envelopes, open_topics, read_all, running_bus, settings_of
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka, fresh_prefix

@@ -21,8 +21,8 @@ from loom_cli.checks.settings import DoctorSettings
 from loom_cli.checks.store import intervals_of
 from loom_servicekit.bus.kafka.topics import create_topics
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.migrations import APPLICATION
-from loom_servicekit.topics import ServiceName
+from loom_servicekit.bus.topics import ServiceName
+from loom_servicekit.database.migrations import APPLICATION
 from tests.fixtures.cli.processes import loom, loom_dev
 from tests.fixtures.cli.shell import NAMESPACE, CommandResult, Shell
 from tests.fixtures.collector import running_collector

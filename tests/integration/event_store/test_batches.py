@@ -23,8 +23,8 @@ from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.access.gate import Gate
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import KeyFile, new_key
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 
 EXECUTIONS = "/v1/namespaces/shop/executions"
 START = BatchedCall(

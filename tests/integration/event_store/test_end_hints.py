@@ -21,8 +21,8 @@ from loom_event_store.app import build_service
 from loom_event_store.end_hints import EndHints
 from loom_event_store.longpolls import LongPolls
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
 
 

@@ -15,7 +15,7 @@ from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit import migrations
+from loom_servicekit.database import migrations
 from tests.fixtures.event_stores import migrated_database
 
 RESTARTED = "UPDATE event_store.store SET server_started_at = server_started_at - interval '1 day'"

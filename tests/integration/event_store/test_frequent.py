@@ -19,7 +19,7 @@ from loom.kernel.events import NewEvent
 from loom.kernel.parks import Timer, TimerWait
 from loom_event_store.postgres.batches import BYTES_MAX, ITEMS_MAX, LANES, SPLIT_FROM, Batches
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit.tables import read_scripts
+from loom_servicekit.database.tables import read_scripts
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
 from tests.fixtures.postgres import Postgres
 

@@ -21,9 +21,9 @@ from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.sqlite.store import SqliteEventStore
-from loom_servicekit.metering import MetricsSettings
-from loom_servicekit.postgres import open_pool
-from loom_servicekit.tables import Statement
+from loom_servicekit.database.postgres import open_pool
+from loom_servicekit.database.tables import Statement
+from loom_servicekit.observing.metric_export import MetricsSettings
 from tests.fixtures.event_stores import DatabaseClock, migrated_database
 from tests.fixtures.postgres import Postgres
 

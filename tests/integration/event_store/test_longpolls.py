@@ -19,10 +19,10 @@ from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.longpolls import LongPolls
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
-from loom_servicekit.bodies import SMALL_BYTES, SMALL_PART
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import OnGap, ignore_gap
+from loom_servicekit.http.bodies import SMALL_BYTES, SMALL_PART
+from loom_servicekit.process.app import create_app
 from tests.fixtures.buses import FaultyBus
 from tests.fixtures.over_httpx import OverHttpx
 

@@ -19,8 +19,8 @@ from loom.kernel import calls as c
 from loom.kernel.features import FEATURES
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit import migrations
-from loom_servicekit.migrations import (
+from loom_servicekit.database import migrations
+from loom_servicekit.database.migrations import (
     DatabaseUnreachable,
     FileChanged,
     LockNotTaken,

@@ -15,8 +15,8 @@ from loom_conformance.harness import Execution, Harness, event
 from loom_conformance.waits import child
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.serving import serve_app
 from tests.fixtures.stores import memory_subject
 

@@ -28,8 +28,8 @@ from loom_event_store.postgres.claims import read_logs
 from loom_event_store.postgres.statements import STATEMENTS, Statements
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.rows import head_row
-from loom_servicekit.postgres import Connection, Database, open_pool
-from loom_servicekit.tables import CannotWrite, OutcomeUnknown
+from loom_servicekit.database.postgres import Connection, Database, open_pool
+from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
 from tests.fixtures.postgres import Postgres
 

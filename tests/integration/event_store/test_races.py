@@ -20,7 +20,7 @@ from loom.kernel.digests import grant_hash
 from loom.kernel.events import NewEvent
 from loom.kernel.parks import Timer, TimerWait
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit.migrations import APPLICATION
+from loom_servicekit.database.migrations import APPLICATION
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
 from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.postgres import Postgres

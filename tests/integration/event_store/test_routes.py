@@ -26,9 +26,9 @@ from loom_event_store.app import build_service
 from loom_event_store.openapi import document
 from loom_event_store.protocol import TABLES, update_tables
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
+from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.in_process import InProcessBus
-from loom_servicekit.schemas import schemas_of
+from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.paths import ROOT
 from tests.fixtures.shortcuts import without_shortcuts

@@ -14,10 +14,10 @@ from loom.stores.memory import MemoryEventStore
 from loom.wire.paths import PATHS, Path
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
-from loom_servicekit.bodies import BodyLimit
+from loom_servicekit.api.shortcuts import Shortcuts
 from loom_servicekit.bus.in_process import InProcessBus
-from loom_servicekit.shortcuts import Shortcuts
+from loom_servicekit.http.bodies import BodyLimit
+from loom_servicekit.process.app import create_app
 from tests.fixtures.shortcuts import is_shortcuts, without_shortcuts
 
 REQUESTS = [

@@ -39,7 +39,7 @@ from loom.kernel.raw_json import RawJson, encode
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.store import SqliteEventStore
-from loom_servicekit.tables import Statement
+from loom_servicekit.database.tables import Statement
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tests.fixtures.traces import in_span
 

@@ -9,8 +9,8 @@ from loom_retention.app import build_service
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import DAY_MS, RetentionPolicy
 from loom_retention.settings import RetentionSettings
-from loom_servicekit.app import create_app
-from loom_servicekit.leadership import Leadership
+from loom_servicekit.process.app import create_app
+from loom_servicekit.replicas.leadership import Leadership
 from tests.fixtures.executions import end_execution, read_head
 
 JSON = {"Content-Type": "application/json"}

@@ -13,8 +13,8 @@ from loom_retention.policy import RetentionPolicy
 from loom_retention.reports import Report
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SWEEPS_KEPT, SqlCatalogue
-from loom_servicekit.postgres import open_pool
-from loom_servicekit.storage import tables_in
+from loom_servicekit.database.postgres import open_pool
+from loom_servicekit.database.storage import tables_in
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.own_tables import tables_of_file
 

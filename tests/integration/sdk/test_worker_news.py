@@ -15,8 +15,8 @@ from loom.stores.memory import MemoryEventStore
 from loom.worker.news import NewsPoll
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.serving import serve_app
 
 HOUR_MS = 3_600_000

@@ -7,7 +7,7 @@ import multiprocessing
 from pathlib import Path
 from threading import Barrier
 
-from loom_servicekit.sqlite import open_file
+from loom_servicekit.database.sqlite import open_file
 
 SCHEMA = """
 CREATE TABLE IF NOT EXISTS notes (note INTEGER PRIMARY KEY, text TEXT NOT NULL);

@@ -11,7 +11,7 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Any
 
-from loom_servicekit.sqlite import SqliteFile, Work, open_file
+from loom_servicekit.database.sqlite import SqliteFile, Work, open_file
 from tests.integration.servicekit.booting import SCHEMA
 
 

@@ -9,7 +9,9 @@ from contextlib import asynccontextmanager
 import httpx
 import pytest
 
-from loom_servicekit.app import Server, Service, create_app, server
+from loom_servicekit.process.app import create_app
+from loom_servicekit.process.server import Server, server
+from loom_servicekit.service import Service
 
 
 @asynccontextmanager

@@ -15,8 +15,8 @@ import pytest
 
 from loom.errors import StoreUnavailable
 from loom.ids import Instant
-from loom_servicekit.sqlite import GROUP_MAX, SqliteFile, Work, _Write, open_file
-from loom_servicekit.tables import OutcomeUnknown
+from loom_servicekit.database.sqlite import GROUP_MAX, SqliteFile, Work, _Write, open_file
+from loom_servicekit.database.tables import OutcomeUnknown
 from tests.integration.servicekit.booting import SCHEMA
 from tests.integration.servicekit.grouped_writes import Hold, die_in_a_group, note, queue_together
 

@@ -11,9 +11,11 @@ from fastapi import APIRouter
 from starlette.requests import Request
 
 from loom_servicekit.access.gate import needs
-from loom_servicekit.app import Service, create_app, server
-from loom_servicekit.bodies import read_json
-from loom_servicekit.hosts import LoopbackHosts
+from loom_servicekit.http.bodies import read_json
+from loom_servicekit.http.hosts import LoopbackHosts
+from loom_servicekit.process.app import create_app
+from loom_servicekit.process.server import server
+from loom_servicekit.service import Service
 
 OURS = ("localhost", "localhost:7300", "127.0.0.1:7300", "127.9.9.9", "[::1]:7300", "LOCALHOST:7300")
 OTHERS = ("evil.example", "evil.example:7300", "localhost.evil.example", "127.0.0.1.evil.example", "10.0.0.7:7300")

@@ -14,7 +14,7 @@ import pytest
 
 from loom.errors import ResumeContended
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Namespace, Token
-from loom_servicekit.logs import JsonFormatter, TextFormatter
+from loom_servicekit.observing.logs import JsonFormatter, TextFormatter
 
 GRANT_SECRET = "5ec2e7" * 6
 OWN = Credential(
@@ -24,7 +24,7 @@ OWN = Credential(
     token=Token(2),
     grant_secret=GrantSecret(GRANT_SECRET),
 )
-PROGRAM = "import logging; from loom_servicekit.logs import *; log_to_stderr(); logging.info('hello')"
+PROGRAM = "import logging; from loom_servicekit.observing.logs import *; log_to_stderr(); logging.info('hello')"
 
 
 def line_of(message: str, *args: Any, error: BaseException | None = None) -> dict[str, Any]:

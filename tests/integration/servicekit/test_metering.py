@@ -14,7 +14,7 @@ from opentelemetry.proto.collector.metrics.v1.metrics_service_pb2 import ExportM
 
 from loom.instruments import OTHER, Counter, Gauge, Histogram
 from loom.metrics import CATALOGUE, CLAIMS, REFUSED
-from loom_servicekit.metering import is_pushed
+from loom_servicekit.observing.metric_export import is_pushed
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.scrapes import Scrape
 
@@ -22,7 +22,7 @@ PROGRAM = """
 import asyncio, logging, os, sys
 from loom.instruments import Gauge, Histogram
 from loom.metrics import CATALOGUE
-from loom_servicekit.metering import export_metrics, metrics_settings
+from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
 
 async def main():
     with export_metrics("test", {"worker"}, metrics_settings(os.environ)):

@@ -8,9 +8,9 @@ import pytest
 
 from loom.errors import StoreUnavailable
 from loom_cli.database import SCHEMAS
-from loom_servicekit.migrated import SchemaCheck, migrated_database
-from loom_servicekit.migrations import APPLICATION, migrate
-from loom_servicekit.postgres import DatabaseHeld, hold_database, open_pool
+from loom_servicekit.database.migrations import APPLICATION, migrate
+from loom_servicekit.database.postgres import DatabaseHeld, hold_database, open_pool
+from loom_servicekit.database.schema_check import SchemaCheck, migrated_database
 from tests.fixtures.postgres import Postgres
 
 

@@ -10,8 +10,8 @@ import pytest
 from opentelemetry.sdk.trace import ReadableSpan, TracerProvider
 
 from loom import metrics
-from loom_servicekit.otlp import SpanExporter
-from loom_servicekit.telemetry import TIMEOUT_S
+from loom_servicekit.observing.otlp import SpanExporter
+from loom_servicekit.observing.span_export import TIMEOUT_S
 from tests.fixtures.ports import keepable_ports
 
 

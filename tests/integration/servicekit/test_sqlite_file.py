@@ -13,8 +13,8 @@ import pytest
 
 from loom.clock import ManualClock
 from loom.errors import Busy, StoreUnavailable
-from loom_servicekit.sqlite import NewerFile, SqliteFile, open_file
-from loom_servicekit.tables import CannotWrite
+from loom_servicekit.database.sqlite import NewerFile, SqliteFile, open_file
+from loom_servicekit.database.tables import CannotWrite
 from tests.integration.servicekit.booting import SCHEMA, boot
 
 DAY_MS = 24 * 3600 * 1000

@@ -6,8 +6,8 @@ import pytest
 
 from loom.clock import ManualClock
 from loom.stores.timer_store import MemoryTimerStore, TimerStore
-from loom_servicekit.postgres import open_pool
-from loom_servicekit.storage import tables_in
+from loom_servicekit.database.postgres import open_pool
+from loom_servicekit.database.storage import tables_in
 from loom_timers.schema import SCHEMA
 from loom_timers.store import SqlTimerStore
 from tests.fixtures.event_stores import DatabaseClock, migrated_database

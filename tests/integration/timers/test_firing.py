@@ -20,8 +20,8 @@ from loom.ids import Instant, Sequence, Token
 from loom.kernel.calls import Resume, Resumed
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import REDRIVE, MemoryTimerStore, Outcome, Redrive, Redriven, Schedule, TimerStore
+from loom_servicekit.background.loops import Loop
 from loom_servicekit.bus.in_process import InProcessBus
-from loom_servicekit.loops import Loop
 from loom_timers.app import build_service
 from loom_timers.firing import (
     Fired,

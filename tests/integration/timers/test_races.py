@@ -10,9 +10,9 @@ import asyncpg
 import pytest
 
 from loom.stores.timer_store import WAKE, Schedule
-from loom_servicekit.postgres import open_pool
-from loom_servicekit.storage import tables_in
-from loom_servicekit.tables import Statement, read_statements
+from loom_servicekit.database.postgres import open_pool
+from loom_servicekit.database.storage import tables_in
+from loom_servicekit.database.tables import Statement, read_statements
 from loom_timers.schema import SCHEMA
 from loom_timers.store import SqlTimerStore
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database

@@ -8,8 +8,9 @@ from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.ids import Instant
 from loom.stores.timer_store import ReadTimers, Retire, Schedule, TimerStore
-from loom_servicekit.app import Service, create_app
-from loom_servicekit.schemas import schemas_of
+from loom_servicekit.api.schemas import schemas_of
+from loom_servicekit.process.app import create_app
+from loom_servicekit.service import Service
 from loom_timers.routes import PATHS, router
 from tests.fixtures.over_httpx import OverHttpx
 from tests.integration.timers.rows import ID, NAMESPACE, key_of, read

@@ -11,8 +11,8 @@ from opentelemetry.trace import get_tracer
 
 from loom import tracing
 from loom.errors import Busy
-from loom_servicekit import deferred_spans
-from loom_servicekit.deferred_spans import DEFERRED_SPANS, DeferredSpans
+from loom_servicekit.observing import deferred_spans
+from loom_servicekit.observing.deferred_spans import DEFERRED_SPANS, DeferredSpans
 from tests.fixtures.spans import Spans, read_links
 
 CALLER = b"00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7"

@@ -24,9 +24,9 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import Contended
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Namespace
 from loom.kernel import calls as c
-from loom_servicekit.logs import JsonFormatter, TextFormatter
+from loom_servicekit.observing.logs import JsonFormatter, TextFormatter
+from loom_servicekit.observing.span_export import SHUTDOWN_S, is_wanted, open_provider, tracing_settings
 from loom_servicekit.settings import SettingsError
-from loom_servicekit.telemetry import SHUTDOWN_S, is_wanted, open_provider, tracing_settings
 from tests.fixtures.collector import Collector, running_collector
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.spans import Spans
@@ -37,8 +37,8 @@ DRAIN_S = 5.0  # a service's own drain time
 
 MAIN = "from loom_event_store.__main__ import main; main()"
 WAITS_AT_EXIT = (
-    "import loom_servicekit.telemetry as t; t.TIMEOUT_S = 30; t.shut_down = lambda provider: provider.shutdown(); "
-    + MAIN
+    "import loom_servicekit.observing.span_export as t; t.TIMEOUT_S = 30; "
+    "t.shut_down = lambda provider: provider.shutdown(); " + MAIN
 )
 
 
@@ -168,7 +168,7 @@ async def test_without_time_limits_the_exporter_delays_the_exit(endpoint: str, t
 def test_without_an_endpoint_the_opentelemetry_sdk_is_not_imported() -> None:
     """A command should load only what it uses."""
     code = (
-        "import sys; from loom_servicekit.telemetry import *\n"
+        "import sys; from loom_servicekit.observing.span_export import *\n"
         "with export_spans('client', tracing_settings({}), {}):\n"
         "    print([name for name in sys.modules if name.startswith(('opentelemetry.sdk', 'opentelemetry.exporter'))])"
     )

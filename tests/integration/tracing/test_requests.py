@@ -18,9 +18,9 @@ from loom.kernel.events import NewEvent
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
-from loom_servicekit.deferred_spans import DeferredSpans
+from loom_servicekit.observing.deferred_spans import DeferredSpans
+from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.spans import Spans, read_links, trace_id

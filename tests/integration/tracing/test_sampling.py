@@ -8,7 +8,7 @@ from opentelemetry.trace import NonRecordingSpan, SpanContext, TraceFlags
 from opentelemetry.trace.span import TraceState
 
 from loom.tracing import CHOSEN, OURS
-from loom_servicekit.sampling import LoomSampler
+from loom_servicekit.observing.sampling import LoomSampler
 
 ALWAYS, NEVER, HALF = LoomSampler(1), LoomSampler(0), LoomSampler(0.5)
 LOW, HIGH = 1, (1 << 64) - 1  # trace ids below and above the threshold of HALF

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from loom_cli.__main__ import COMMANDS
-from loom_servicekit.migrations import DatabaseUnreachable, LockNotTaken, MigrationFault
+from loom_servicekit.database.migrations import DatabaseUnreachable, LockNotTaken, MigrationFault
 from tests.fixtures.variables import PREPARING, SETTINGS, list_faults
 from tests.long.chart.profile import list_violations
 from tests.long.chart.rendering import (

@@ -7,7 +7,8 @@ from fastapi import APIRouter
 
 from loom.wire.scopes import Scope
 from loom_servicekit.access.gate import Undeclared, needs
-from loom_servicekit.app import Service, create_app
+from loom_servicekit.process.app import create_app
+from loom_servicekit.service import Service
 from tools.drills.access.matrix import ask_everywhere
 
 

@@ -11,7 +11,7 @@ import pytest
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, TopicPartition
 from aiokafka.errors import KafkaConnectionError
 
-from loom_servicekit.topics import TOPICS
+from loom_servicekit.bus.topics import TOPICS
 from tests.fixtures.kafka import Kafka, fresh_prefix
 from tests.fixtures.kafka_jars import NoKafka, installation, list_missing
 from tests.fixtures.paths import ROOT

@@ -22,9 +22,9 @@ from loom_event_store.app import build_service
 from loom_event_store.longpolls import LongPolls
 from loom_event_store.relay import Relay
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import MessageBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.bus.ground import open_topics, read_all, running_bus, settings_of
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka

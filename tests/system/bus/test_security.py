@@ -12,11 +12,11 @@ import pytest
 from loom.errors import StoreUnavailable
 from loom.ids import Instant
 from loom.kernel.hints import Envelope, ExecutionParked, Hint
-from loom_servicekit.app import Lifecycle
 from loom_servicekit.bus.kafka.topics import check_topics, create_topics
 from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
+from loom_servicekit.service import Lifecycle
 from tests.fixtures.kafka_secured import PASSWORD, USERNAME, SecuredKafka, secured_kafka
 from tests.unit.servicekit.test_bus import make_hint
 

@@ -16,8 +16,9 @@ import pytest
 
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app, server
 from loom_servicekit.bus.settings import KafkaSettings
+from loom_servicekit.process.app import create_app
+from loom_servicekit.process.server import server
 from tests.fixtures.bus.ground import open_topics, read_group, read_lag, running_bus
 from tests.fixtures.bus.waiting import LOOK_S, until
 from tests.fixtures.kafka import Kafka

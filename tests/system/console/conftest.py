@@ -8,8 +8,8 @@ from fastapi import FastAPI
 
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.console_server import ConsoleServer
 from tests.fixtures.console_server import run_server as running
 from tests.fixtures.kernel.drivers import StoreHarness

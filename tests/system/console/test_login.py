@@ -12,8 +12,8 @@ from loom_servicekit.access.gate import open_gate
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
 from loom_servicekit.access.settings import AccessSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.kernel.drivers import StoreHarness
 
 HOME = "/console"

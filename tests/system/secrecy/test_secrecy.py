@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from loom_servicekit.migrations import APPLICATION
+from loom_servicekit.database.migrations import APPLICATION
 from tests.fixtures.collector import Collector, running_collector
 from tests.fixtures.paths import ROOT
 from tests.fixtures.replicas import Process

@@ -12,7 +12,7 @@ from unittest.mock import patch
 
 import loom
 from loom.worker import runner
-from loom_servicekit.telemetry import export_spans, tracing_settings
+from loom_servicekit.observing.span_export import export_spans, tracing_settings
 from tests.system.secrecy.marks import Mark
 
 

@@ -13,7 +13,7 @@ from loom.client.event_store import HttpEventStore
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom_cli.database import SCHEMAS
-from loom_servicekit.migrations import APPLICATION, migrate
+from loom_servicekit.database.migrations import APPLICATION, migrate
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.postgres import Postgres

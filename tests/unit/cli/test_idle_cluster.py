@@ -13,8 +13,8 @@ from loom.testing import run_virtually
 from loom_cli.cluster import open_cluster
 from loom_cli.services import PORTS
 from loom_event_store.relay import Relay
-from loom_servicekit.app import Lifecycle
-from loom_servicekit.sqlite import SqliteFile
+from loom_servicekit.database.sqlite import SqliteFile
+from loom_servicekit.service import Lifecycle
 
 MINUTE_S = 60
 PER_MINUTE = 240  # heartbeats, sweeps and looks for due timers, every 5 seconds each

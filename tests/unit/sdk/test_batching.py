@@ -14,7 +14,7 @@ import pytest
 from loom.client.batching import BYTES_MAX, LANES, BatchingTransport
 from loom.client.transport import Connections, HungUp, NoResponse, Request, Response, Unreachable
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH
-from loom_servicekit.bodies import SMALL_BYTES
+from loom_servicekit.http.bodies import SMALL_BYTES
 
 URL = "http://loom"
 

@@ -10,7 +10,8 @@ from fastapi import APIRouter, FastAPI
 
 from loom.errors import ERRORS
 from loom_servicekit.access.gate import needs
-from loom_servicekit.app import Service, create_app
+from loom_servicekit.process.app import create_app
+from loom_servicekit.service import Service
 
 
 @asynccontextmanager

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from loom_servicekit.arrivals import Arrivals
+from loom_servicekit.http.body_deadlines import Arrivals
 
 
 async def wait_within(arrivals: Arrivals) -> None:

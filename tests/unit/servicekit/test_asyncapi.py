@@ -7,9 +7,9 @@ from typing import Any
 
 import yaml
 
-from loom_servicekit.asyncapi import document, text
+from loom_servicekit.bus.asyncapi import document, text
 from loom_servicekit.bus.kafka.records import Record, record_of
-from loom_servicekit.topics import TOPICS
+from loom_servicekit.bus.topics import TOPICS
 from tests.fixtures.paths import ROOT
 from tests.unit.servicekit.test_records import HINTS, envelope
 

@@ -6,8 +6,8 @@ from collections.abc import AsyncIterator
 import pytest
 from starlette.types import Message, Receive, Scope, Send
 
-from loom_servicekit import bodies
-from loom_servicekit.bodies import BODY, BodyLimit
+from loom_servicekit.http import bodies
+from loom_servicekit.http.bodies import BODY, BodyLimit
 
 LIMIT = 1000
 CHUNK = b"x" * 300

@@ -5,8 +5,8 @@ from loom.errors import StoreUnavailable
 from loom.kernel.calls import ReadStore
 from loom.kernel.features import FEATURES
 from loom.stores.memory import MemoryEventStore
-from loom_servicekit.fleet import RETRY_MS, Heartbeats
-from loom_servicekit.tables import CannotWrite
+from loom_servicekit.database.tables import CannotWrite
+from loom_servicekit.replicas.heartbeats import RETRY_MS, Heartbeats
 from tests.fixtures.store_stub import StoreStub, fail_times
 
 

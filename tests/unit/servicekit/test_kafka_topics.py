@@ -17,7 +17,7 @@ from loom_servicekit.bus.kafka.logs import LINES, WITHIN_S, RateLimit
 from loom_servicekit.bus.kafka.records import Record, record_of
 from loom_servicekit.bus.kafka.topics import configuration_of, differences
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import DEAD_LETTERS, TOPICS
+from loom_servicekit.bus.topics import DEAD_LETTERS, TOPICS
 from tests.unit.servicekit.test_records import envelope, make_hint
 
 DIED: dict[str, Any] = {"group": "g", "error": ValueError(), "attempts": 5}

@@ -14,7 +14,7 @@ from loom.errors import Busy, LeaseHeld, LoomError, NotParked, RateLimited, Resu
 from loom.ids import Instant
 from loom.kernel.hints import Envelope, ExecutionParked, Hint
 from loom_servicekit.bus.lanes import ATTEMPTS_MAX, ContractViolation, Lanes
-from loom_servicekit.topics import addressee
+from loom_servicekit.bus.topics import addressee
 from tests.unit.servicekit.test_bus import FakeHandler, make_hint
 
 

@@ -5,7 +5,7 @@ from loom.errors import StoreUnavailable, UnchangedMismatch
 from loom.kernel.calls import ReadLeaderLease
 from loom.kernel.heads import LeaderLease
 from loom.stores.memory import MemoryEventStore
-from loom_servicekit.leadership import Leadership, new_owner
+from loom_servicekit.replicas.leadership import Leadership, new_owner
 from tests.fixtures.store_stub import StoreStub, fail_times
 
 

@@ -6,8 +6,8 @@ from random import Random
 import pytest
 
 from loom.errors import StoreUnavailable
-from loom_servicekit.loops import Loop
-from loom_servicekit.pauses import pause
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.background.pauses import pause
 
 
 class Steps:

@@ -8,8 +8,8 @@ from dataclasses import fields
 from loom.instruments import Metric
 from loom.metrics import CATALOGUE
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.metering import MetricsSettings
-from loom_servicekit.migrations import SQL, MigrationFault
+from loom_servicekit.database.migrations import SQL, MigrationFault
+from loom_servicekit.observing.metric_export import MetricsSettings
 from tests.fixtures.paths import ROOT
 from tests.fixtures.replicas import ROLES
 from tests.fixtures.variables import SETTINGS, format_default, variables_of

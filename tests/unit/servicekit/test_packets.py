@@ -8,7 +8,7 @@ from fastapi import FastAPI
 from uvicorn import Config
 from uvicorn.server import ServerState
 
-from loom_servicekit.packets import HELD_BYTES, JoiningProtocol, JoiningTransport
+from loom_servicekit.http.joined_writes import HELD_BYTES, JoiningProtocol, JoiningTransport
 
 
 class Socket(asyncio.Transport):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from loom_servicekit.pieces import PIECE_BYTES, PiecewiseResponse
+from loom_servicekit.http.long_responses import PIECE_BYTES, PiecewiseResponse
 
 
 @pytest.mark.parametrize("length", [0, 1, PIECE_BYTES, PIECE_BYTES + 1, 5 * PIECE_BYTES])

@@ -13,7 +13,7 @@ from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
 from loom.kernel.hints import ChildDone, Envelope, Hint, NotifyResume
 from loom_servicekit.bus.kafka.records import MESSAGES, envelope_of, id_of, record_of
 from loom_servicekit.bus.lanes import ContractViolation
-from loom_servicekit.topics import TOPICS, DeadLetter
+from loom_servicekit.bus.topics import TOPICS, DeadLetter
 from tests.unit.servicekit.test_bus import child_done, make_hint
 
 TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from loom_servicekit.stages import Stage
+from loom_servicekit.api.stages import Stage
 
 
 async def test_all_items_of_a_turn_are_done_before_any_caller_continues() -> None:

@@ -8,8 +8,8 @@ from loom.errors import NotParked, StoreUnavailable
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace
 from loom.kernel.calls import Due, DueList, ListDue
 from loom.stores.memory import MemoryEventStore
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.sweeps import HINT_MS, PAGE, Sweep
+from loom_servicekit.replicas.leadership import Leadership
+from loom_servicekit.replicas.sweeps import HINT_MS, PAGE, Sweep
 from tests.fixtures.store_stub import StoreStub
 
 

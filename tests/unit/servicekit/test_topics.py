@@ -1,7 +1,7 @@
 from typing import get_args
 
 from loom.kernel.hints import Hint
-from loom_servicekit.topics import TOPICS, DeadLetter, addressee
+from loom_servicekit.bus.topics import TOPICS, DeadLetter, addressee
 from tests.unit.servicekit.test_bus import child_done, make_hint
 
 

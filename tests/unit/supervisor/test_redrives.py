@@ -9,7 +9,8 @@ from loom.errors import LoomError, NotParked, ResumeContended, StoreUnavailable
 from loom.ids import ExecutionRef, Incarnation, Sequence
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore, Redrive
-from loom_servicekit.app import Service, create_app
+from loom_servicekit.process.app import create_app
+from loom_servicekit.service import Service
 from loom_supervisor.redrive import ParentRedriver
 from loom_supervisor.routes import router
 from tests.fixtures.cluster import Cluster, Owner, on_child

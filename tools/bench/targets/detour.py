@@ -8,8 +8,8 @@ from unittest.mock import patch
 from fastapi import FastAPI
 
 from loom_cli.__main__ import main
-from loom_servicekit import standalone
-from loom_servicekit.app import create_app
+from loom_servicekit.process import standalone
+from loom_servicekit.process.app import create_app
 from tests.fixtures.shortcuts import without_shortcuts
 
 

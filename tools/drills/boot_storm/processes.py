@@ -20,7 +20,7 @@ PRELOADED = [
     "loom_timers.schema",
     "loom_retention.__main__",
     "loom_retention.schema",
-    "loom_servicekit.migrated",
+    "loom_servicekit.database.schema_check",
 ]
 SERVICES = ("event-store", "timers", "retention")
 
@@ -41,8 +41,8 @@ def start_migrate(url: str, locked: bool) -> BaseProcess:
 
 def _migrate(url: str, locked: bool) -> None:
     from loom_cli.__main__ import main
-    from loom_servicekit import migrations
-    from loom_servicekit.tables import Statement
+    from loom_servicekit.database import migrations
+    from loom_servicekit.database.tables import Statement
 
     if not locked:
         migrations.SQL["take_lock"] = Statement("SELECT true", ())

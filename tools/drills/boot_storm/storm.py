@@ -13,7 +13,7 @@ import asyncpg
 import httpx
 
 from loom_cli.database import SCHEMAS
-from loom_servicekit.migrations import APPLICATION, LockNotTaken, migrations_of
+from loom_servicekit.database.migrations import APPLICATION, LockNotTaken, migrations_of
 from tests.compatibility.dumps.keeping import restore_postgres
 from tests.fixtures.postgres import Postgres
 from tools.drills.boot_storm.processes import SERVICES, ports, start_migrate, start_service

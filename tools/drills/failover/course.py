@@ -18,7 +18,7 @@ from loom_conformance.checks import attempt
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret
 from loom_conformance.surfaces import WRITES
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit.migrations import APPLICATION, migrate
+from loom_servicekit.database.migrations import APPLICATION, migrate
 from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.postgres import Postgres
 from tools.drills.failover.address import address_of

@@ -20,8 +20,8 @@ from loom_conformance.checks import attempt
 from loom_conformance.harness import Execution, Harness, event, mint
 from loom_event_store.postgres.epochs import finish_restore
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit.migrations import APPLICATION, migrate
-from loom_servicekit.postgres import open_pool
+from loom_servicekit.database.migrations import APPLICATION, migrate
+from loom_servicekit.database.postgres import open_pool
 from tools.drills.failover.course import retry_while_unavailable
 from tools.drills.failover.servers import Servers, running_servers
 

@@ -7,8 +7,9 @@ from starlette.responses import JSONResponse, Response
 
 from loom.errors import Invalid
 from loom_servicekit.access.gate import needs
-from loom_servicekit.app import Service, create_app
-from loom_servicekit.schemas import responses_of
+from loom_servicekit.api.schemas import responses_of
+from loom_servicekit.process.app import create_app
+from loom_servicekit.service import Service
 
 PROMISED = {"responses": responses_of({"type": "integer"})}
 

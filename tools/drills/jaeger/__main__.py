@@ -14,7 +14,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from loom_servicekit.telemetry import TracingSettings, export_spans
+from loom_servicekit.observing.span_export import TracingSettings, export_spans
 from tests.fixtures.go_programs import NoProgram
 from tests.fixtures.jaeger import Jaeger, running_jaeger
 from tests.fixtures.stack import Stack, running_stack

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from loom_servicekit.tables import read_scripts
+from loom_servicekit.database.tables import read_scripts
 
 FUNCTIONS = read_scripts("loom_event_store.postgres", "functions")
 

@@ -11,7 +11,7 @@ import asyncpg
 from loom.kernel.limits import Limits
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_servicekit.postgres import MEANINGS
+from loom_servicekit.database.postgres import MEANINGS
 from tools.drills.schedules.marks import MARKED, ODD
 from tools.drills.schedules.tables import Numbers
 

@@ -12,8 +12,8 @@ from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.postgres import free_port, running_postgres
 from tests.fixtures.replicas import Replica

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from loom_servicekit.tables import read_scripts
+from loom_servicekit.database.tables import read_scripts
 
 GUARD = "h.token = given.token AND h.grant_hash = given.grant_hash"
 """The comparison of token and grant that keeps others than the owner from writing."""

@@ -7,8 +7,8 @@ from loom_event_store.levels import measure
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.store import open_store
 from loom_servicekit.bus.opening import open_bus
-from loom_servicekit.leadership import new_owner
-from loom_servicekit.standalone import run_service, serve_until_stopped
+from loom_servicekit.process.standalone import run_service, serve_until_stopped
+from loom_servicekit.replicas.leadership import new_owner
 
 
 def main() -> None:

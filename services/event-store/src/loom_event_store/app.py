@@ -16,11 +16,11 @@ from loom_event_store.relay import Relay
 from loom_event_store.routes import router
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.wakeups import Wakeups
-from loom_servicekit.app import Service
+from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.port import MessageBus
-from loom_servicekit.fleet import Heartbeats
-from loom_servicekit.leadership import new_owner
-from loom_servicekit.schemas import schemas_of
+from loom_servicekit.replicas.heartbeats import Heartbeats
+from loom_servicekit.replicas.leadership import new_owner
+from loom_servicekit.service import Service
 
 
 class OwnStore(EventStore, Outbox, Protocol):

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from loom.kernel import calls as c
 from loom.kernel.prose.times import show_duration
 from loom.stores.event_store import EventStore
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.loops import Loop
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.replicas.leadership import Leadership
 
 log = logging.getLogger(__name__)
 

@@ -15,9 +15,9 @@ from loom.kernel.calls import ListDue
 from loom.stores.event_store import EventStore
 from loom_event_store.rows import Row
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import Service
-from loom_servicekit.metering import is_read
-from loom_servicekit.surveys import Survey
+from loom_servicekit.observing.metric_export import is_read
+from loom_servicekit.replicas.surveys import Survey
+from loom_servicekit.service import Service
 
 log = logging.getLogger(__name__)
 

@@ -9,8 +9,8 @@ from typing import Any
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.app import create_app
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
 
 
 def document() -> dict[str, Any]:

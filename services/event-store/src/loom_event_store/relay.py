@@ -14,9 +14,9 @@ from loom.clock import Clock, SystemClock
 from loom.errors import StoreUnavailable
 from loom.kernel.hints import Envelope
 from loom.stores.event_store import EventStore, Outbox
+from loom_servicekit.background.loops import Loop
 from loom_servicekit.bus.port import MessageBus, PublishResult
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.loops import Loop
+from loom_servicekit.replicas.leadership import Leadership
 
 log = logging.getLogger(__name__)
 

@@ -29,11 +29,11 @@ from loom_event_store.longpolls import LongPolls
 from loom_event_store.overheard import OnWrite
 from loom_event_store.streams import open_stream, wants_stream
 from loom_servicekit.access.gate import admit_call, needs
-from loom_servicekit.bodies import BODY, JSON, may_wait, read_json
-from loom_servicekit.headers import read_single_header
-from loom_servicekit.pieces import PiecewiseResponse
-from loom_servicekit.schemas import operation, responses_of, schema_of
-from loom_servicekit.stages import Stage
+from loom_servicekit.api.schemas import operation, responses_of, schema_of
+from loom_servicekit.api.stages import Stage
+from loom_servicekit.http.bodies import BODY, JSON, may_wait, read_json
+from loom_servicekit.http.headers import read_single_header
+from loom_servicekit.http.long_responses import PiecewiseResponse
 
 ANSWERING = {c.Append: "no", c.AppendBatch: "no", c.Park: "no", c.Resume: "yes"}
 """The calls measured as appends, and whether they end a park."""

@@ -7,12 +7,12 @@ from pathlib import Path
 
 from loom.kernel.limits import Limits
 from loom_servicekit.access.settings import AccessSettings, why_closed
-from loom_servicekit.bodies import BODIES_BYTES
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.logs import LogFormat
-from loom_servicekit.metering import MetricsSettings
+from loom_servicekit.http.bodies import BODIES_BYTES
+from loom_servicekit.observing.logs import LogFormat
+from loom_servicekit.observing.metric_export import MetricsSettings
+from loom_servicekit.observing.span_export import TracingSettings
 from loom_servicekit.settings import DatabaseUrl, Pooler, Port
-from loom_servicekit.telemetry import TracingSettings
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

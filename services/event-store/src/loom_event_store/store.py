@@ -11,9 +11,9 @@ from loom_event_store.levels import MeasuredStore
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.sqlite.store import SqliteEventStore
-from loom_servicekit.app import Service
-from loom_servicekit.sqlite import SqliteFile
-from loom_servicekit.storage import open_storage
+from loom_servicekit.database.sqlite import SqliteFile
+from loom_servicekit.database.storage import open_storage
+from loom_servicekit.service import Service
 
 
 class StoreInDatabase(OwnStore, MeasuredStore, Protocol):

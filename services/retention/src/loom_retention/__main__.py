@@ -7,9 +7,9 @@ from loom_retention.app import build_service
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings
 from loom_retention.store import SqlCatalogue
-from loom_servicekit.leadership import new_owner
-from loom_servicekit.standalone import run_service, serve_until_stopped
-from loom_servicekit.storage import open_tables
+from loom_servicekit.database.storage import open_tables
+from loom_servicekit.process.standalone import run_service, serve_until_stopped
+from loom_servicekit.replicas.leadership import new_owner
 
 
 def main() -> None:

@@ -9,9 +9,9 @@ from loom_retention.catalogue import Catalogue
 from loom_retention.routes import router
 from loom_retention.settings import RetentionSettings
 from loom_retention.sweep import Sweeper, SweepSchedule
-from loom_servicekit.app import Service
-from loom_servicekit.fleet import Heartbeats
-from loom_servicekit.schemas import schemas_of
+from loom_servicekit.api.schemas import schemas_of
+from loom_servicekit.replicas.heartbeats import Heartbeats
+from loom_servicekit.service import Service
 
 
 def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: Catalogue, owner: str) -> Service:

@@ -9,7 +9,7 @@ from loom_retention.catalogue import Catalogue
 from loom_retention.policy import RetentionPolicy
 from loom_retention.reports import Report
 from loom_retention.sweep import SweepSchedule
-from loom_servicekit.endpoints import router_of
+from loom_servicekit.api.endpoints import router_of
 
 
 def router(catalogue: Catalogue, schedule: SweepSchedule, default: RetentionPolicy) -> APIRouter:

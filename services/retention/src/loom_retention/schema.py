@@ -2,6 +2,6 @@
 
 from __future__ import annotations
 
-from loom_servicekit.migrations import Schema
+from loom_servicekit.database.migrations import Schema
 
 SCHEMA = Schema(name="retention", package="loom_retention")

@@ -7,10 +7,10 @@ from pathlib import Path
 
 from loom_retention.policy import ENDINGS, RetentionPolicy
 from loom_servicekit.access.settings import AccessSettings, why_closed
-from loom_servicekit.logs import LogFormat
-from loom_servicekit.metering import MetricsSettings
+from loom_servicekit.observing.logs import LogFormat
+from loom_servicekit.observing.metric_export import MetricsSettings
+from loom_servicekit.observing.span_export import TracingSettings
 from loom_servicekit.settings import DatabaseUrl, Milliseconds, Pooler, Port, ServiceUrl
-from loom_servicekit.telemetry import TracingSettings
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,7 +9,7 @@ from loom.kernel.raw_json import encode
 from loom_retention.archive import Manifest
 from loom_retention.policy import Policies, RetentionPolicy
 from loom_retention.reports import Report
-from loom_servicekit.tables import Tables
+from loom_servicekit.database.tables import Tables
 
 SWEEPS_KEPT = 100
 

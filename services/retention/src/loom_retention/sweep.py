@@ -17,8 +17,8 @@ from loom_retention.archive import FolderArchive
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import ENDINGS, RetentionPolicy, ended_before
 from loom_retention.reports import Disposition, Report, ReportBuilder
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.loops import Loop
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.replicas.leadership import Leadership
 
 log = logging.getLogger(__name__)
 

@@ -6,14 +6,14 @@ from random import Random
 
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import Redriver, TimerRows
-from loom_servicekit.app import Service
+from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.consumer import Consumer
 from loom_servicekit.bus.port import MessageBus
-from loom_servicekit.fleet import Heartbeats
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.schemas import schemas_of
-from loom_servicekit.sweeps import Sweep
-from loom_servicekit.topics import group_of
+from loom_servicekit.bus.topics import group_of
+from loom_servicekit.replicas.heartbeats import Heartbeats
+from loom_servicekit.replicas.leadership import Leadership
+from loom_servicekit.replicas.sweeps import Sweep
+from loom_servicekit.service import Service
 from loom_supervisor.consumer import TRIGGERS, ChildHintHandler
 from loom_supervisor.redrive import ParentRedriver
 from loom_supervisor.resume import ParentResumer

@@ -6,7 +6,7 @@ from fastapi import APIRouter
 
 from loom.client.timers import REDRIVE
 from loom.stores.timer_store import Redriver
-from loom_servicekit.endpoints import router_of
+from loom_servicekit.api.endpoints import router_of
 
 PATHS = (REDRIVE,)
 

@@ -8,9 +8,9 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from loom.client.event_store import HttpEventStore
 from loom.client.timers import HttpRedriver
 from loom_servicekit.bus.opening import open_bus
-from loom_servicekit.leadership import new_owner
-from loom_servicekit.standalone import run_service, serve_until_stopped
-from loom_servicekit.storage import open_tables
+from loom_servicekit.database.storage import open_tables
+from loom_servicekit.process.standalone import run_service, serve_until_stopped
+from loom_servicekit.replicas.leadership import new_owner
 from loom_timers.app import build_service
 from loom_timers.levels import measure
 from loom_timers.schema import SCHEMA

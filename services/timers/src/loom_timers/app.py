@@ -8,15 +8,15 @@ from random import Random
 from loom.kernel.hints import ExecutionParked
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import Redriver, TimerStore
-from loom_servicekit.app import Service
+from loom_servicekit.api.schemas import schemas_of
+from loom_servicekit.background.loops import Loop
 from loom_servicekit.bus.consumer import Consumer
 from loom_servicekit.bus.port import MessageBus
-from loom_servicekit.fleet import Heartbeats
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.loops import Loop
-from loom_servicekit.schemas import schemas_of
-from loom_servicekit.sweeps import Sweep
-from loom_servicekit.topics import group_of
+from loom_servicekit.bus.topics import group_of
+from loom_servicekit.replicas.heartbeats import Heartbeats
+from loom_servicekit.replicas.leadership import Leadership
+from loom_servicekit.replicas.sweeps import Sweep
+from loom_servicekit.service import Service
 from loom_timers.consumer import TimerScheduler
 from loom_timers.firing import TimerDispatcher
 from loom_timers.routes import PATHS, router

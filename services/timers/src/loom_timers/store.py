@@ -21,7 +21,7 @@ from loom.stores.timer_store import (
     TimerRow,
     Timers,
 )
-from loom_servicekit.tables import Row, Tables
+from loom_servicekit.database.tables import Row, Tables
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -37,8 +37,8 @@ from loom_cli import (
 from loom_cli.command import Command, Connect, Session, connect
 from loom_cli.exits import Exit, exit_of_error
 from loom_cli.output import Output
+from loom_servicekit.observing.span_export import export_spans, is_wanted, tracing_settings
 from loom_servicekit.settings import SettingsError
-from loom_servicekit.telemetry import export_spans, is_wanted, tracing_settings
 
 COMMANDS: tuple[Command, ...] = (
     dev.COMMAND,

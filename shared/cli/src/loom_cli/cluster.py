@@ -16,10 +16,10 @@ from loom_retention.app import build_service as build_retention
 from loom_retention.schema import SCHEMA as RETENTION
 from loom_retention.settings import RetentionSettings
 from loom_retention.store import SqlCatalogue
-from loom_servicekit.app import Service
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.database.storage import open_tables
+from loom_servicekit.service import Service
 from loom_servicekit.settings import read_settings
-from loom_servicekit.storage import open_tables
 from loom_supervisor.app import build_redriver
 from loom_supervisor.app import build_service as build_supervisor
 from loom_supervisor.settings import SupervisorSettings
@@ -77,8 +77,8 @@ async def open_cluster(
 async def _migrate_and_lock(url: str) -> AsyncIterator[None]:
     """Migrate the database and lock it. Imports the driver here, because `loom dev` on files doesn't need it."""
     from loom_cli.database import SCHEMAS
-    from loom_servicekit.migrations import migrate
-    from loom_servicekit.postgres import hold_database
+    from loom_servicekit.database.migrations import migrate
+    from loom_servicekit.database.postgres import hold_database
 
     await migrate(url, SCHEMAS, application=None)
     async with hold_database(url):

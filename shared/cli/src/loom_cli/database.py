@@ -10,7 +10,7 @@ from loom_cli.exits import Exit
 from loom_cli.output import TableBlock
 from loom_event_store.postgres.schema import SCHEMA as EVENT_STORE
 from loom_retention.schema import SCHEMA as RETENTION
-from loom_servicekit.migrations import APPLICATION, WAIT_S, MigrationFault, migrate
+from loom_servicekit.database.migrations import APPLICATION, WAIT_S, MigrationFault, migrate
 from loom_servicekit.settings import Variables
 from loom_timers.schema import SCHEMA as TIMERS
 

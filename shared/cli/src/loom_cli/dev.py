@@ -27,7 +27,8 @@ from loom_cli.services import PORTS
 
 if TYPE_CHECKING:
     from loom_servicekit.access.gate import Gate
-    from loom_servicekit.app import Lifecycle, Server
+    from loom_servicekit.process.server import Server
+    from loom_servicekit.service import Lifecycle
 
 BACKLOG = 512
 READY_S = 10
@@ -64,9 +65,9 @@ async def _dev(args: Namespace, session: Session) -> Exit:
     """Serve until SIGTERM or SIGINT. After a SIGKILL, a restart on the same folder has every acknowledged write."""
     from loom_servicekit.access.gate import open_gate
     from loom_servicekit.access.settings import AccessSettings, why_closed
-    from loom_servicekit.logs import log_settings, log_to_stderr
+    from loom_servicekit.database.sqlite import NewerFile
+    from loom_servicekit.observing.logs import log_settings, log_to_stderr
     from loom_servicekit.settings import SettingsError, read_settings
-    from loom_servicekit.sqlite import NewerFile
 
     output = session.output
     if args.targets and args.only and "event-store" not in args.only:
@@ -101,8 +102,8 @@ async def _dev(args: Namespace, session: Session) -> Exit:
 
 
 async def _on_postgres(args: Namespace, output: Output, listening: socket.socket, gate: Gate | None) -> Exit:
-    from loom_servicekit.migrations import DatabaseUnreachable, MigrationFault
-    from loom_servicekit.postgres import DatabaseHeld
+    from loom_servicekit.database.migrations import DatabaseUnreachable, MigrationFault
+    from loom_servicekit.database.postgres import DatabaseHeld
 
     try:
         return await _serve(args, output, listening, gate)
@@ -137,9 +138,10 @@ def _listen(host: str, port: int) -> socket.socket:
 
 async def _serve(args: Namespace, output: Output, listening: socket.socket, gate: Gate | None) -> Exit:
     from loom_cli.cluster import open_cluster
-    from loom_servicekit.app import create_app, server
-    from loom_servicekit.metering import export_metrics, metrics_settings
-    from loom_servicekit.telemetry import export_spans, tracing_settings
+    from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
+    from loom_servicekit.observing.span_export import export_spans, tracing_settings
+    from loom_servicekit.process.app import create_app
+    from loom_servicekit.process.server import server
 
     host, port = listening.getsockname()[:2]
     url = f"http://[{host}]:{port}" if ":" in host else f"http://{host}:{port}"

@@ -17,7 +17,7 @@ from loom_cli.exits import Exit
 from loom_cli.output import Output, TableBlock
 
 if TYPE_CHECKING:
-    from loom_servicekit.standalone import Listening
+    from loom_servicekit.process.standalone import Listening
 
 PORTS = {"event-store": 7300, "supervisor": 7301, "timers": 7302, "retention": 7303}
 """Where each service listens unless LOOM_PORT names another port."""
@@ -62,7 +62,7 @@ async def _retention(args: Namespace, session: Session) -> Exit:
 
 
 async def _serve(session: Session, cls: type[Settings], serve: Callable[[Settings], Awaitable[None]]) -> Exit:
-    from loom_servicekit.logs import log_to_stderr
+    from loom_servicekit.observing.logs import log_to_stderr
     from loom_servicekit.settings import SettingsError, read_settings
 
     try:

@@ -197,8 +197,8 @@ async def _work(args: Namespace, session: Session, workflows: tuple[Workflow[...
     from loom.worker.names import NameTaken
     from loom.worker.runner import IncompatibleStore, WrongLease
     from loom.worker.trial import is_trial
-    from loom_servicekit.logs import log_settings, log_to_stderr
-    from loom_servicekit.metering import export_metrics, metrics_settings
+    from loom_servicekit.observing.logs import log_settings, log_to_stderr
+    from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
 
     log_to_stderr(log_settings(os.environ).log, logging.WARNING)
     if is_trial():  # a worker has started this process to run one quarantined execution on its own

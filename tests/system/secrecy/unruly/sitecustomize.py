@@ -8,7 +8,8 @@ from loom import tracing
 from loom.errors import Invalid, LoomError
 from loom.ids import Credential, Token
 from loom.wire import codec
-from loom_servicekit import logs, postgres
+from loom_servicekit.database import postgres
+from loom_servicekit.observing import logs
 
 
 def _record_details(error: LoomError, expected: Token | None = None) -> None:

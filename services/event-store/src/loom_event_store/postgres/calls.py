@@ -27,7 +27,7 @@ from loom_event_store import rows
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import GREATEST, Row
-from loom_servicekit.postgres import Connection
+from loom_servicekit.database.postgres import Connection
 
 _NO_WORK = c.PendingWork()
 _WAIT_KINDS = {"TimerWait": "timer", "ChildWait": "child", "GroupWait": "group", "MessageWait": "message"}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from loom_event_store.postgres.statements import Statements
-from loom_servicekit.postgres import Connection, Database
+from loom_servicekit.database.postgres import Connection, Database
 
 BLOCKED_S = 1.0  # less than the role's lock timeout, which would abort the rival
 POLL_S = 0.005

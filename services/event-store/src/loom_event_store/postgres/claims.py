@@ -17,7 +17,7 @@ from loom_event_store import rows
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.tx_context import ContextSource
 from loom_event_store.postgres.writes import encode_writes
-from loom_servicekit.postgres import Connection
+from loom_servicekit.database.postgres import Connection
 
 FREED_MAX = 500
 """How many executions one transaction frees."""

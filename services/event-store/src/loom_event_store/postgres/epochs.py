@@ -6,7 +6,7 @@ import logging
 from typing import Any
 
 from loom_event_store.postgres.statements import Statements
-from loom_servicekit.postgres import Database, open_pool
+from loom_servicekit.database.postgres import Database, open_pool
 
 log = logging.getLogger(__name__)
 

@@ -19,7 +19,7 @@ from loom_event_store.postgres.calls import FunctionCall, prepare, prepare_start
 from loom_event_store.postgres.statements import Statements, return_row, takes_sets
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import Row
-from loom_servicekit.postgres import Connection, Database
+from loom_servicekit.database.postgres import Connection, Database
 
 SHARED_FROM = 2
 """The least number of calls that share a statement, if their function takes one at a time. A lone call waits."""

@@ -37,7 +37,7 @@ from loom_event_store.postgres.tx_context import ContextSource, Incarnations, Un
 from loom_event_store.postgres.view import LockedView, Name, Unlocked, Unread
 from loom_event_store.postgres.writes import BYTES, encode_writes
 from loom_event_store.view import EdgeKey
-from loom_servicekit.postgres import Connection
+from loom_servicekit.database.postgres import Connection
 
 LOCK_ROUNDS_MAX = 5
 """How often a call takes its locks before it fails with Busy, because others changed its rows during each wait."""

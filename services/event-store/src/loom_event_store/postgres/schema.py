@@ -2,6 +2,6 @@
 
 from __future__ import annotations
 
-from loom_servicekit.migrations import Schema
+from loom_servicekit.database.migrations import Schema
 
 SCHEMA = Schema(name="event_store", package="loom_event_store.postgres")

@@ -21,7 +21,7 @@ from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.view import Name, PostgresView, Unread
 from loom_event_store.rows import Row
 from loom_event_store.view import EdgeKey
-from loom_servicekit.postgres import Database
+from loom_servicekit.database.postgres import Database
 
 
 class SharedReads:

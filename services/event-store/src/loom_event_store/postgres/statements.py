@@ -9,8 +9,8 @@ from itertools import accumulate, chain, count
 from typing import Any, TypeVar
 
 from loom_event_store.rows import Row
-from loom_servicekit.postgres import Connection
-from loom_servicekit.tables import read_scripts, read_statements
+from loom_servicekit.database.postgres import Connection
+from loom_servicekit.database.tables import read_scripts, read_statements
 
 SCHEMA_NAME = "event_store"
 STATEMENTS = {**read_statements("loom_event_store", SCHEMA_NAME), **read_statements(__package__, SCHEMA_NAME)}

@@ -33,9 +33,9 @@ from loom_event_store.postgres.turns import Turns
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
 from loom_event_store.postgres.view import PostgresView, Unread
 from loom_event_store.sql_store import SqlEventStore
-from loom_servicekit.postgres import Connection, Database, open_pool
+from loom_servicekit.database.postgres import Connection, Database, open_pool
+from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.settings import Pooler
-from loom_servicekit.tables import CannotWrite
 
 POLL_BYTES = 2_600
 """The most bytes that an entry in the index of `polls` can hold."""

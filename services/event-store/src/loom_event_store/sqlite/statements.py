@@ -6,7 +6,7 @@ import sqlite3
 from collections.abc import Callable, Iterator
 from typing import Any, TypeVar
 
-from loom_servicekit.tables import read_statements
+from loom_servicekit.database.tables import read_statements
 
 STATEMENTS = {**read_statements("loom_event_store", None), **read_statements(__package__, None)}
 

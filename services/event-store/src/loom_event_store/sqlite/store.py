@@ -28,7 +28,7 @@ from loom_event_store.sql_store import SqlEventStore
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
 from loom_event_store.sqlite.writes import apply
-from loom_servicekit.sqlite import BUSY_MS, SqliteFile, open_file, read_features, read_migrations
+from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, open_file, read_features, read_migrations
 
 A = TypeVar("A")
 

@@ -8,8 +8,8 @@ from loom.errors import StoreUnavailable
 from loom_cli.checks.findings import Finding, ok, skip, wrong
 from loom_cli.checks.settings import DoctorSettings
 from loom_cli.database import SCHEMAS
-from loom_servicekit.inspection import ROLE_SETTINGS, Inspection, inspect_database
-from loom_servicekit.migrations import migrations_of
+from loom_servicekit.database.inspection import ROLE_SETTINGS, Inspection, inspect_database
+from loom_servicekit.database.migrations import migrations_of
 from loom_servicekit.settings import Pooler
 
 

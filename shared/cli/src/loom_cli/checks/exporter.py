@@ -7,7 +7,7 @@ import logging
 from collections.abc import Mapping
 
 from loom_cli.checks.findings import Finding, ok, skip, wrong
-from loom_servicekit.telemetry import is_collected, is_wanted
+from loom_servicekit.observing.span_export import is_collected, is_wanted
 
 CHECK = "trace exporter"
 

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.bus.settings import KafkaSettings
+from loom_servicekit.replicas.sweeps import EVERY_MS
 from loom_servicekit.settings import DatabaseUrl, Milliseconds, Pooler
-from loom_servicekit.sweeps import EVERY_MS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

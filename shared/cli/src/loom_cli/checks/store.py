@@ -16,7 +16,7 @@ from loom.stores.event_store import EventStore
 from loom.stores.surfaces import why_unguarded
 from loom_cli.checks.findings import Finding, ok, skip, wrong
 from loom_cli.checks.settings import DoctorSettings
-from loom_servicekit.topics import ServiceName
+from loom_servicekit.bus.topics import ServiceName
 
 CLOCK_OFF_MS = 1_000
 RELAY_MS = 10_000  # how often the relay reports a run

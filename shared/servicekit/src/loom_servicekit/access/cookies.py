@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from loom_servicekit.headers import HEADERS
+from loom_servicekit.http.headers import HEADERS
 
 
 class PlainCookies:

@@ -25,7 +25,7 @@ from loom_servicekit.access.judge import EVERYWHERE, Caller, is_judged_by_path, 
 from loom_servicekit.access.keys import PREFIX, KeyFile
 from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.access.tokens import Tokens
-from loom_servicekit.headers import read_headers
+from loom_servicekit.http.headers import read_headers
 from loom_servicekit.settings import SettingsError
 
 audit = logging.getLogger("loom.audit")

@@ -12,10 +12,10 @@ from zlib import crc32
 
 from loom.clock import Clock, SystemClock
 from loom.kernel.hints import Envelope, Hint
+from loom_servicekit.background.pauses import Waiter, pause
 from loom_servicekit.bus.lanes import Lanes
 from loom_servicekit.bus.port import Handler, OnGap, PublishResult, ignore_gap
-from loom_servicekit.pauses import Waiter, pause
-from loom_servicekit.topics import DeadLetter, addressee
+from loom_servicekit.bus.topics import DeadLetter, addressee
 
 WAITING_MAX = 10_000
 DEAD_LETTERS_MAX = 1_000

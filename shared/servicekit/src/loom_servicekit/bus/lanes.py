@@ -28,8 +28,8 @@ from loom.errors import (
 )
 from loom.kernel.backoff import full_jitter_ms
 from loom.kernel.hints import Envelope, Hint
+from loom_servicekit.background.pauses import Waiter, pause
 from loom_servicekit.bus.port import Handler
-from loom_servicekit.pauses import Waiter, pause
 
 log = logging.getLogger(__name__)
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from loom_servicekit.app import Service
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import ServiceName
+from loom_servicekit.bus.topics import ServiceName
+from loom_servicekit.service import Service
 
 
 @asynccontextmanager

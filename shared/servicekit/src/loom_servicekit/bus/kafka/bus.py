@@ -17,7 +17,7 @@ from loom_servicekit.bus.kafka.tail import Tail
 from loom_servicekit.bus.kafka.topics import TopicsCheck
 from loom_servicekit.bus.port import Handler, OnGap, PublishResult, Subscription, ignore_gap
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import ServiceName
+from loom_servicekit.bus.topics import ServiceName
 
 
 class KafkaBus:

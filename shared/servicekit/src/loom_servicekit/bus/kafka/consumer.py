@@ -15,6 +15,7 @@ from aiokafka.errors import KafkaError
 from loom import metrics
 from loom.errors import StoreUnavailable
 from loom.kernel.backoff import full_jitter_ms
+from loom_servicekit.background.pauses import pause
 from loom_servicekit.bus.kafka.dead_letters import DeadLetters
 from loom_servicekit.bus.kafka.groups import count_free
 from loom_servicekit.bus.kafka.member import Member
@@ -29,7 +30,6 @@ from loom_servicekit.bus.kafka.watchdog import (
 from loom_servicekit.bus.lanes import Lanes
 from loom_servicekit.bus.port import Handler
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.pauses import pause
 
 log = logging.getLogger(__name__)
 

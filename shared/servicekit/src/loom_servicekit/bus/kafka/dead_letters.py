@@ -21,7 +21,7 @@ from loom_servicekit.bus.kafka.security import connection_of
 from loom_servicekit.bus.lanes import ContractViolation
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import DEAD_LETTERS, TOPICS
+from loom_servicekit.bus.topics import DEAD_LETTERS, TOPICS
 
 KEEP_S = 10.0
 REPLAY_S = 30.0

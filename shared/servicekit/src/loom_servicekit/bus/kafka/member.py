@@ -29,7 +29,7 @@ from loom_servicekit.bus.kafka.security import connection_of
 from loom_servicekit.bus.kafka.watchdog import SESSIONS, ConsumerHealth
 from loom_servicekit.bus.lanes import ContractViolation, Lanes
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.topics import addressee
+from loom_servicekit.bus.topics import addressee
 
 log = logging.getLogger(__name__)
 

@@ -16,13 +16,13 @@ from aiokafka.structs import ConsumerRecord, TopicPartition
 from loom.errors import StoreUnavailable
 from loom.kernel.backoff import full_jitter_ms
 from loom.kernel.hints import Hint
+from loom_servicekit.background.pauses import pause
 from loom_servicekit.bus.kafka.member import POLL_MS, close_consumer, consumer_of
 from loom_servicekit.bus.kafka.records import envelope_of
 from loom_servicekit.bus.kafka.topics import TopicsCheck
 from loom_servicekit.bus.lanes import ContractViolation
 from loom_servicekit.bus.port import Handler, OnGap
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.pauses import pause
 
 log = logging.getLogger(__name__)
 

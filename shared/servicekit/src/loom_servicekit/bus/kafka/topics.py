@@ -1,4 +1,4 @@
-"""The topics of the brokers: compared with `loom_servicekit.topics`, and created."""
+"""The topics of the brokers: compared with `loom_servicekit.bus.topics`, and created."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from aiokafka.admin.config_resource import ConfigResource, ConfigResourceType
 from aiokafka.errors import KafkaError, NoError, TopicAlreadyExistsError, UnknownTopicOrPartitionError, for_code
 
 from loom.errors import Invalid, StoreUnavailable
+from loom_servicekit.background.loops import Loop
 from loom_servicekit.bus.kafka.security import connection_of
 from loom_servicekit.bus.settings import KafkaSettings
-from loom_servicekit.loops import Loop
-from loom_servicekit.topics import TOPICS, ServiceName, Topic
+from loom_servicekit.bus.topics import TOPICS, ServiceName, Topic
 
 log = logging.getLogger(__name__)
 

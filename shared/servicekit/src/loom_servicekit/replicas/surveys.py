@@ -6,8 +6,8 @@ from collections.abc import Awaitable, Callable
 
 from loom.instruments import Gauge
 from loom.stores.event_store import EventStore
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.loops import Loop
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.replicas.leadership import Leadership
 
 EVERY_MS = 10_000
 LEADER_TTL_MS = 30_000

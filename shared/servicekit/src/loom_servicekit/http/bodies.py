@@ -11,10 +11,10 @@ from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom.errors import Invalid, LoomError, RequestTimeout, TooLarge, Unauthenticated
-from loom_servicekit.arrivals import Arrivals
-from loom_servicekit.headers import read_headers
-from loom_servicekit.problems import problem_response
-from loom_servicekit.room import Room
+from loom_servicekit.http.body_deadlines import Arrivals
+from loom_servicekit.http.headers import read_headers
+from loom_servicekit.http.memory_budget import Room
+from loom_servicekit.http.problems import problem_response
 
 BODIES_BYTES = 16 << 20
 SMALL_BYTES = 64 << 10

@@ -19,12 +19,12 @@ from loom.kernel.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
 from loom.wire.scanner import scan
 from loom_servicekit.access.gate import needs
-from loom_servicekit.bodies import BODY, JSON, read_json, replay
-from loom_servicekit.headers import HEADERS
-from loom_servicekit.pieces import send_pieces
-from loom_servicekit.problems import problem_response, respond_to_fault
-from loom_servicekit.request_telemetry import handler_of
-from loom_servicekit.schemas import responses_of
+from loom_servicekit.api.schemas import responses_of
+from loom_servicekit.http.bodies import BODY, JSON, read_json, replay
+from loom_servicekit.http.headers import HEADERS
+from loom_servicekit.http.long_responses import send_pieces
+from loom_servicekit.http.problems import problem_response, respond_to_fault
+from loom_servicekit.http.request_telemetry import handler_of
 
 router = APIRouter(tags=["batches"])
 

@@ -9,7 +9,7 @@ from random import Random
 
 from loom.errors import LoomError
 from loom.kernel.backoff import CAP_MS, full_jitter_ms
-from loom_servicekit.pauses import Waiter, pause
+from loom_servicekit.background.pauses import Waiter, pause
 
 log = logging.getLogger(__name__)
 

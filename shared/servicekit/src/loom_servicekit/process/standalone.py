@@ -13,11 +13,13 @@ import uvloop
 
 from loom_servicekit.access.gate import open_gate
 from loom_servicekit.access.settings import AccessSettings
-from loom_servicekit.app import Service, create_app, server
-from loom_servicekit.logs import LogFormat, log_to_stderr
-from loom_servicekit.metering import MetricsSettings, export_metrics
+from loom_servicekit.observing.logs import LogFormat, log_to_stderr
+from loom_servicekit.observing.metric_export import MetricsSettings, export_metrics
+from loom_servicekit.observing.span_export import TracingSettings, export_spans
+from loom_servicekit.process.app import create_app
+from loom_servicekit.process.server import server
+from loom_servicekit.service import Service
 from loom_servicekit.settings import exit_on_faults, read_settings
-from loom_servicekit.telemetry import TracingSettings, export_spans
 
 log = logging.getLogger(__name__)
 

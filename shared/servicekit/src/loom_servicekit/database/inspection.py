@@ -9,8 +9,8 @@ from dataclasses import dataclass
 import asyncpg
 
 from loom.errors import StoreUnavailable
-from loom_servicekit.migrations import SQL
-from loom_servicekit.postgres import CONNECT_S, FAULTS
+from loom_servicekit.database.migrations import SQL
+from loom_servicekit.database.postgres import CONNECT_S, FAULTS
 
 ROLE_SETTINGS: Mapping[str, str] = {
     "default_transaction_isolation": "read committed",

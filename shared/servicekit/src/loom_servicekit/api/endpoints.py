@@ -14,8 +14,8 @@ from loom.kernel.wellformed import check_wellformed
 from loom.wire.codec import read_call
 from loom.wire.paths import Path
 from loom_servicekit.access.gate import admit_call, needs
-from loom_servicekit.bodies import read_json
-from loom_servicekit.schemas import LIMITS, operation
+from loom_servicekit.api.schemas import LIMITS, operation
+from loom_servicekit.http.bodies import read_json
 
 Act = Callable[[Any], Awaitable[Any]]
 """Carries out a call of the path's kind. Returns the content of the response, or raises a LoomError."""

@@ -7,14 +7,14 @@ from contextlib import asynccontextmanager, closing
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
-from loom_servicekit.app import Service
-from loom_servicekit.migrations import Schema
+from loom_servicekit.database.migrations import Schema
+from loom_servicekit.database.sqlite import SqliteFile, SqliteTables, open_file, read_features, read_migrations
+from loom_servicekit.database.tables import Tables, read_statements
+from loom_servicekit.service import Service
 from loom_servicekit.settings import Pooler
-from loom_servicekit.sqlite import SqliteFile, SqliteTables, open_file, read_features, read_migrations
-from loom_servicekit.tables import Tables, read_statements
 
 if TYPE_CHECKING:
-    from loom_servicekit.postgres import Database
+    from loom_servicekit.database.postgres import Database
 
 
 class StorageSettings(Protocol):
@@ -46,7 +46,7 @@ async def open_storage(
         with closing(open_file(path, read_migrations(package), features=read_features(package))) as file:
             yield file, ()
         return
-    from loom_servicekit.migrated import migrated_database
+    from loom_servicekit.database.schema_check import migrated_database
 
     async with migrated_database(settings.db_url, [schema], pooler=settings.db_pooler) as (database, check):
         yield database, (check,)
@@ -63,6 +63,6 @@ def tables_in(storage: SqliteFile | Database, schema: Schema) -> Tables:
     """Return the tables of this schema. A file has no schemas: all of its tables are the service's own."""
     if isinstance(storage, SqliteFile):
         return SqliteTables(storage, read_statements(schema.package, None), flush=not schema.is_derived)
-    from loom_servicekit.postgres import PostgresTables
+    from loom_servicekit.database.postgres import PostgresTables
 
     return PostgresTables(storage, read_statements(schema.package, schema.name))

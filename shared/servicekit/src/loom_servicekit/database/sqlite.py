@@ -24,7 +24,7 @@ from typing import Any, Generic, TypeVar, cast
 from loom.clock import Clock, SystemClock
 from loom.errors import Busy, StoreUnavailable
 from loom.ids import Instant
-from loom_servicekit.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_scripts
+from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_scripts
 
 BUSY_MS = 5_000
 BOOTSTRAP_MS = 5_000

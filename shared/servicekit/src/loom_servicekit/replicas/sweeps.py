@@ -11,8 +11,8 @@ from loom import metrics, tracing
 from loom.errors import Contended, ExecutionGone, NotFound, NotParked
 from loom.kernel.calls import Due, ListDue
 from loom.stores.event_store import EventStore
-from loom_servicekit.leadership import Leadership
-from loom_servicekit.loops import Loop
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.replicas.leadership import Leadership
 
 log = logging.getLogger(__name__)
 

@@ -10,8 +10,8 @@ from urllib.parse import urlsplit
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom.errors import Forbidden
-from loom_servicekit.headers import count_headers, read_headers
-from loom_servicekit.problems import problem_response
+from loom_servicekit.http.headers import count_headers, read_headers
+from loom_servicekit.http.problems import problem_response
 
 
 class LoopbackHosts:

@@ -9,9 +9,9 @@ from loom.errors import LoomError
 from loom.kernel.calls import Heartbeat
 from loom.kernel.features import FEATURES
 from loom.stores.event_store import EventStore
-from loom_servicekit.loops import Loop
-from loom_servicekit.tables import CannotWrite
-from loom_servicekit.topics import ServiceName
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.bus.topics import ServiceName
+from loom_servicekit.database.tables import CannotWrite
 
 EVERY_MS = 5_000
 RETRY_MS = 1_000

@@ -17,8 +17,8 @@ import asyncpg
 
 from loom import metrics
 from loom.errors import Busy, LoomError, StoreUnavailable
+from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_statements
 from loom_servicekit.settings import Pooler
-from loom_servicekit.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_statements
 
 if TYPE_CHECKING:
     from asyncpg.pool import PoolConnectionProxy

@@ -10,8 +10,8 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom import tracing
 from loom.metrics import HTTP_REQUESTS
-from loom_servicekit.headers import read_headers
-from loom_servicekit.problems import respond_to_fault
+from loom_servicekit.http.headers import read_headers
+from loom_servicekit.http.problems import respond_to_fault
 
 _HANDLER = "loom.handler"
 _CLASSES = [f"{digit}xx" for digit in range(10)]

@@ -7,10 +7,10 @@ from contextlib import asynccontextmanager
 
 from loom import metrics
 from loom.errors import StoreUnavailable
-from loom_servicekit.app import Service
-from loom_servicekit.loops import Loop
-from loom_servicekit.migrations import SQL, Schema, migrations_of
-from loom_servicekit.postgres import Connection, Database, open_pool
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.database.migrations import SQL, Schema, migrations_of
+from loom_servicekit.database.postgres import Connection, Database, open_pool
+from loom_servicekit.service import Service
 from loom_servicekit.settings import Pooler
 
 EVERY_MS = 1_000

@@ -12,7 +12,7 @@ from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom.errors import LoomError
-from loom_servicekit.problems import respond_to_error
+from loom_servicekit.http.problems import respond_to_error
 
 PATHS_CACHED = 2_048  # all appends of a running execution have the same path
 PATH_BYTES = 1_024  # longer paths have no shortcut, because the cache would keep them

@@ -10,7 +10,7 @@ from pydantic import TypeAdapter
 
 from loom.kernel.hints import ChildDone
 from loom_servicekit.bus.kafka.records import CONTENT_TYPE, SPEC_VERSION, schema_of
-from loom_servicekit.topics import TOPICS, DeadLetter, ServiceName, Topic, group_of
+from loom_servicekit.bus.topics import TOPICS, DeadLetter, ServiceName, Topic, group_of
 
 VERSION = "3.0.0"
 KAFKA = "0.5.0"

@@ -18,8 +18,8 @@ from opentelemetry import metrics
 
 from loom.instruments import Counter, Histogram, Recorder
 from loom.metrics import CATALOGUE, LOOP_LAG
+from loom_servicekit.observing.span_export import TIMEOUT_S, resource_of, shut_down
 from loom_servicekit.settings import Port, read_settings
-from loom_servicekit.telemetry import TIMEOUT_S, resource_of, shut_down
 
 if TYPE_CHECKING:
     from opentelemetry.sdk.metrics.export import MetricReader
@@ -148,7 +148,7 @@ def _feed_prometheus(metric: Histogram, registry: CollectorRegistry) -> None:
 def _make_otlp_reader(environ: Mapping[str, str]) -> MetricReader:
     from opentelemetry.sdk.metrics.export import PeriodicExportingMetricReader
 
-    from loom_servicekit.otlp import MetricExporter
+    from loom_servicekit.observing.otlp import MetricExporter
 
     is_timed = any(environ.get(name) for name in _TIMEOUTS)
     return PeriodicExportingMetricReader(MetricExporter(None if is_timed else TIMEOUT_S))

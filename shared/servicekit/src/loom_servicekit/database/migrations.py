@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from importlib.resources import files
 from typing import TYPE_CHECKING, ClassVar
 
-from loom_servicekit.tables import read_scripts, read_statements
+from loom_servicekit.database.tables import read_scripts, read_statements
 
 if TYPE_CHECKING:
     from asyncpg import Connection
@@ -119,7 +119,7 @@ async def migrate(
     """
     import asyncpg  # not at the top: reading a schema needs no driver
 
-    from loom_servicekit.postgres import FAULTS
+    from loom_servicekit.database.postgres import FAULTS
 
     try:
         connection = await asyncpg.connect(url, statement_cache_size=0, timeout=10)

@@ -18,7 +18,7 @@ from loom.kernel.limits import Limits
 from loom.wire.codec import BYTES_TYPE, CREDENTIAL_HEADER, KEY_HEADER, is_in_query, takes_body
 from loom.wire.members import dataclasses_within, fields_of, is_carried
 from loom.wire.paths import Path
-from loom_servicekit.rules import rule_of
+from loom_servicekit.api.schema_rules import rule_of
 
 LIMITS = Limits()
 """The limits of services that have no settings for them."""

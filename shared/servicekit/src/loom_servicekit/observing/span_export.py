@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from opentelemetry.sdk.resources import Resource
     from opentelemetry.sdk.trace import TracerProvider
 
-    from loom_servicekit.otlp import SpanExporter
+    from loom_servicekit.observing.otlp import SpanExporter
 
 TIMEOUT_S = 2
 QUEUE_SPANS = 2_048
@@ -70,7 +70,7 @@ def export_spans(service: str, settings: TracingSettings, environ: Mapping[str, 
     if not is_wanted(environ):
         yield
         return
-    from loom_servicekit.deferred_spans import DeferredSpans
+    from loom_servicekit.observing.deferred_spans import DeferredSpans
 
     set_threshold(settings.continue_ms)
     provider = open_provider(service, settings, environ)
@@ -90,8 +90,8 @@ def open_provider(service: str, settings: TracingSettings, environ: Mapping[str,
     from opentelemetry.sdk.trace import TracerProvider
     from opentelemetry.sdk.trace.export import BatchSpanProcessor
 
-    from loom_servicekit.deferred_spans import ReservedIds
-    from loom_servicekit.sampling import LoomSampler
+    from loom_servicekit.observing.deferred_spans import ReservedIds
+    from loom_servicekit.observing.sampling import LoomSampler
 
     def default_for(variable: str, value: int) -> int | None:
         return None if environ.get(variable) else value
@@ -113,7 +113,7 @@ def open_provider(service: str, settings: TracingSettings, environ: Mapping[str,
 
 
 def _open_exporter(environ: Mapping[str, str]) -> SpanExporter:
-    from loom_servicekit.otlp import SpanExporter
+    from loom_servicekit.observing.otlp import SpanExporter
 
     is_timed = any(environ.get(name) for name in _TIMEOUTS)
     return SpanExporter(None if is_timed else TIMEOUT_S)

@@ -1,0 +1,1 @@
+"""Storage in SQLite and Postgres: connections, statements and migrations."""

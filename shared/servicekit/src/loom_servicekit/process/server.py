@@ -1,0 +1,97 @@
+"""The HTTP server of a process, which finishes accepted requests when it stops."""
+
+from __future__ import annotations
+
+import asyncio
+import signal
+import socket
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any, cast
+
+import uvicorn
+from fastapi import FastAPI
+from starlette.middleware import Middleware
+from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
+
+from loom_servicekit.http.hosts import LoopbackHosts, is_loopback
+from loom_servicekit.http.joined_writes import JoiningProtocol
+from loom_servicekit.process.draining import close_after_responses, wait_for_clients
+
+KEEP_ALIVE_S = 30  # longer than clients keep idle connections, so that no request meets a closing one
+DRAIN_S = 10
+
+
+def server(app: FastAPI, *, host: str, port: int, log_level: str = "warning") -> Server:
+    """Return a server to `run()`, or to `serve()` in a running loop. On loopback it rejects other host names."""
+    if is_loopback(host):
+        app.add_middleware(LoopbackHosts)
+    config = uvicorn.Config(
+        app,
+        host=host,
+        port=port,
+        interface="asgi3",  # uvicorn only detects this if `__call__` is async
+        http=JoiningProtocol,
+        log_level=log_level,
+        log_config=None,  # use the log of this process
+        access_log=False,
+        timeout_keep_alive=KEEP_ALIVE_S,
+        timeout_graceful_shutdown=DRAIN_S,
+        date_header=False,
+        server_header=False,
+        proxy_headers=False,  # only pages need them, so they are read behind the shortcuts
+    )
+    app.user_middleware.append(Middleware(cast(Any, ProxyHeadersMiddleware), config.forwarded_allow_ips))
+    return Server(config)
+
+
+class Server(uvicorn.Server):
+    """A server that finishes accepted requests when it stops.
+
+    It stops listening and stops the backgrounds at the same time. Held polls end, and each connection closes with its
+    next response. After SIGINT or SIGTERM `run()` returns, so that its caller can close what it opened. Set
+    `should_exit` to stop it from a program, in any thread.
+    """
+
+    _loop: asyncio.AbstractEventLoop | None = None
+    _stopping: asyncio.Event
+
+    @property
+    def should_exit(self) -> bool:
+        return self._should_exit
+
+    @should_exit.setter
+    def should_exit(self, value: bool) -> None:
+        self._should_exit = value
+        if value and self._loop is not None and not self._loop.is_closed():
+            self._loop.call_soon_threadsafe(self._stopping.set)
+
+    async def main_loop(self) -> None:
+        """Wait until the server should stop. uvicorn's own loop looks ten times a second, even if nothing happens."""
+        self._stopping, self._loop = asyncio.Event(), asyncio.get_running_loop()
+        if not await self.on_tick(0):
+            await self._stopping.wait()
+
+    @contextmanager
+    def capture_signals(self) -> Iterator[None]:
+        if threading.current_thread() is not threading.main_thread():
+            yield
+            return
+        before = {number: signal.signal(number, self.handle_exit) for number in (signal.SIGINT, signal.SIGTERM)}
+        try:
+            yield
+        finally:
+            for number, handler in before.items():
+                signal.signal(number, handler)
+
+    async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
+        app = self.config.app
+        assert isinstance(app, FastAPI)
+        close_after_responses(self.server_state)
+        stopping = asyncio.create_task(app.state.life.stop())
+        for listener in self.servers:
+            listener.close()
+        await wait_for_clients(self.server_state)
+        await super().shutdown(sockets)
+        await stopping
