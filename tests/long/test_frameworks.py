@@ -17,7 +17,7 @@ from openai.types.responses import ResponseFunctionToolCall, ResponseOutputMessa
 
 from loom.agents.openai import LoomModelProvider
 from loom.testing import Loom, run_virtually
-from loom.worker import attempts
+from loom.worker.driving import attempts
 from loom.worker.registry import Workflow
 from tests.fixtures.sdk.agent_programs import make_model, read_workflow
 from tests.fixtures.sdk.programs import Effects, FaultyStore, Playback, Recording, check_paid_once, check_same_replay

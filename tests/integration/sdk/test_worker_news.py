@@ -12,7 +12,7 @@ import pytest
 import loom
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
-from loom.worker.news import NewsPoll
+from loom.worker.leases.news import NewsPoll
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus

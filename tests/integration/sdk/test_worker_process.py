@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from loom.worker.threads import StepThreads
+from loom.worker.step_calls.threads import StepThreads
 
 BLOCKED = """
 import asyncio, threading
@@ -50,7 +50,7 @@ def test_a_sync_step_that_never_ends_does_not_keep_the_process_alive():
 
 SIGNALLED = """
 import asyncio, os, signal
-from loom.worker.process import OwnProcess
+from loom.worker.leases.process import OwnProcess
 
 async def main():
     signals = []

@@ -7,7 +7,7 @@ from loom.kernel.events import Event
 from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import RawJson
 from loom.tracing import CONTINUE_MS, Tally
-from loom.worker.segments import AGE_MAX_MS, SPANS_MAX, SPANS_PER_EVENT, START_EVENTS, Origin, TraceLog, is_over
+from loom.worker.running.segments import AGE_MAX_MS, SPANS_MAX, SPANS_PER_EVENT, START_EVENTS, Origin, TraceLog, is_over
 
 EMPTY = RawJson("{}")
 A, B, C = ("a" * 32, "b" * 32, "c" * 32)

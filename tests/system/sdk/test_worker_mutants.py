@@ -13,15 +13,17 @@ from loom.errors import ExecutionFailed, NonDeterminism
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES
 from loom.testing import run_virtually
-from loom.worker import bugs, commands, groups, runner
+from loom.worker import runner
 from loom.worker import steps as step_module
-from loom.worker.attempts import Attempts
-from loom.worker.owned_log import OwnedLog
-from loom.worker.places import Seat
-from loom.worker.renewals import LeaseRenewer, ThreadedLeaseRenewer
-from loom.worker.replay import WorkflowInstance
-from loom.worker.run import Run
+from loom.worker.driving.attempts import Attempts
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.effects import bugs, commands
+from loom.worker.event_loop import groups
+from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
 from loom.worker.runner import Worker
+from loom.worker.running.owned_log import OwnedLog
+from loom.worker.running.run import Run
+from loom.worker.step_calls.places import Seat
 from tests.fixtures.sdk.programs import Op, play
 from tests.integration.sdk import test_worker_watchdog as watchdog
 from tests.system.sdk import test_replay_laws as laws

@@ -30,8 +30,8 @@ PROGRAM = '''
 import asyncio, os, signal, sys, time
 from pathlib import Path
 import loom
-from loom.worker import witness
-from loom.worker.memory import Memory
+from loom.worker.isolation import witness
+from loom.worker.isolation.memory import Memory
 
 async def die() -> None:
     os.kill(os.getpid(), signal.SIGKILL)

@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 from loom.errors import Detached, NotReplaySafe
-from loom.worker import loop as loop_module
-from loom.worker.loop import WorkflowLoop
-from loom.worker.tasks import WorkflowFuture, WorkflowTask
+from loom.worker.event_loop import loop as loop_module
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from tests.fixtures.sdk.bodies import CANCEL, UNSAFE, WORKING, Body, Ctx, Playback, groups_of_anyio, play
 from tests.fixtures.sdk.endings import WAITING, never_gives_up, never_gives_up_and_knows_itself, never_gives_up_below
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from loom.worker.memory import Memory, read_memory, read_resident
+from loom.worker.isolation.memory import Memory, read_memory, read_resident
 
 MIB = 1 << 20
 

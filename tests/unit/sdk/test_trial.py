@@ -5,7 +5,7 @@ from typing import Any, cast
 
 from pydantic import TypeAdapter
 
-from loom.worker.trial import BYTES_MAX, END, Trial, TrialStatus
+from loom.worker.isolation.trial import BYTES_MAX, END, Trial, TrialStatus
 
 
 def test_status_reports_stay_whole_if_the_socket_is_full() -> None:

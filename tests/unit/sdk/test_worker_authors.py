@@ -21,9 +21,9 @@ from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.raw_json import RawJson
 from loom.testing import Loom, run_virtually
-from loom.worker import run
+from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.registry import Workflow
-from loom.worker.replay import WorkflowInstance
+from loom.worker.running import run
 from tests.fixtures.store_stub import StoreStub, claim_without_logs
 
 

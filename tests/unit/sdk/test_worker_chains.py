@@ -16,10 +16,10 @@ from loom.kernel.features import REDRIVES
 from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import encode
 from loom.testing import Loom, run_virtually
-from loom.worker import run as runs
-from loom.worker.commands import Commands
-from loom.worker.replay import WorkflowInstance
-from loom.worker.run import Run
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.effects.commands import Commands
+from loom.worker.running import run as runs
+from loom.worker.running.run import Run
 
 
 async def nap(seconds: float) -> float:

@@ -11,8 +11,8 @@ from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Instant,
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import run_virtually
-from loom.worker.lease import Lease
-from loom.worker.renewals import LeaseRenewer
+from loom.worker.leases.lease import Lease
+from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.runner import Worker
 
 

@@ -20,7 +20,7 @@ from loom.ids import Token
 from loom.kernel import calls as c
 from loom.kernel.limits import Limits
 from loom.testing import Loom, run_virtually
-from loom.worker.replay import WorkflowInstance
+from loom.worker.driving.replay import WorkflowInstance
 
 
 def play(workflow: Any, *args: Any, look: Any = None) -> Any:

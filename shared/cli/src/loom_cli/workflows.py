@@ -141,7 +141,7 @@ def _declare_run(parser: ArgumentParser) -> None:
 
 
 async def _run(args: Namespace, session: Session) -> Exit:
-    from loom.worker.trial import is_trial
+    from loom.worker.isolation.trial import is_trial
 
     if args.dev and not is_trial():
         return await _run_for_dev(args, session)
@@ -194,9 +194,9 @@ async def _run_workflows(args: Namespace, session: Session, workflows: tuple[Wor
 
 
 async def _work(args: Namespace, session: Session, workflows: tuple[Workflow[..., Any], ...]) -> Exit:
-    from loom.worker.names import NameTaken
+    from loom.worker.isolation.trial import is_trial
+    from loom.worker.leases.names import NameTaken
     from loom.worker.runner import IncompatibleStore, WrongLease
-    from loom.worker.trial import is_trial
     from loom_servicekit.observing.logs import log_settings, log_to_stderr
     from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
 

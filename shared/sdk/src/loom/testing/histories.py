@@ -16,9 +16,9 @@ from loom.kernel import calls as c
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
 from loom.wire.codec import decode_answer
-from loom.worker.bugs import locate_bug
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.effects.bugs import locate_bug
 from loom.worker.registry import Workflow, register
-from loom.worker.replay import WorkflowInstance
 
 
 @lenient_dataclass

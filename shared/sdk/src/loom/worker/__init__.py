@@ -1,7 +1,10 @@
 """The runtime of a worker process. Code elsewhere cites the rules below as "loop rule N".
 
-Each workflow function has an event loop of its own (`loop.py`), so that a replay runs its tasks in the same order as
-the first run:
+The modules in this folder define what `loom` exports. The subpackages are internal. Their loggers are named
+`loom.worker.<module>`, without the subpackage, because users configure them by these names.
+
+Each workflow function has an event loop of its own (`event_loop/`), so that a replay runs its tasks in the same order
+as the first run:
 
 1. The loop supports tasks, futures and callbacks. It takes a future wherever asyncio wants a coroutine, because a step
    call returns one. Everything that depends on a clock, a thread or a socket raises NotReplaySafe at the first call.

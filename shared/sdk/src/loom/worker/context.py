@@ -16,8 +16,7 @@ from loom.clock import Duration, ms_of
 from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.kinds import kind_of
-from loom.worker import groups, old_waiting, waiting
-from loom.worker.commands import (
+from loom.worker.effects.commands import (
     ID_CHARS_MAX,
     RUN_CHARS_MAX,
     AttachChild,
@@ -33,8 +32,9 @@ from loom.worker.commands import (
     check_key,
     check_name,
 )
-from loom.worker.loop import WorkflowLoop
-from loom.worker.status import StatusBoard
+from loom.worker.effects.status import StatusBoard
+from loom.worker.event_loop import groups, old_waiting, waiting
+from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.steps import Step
 
 P = ParamSpec("P")

@@ -22,16 +22,16 @@ from loom.kernel.features import REPLAY
 from loom.kernel.limits import Limits
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import why_unguarded
-from loom.worker.names import WorkerName
-from loom.worker.places import Places, Seat
-from loom.worker.process import OwnProcess
-from loom.worker.quarantine import Quarantine
+from loom.worker.isolation.quarantine import Quarantine
+from loom.worker.isolation.trial import Trial, open_trial
+from loom.worker.leases.names import WorkerName
+from loom.worker.leases.process import OwnProcess
+from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
+from loom.worker.leases.watchdog import Watchdog
 from loom.worker.registry import Workflow, register
-from loom.worker.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
-from loom.worker.run import Run, RunResult, WorkerRuntime
-from loom.worker.threads import StepThreads
-from loom.worker.trial import Trial, open_trial
-from loom.worker.watchdog import Watchdog
+from loom.worker.running.run import Run, RunResult, WorkerRuntime
+from loom.worker.step_calls.places import Places, Seat
+from loom.worker.step_calls.threads import StepThreads
 
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll
 WAITING_MAX = 1_000  # executions held in memory beyond `concurrency`: they wait, but can't park yet

@@ -11,9 +11,9 @@ from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar
 
 from loom.client.payloads import read_hints
 from loom.clock import Duration, ms_of
-from loom.worker.functions import call_function, submit_alone
-from loom.worker.loop import WorkflowLoop
+from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry
+from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
 
 P = ParamSpec("P")

@@ -14,7 +14,7 @@ from typing import Any, Literal
 
 from loom.ids import Token
 from loom.worker.checkpoint import Checkpoint
-from loom.worker.reporter import Reporter
+from loom.worker.step_calls.reporter import Reporter
 
 Ending = Literal["cancel", "detached", "timeout"]
 

@@ -1,0 +1,212 @@
+"""Queries for people: who owned an execution, why it doesn't progress, and what needs action."""
+
+from __future__ import annotations
+
+from dataclasses import field
+
+from loom.ids import ExecutionId, ExecutionRef, Instant, Namespace, Sequence, Token, lenient_dataclass, strict_dataclass
+from loom.kernel.calls.call import Query
+from loom.kernel.events import Event
+from loom.kernel.heads import GrantRow, Head, RefusalRow
+from loom.kernel.parks import Edge
+from loom.kernel.records import Meta
+
+
+@lenient_dataclass
+class Ownership:
+    """The history of ownership, by token.
+
+    `grants`: changes of ownership without an event. `writes`: which events were written under each token.
+    `refusals`: late writes that were rejected.
+    """
+
+    token: Token
+    owner: str | None
+    lease_until: Instant | None
+    grants: tuple[GrantRow, ...]
+    refusals: tuple[RefusalRow, ...]
+    writes: tuple[Writes, ...]
+    head: int = field(default=0, compare=False, metadata={"hidden": True})
+
+
+@strict_dataclass
+class ReadOwnership(Query[Ownership]):
+    namespace: Namespace
+    execution_id: ExecutionId
+
+
+@lenient_dataclass
+class TokenRecord:
+    """One token, its owner and its events. `first_seq` is null if nothing was written under it."""
+
+    token: Token
+    display: str
+    rule: str
+    owner: str | None
+    at: Instant | None
+    first_seq: Sequence | None
+    last_seq: Sequence | None
+    events: int
+    refused: tuple[RefusalRow, ...]
+
+
+@lenient_dataclass
+class Writes:
+    """The events written under a token: the first and last sequence, and their number."""
+
+    token: Token
+    first_seq: Sequence
+    last_seq: Sequence
+    count: int
+
+
+@lenient_dataclass
+class Reason:
+    """One reason why an execution does not progress. The `code` is stable, and decides which other fields are set.
+
+    `text` is the reason in words, without its subject: "sleeps for another 3m04s". `execution` is the child that the
+    execution waits for.
+    """
+
+    code: str
+    text: str = ""
+    execution: ExecutionRef | None = None
+    key: str | None = None  # of a child or a message
+    message: str | None = None  # the name of a message
+    owner: str | None = None  # of a lease or a pin
+    detail: str | None = None
+    since: Instant | None = None
+    until: Instant | None = None
+    count: int | None = None  # of `total`, if there is one
+    total: int | None = None
+    pollers: int | None = None  # workers that ask for quarantined executions like this one
+
+
+@lenient_dataclass
+class Cause:
+    """A child that the execution waits for, and what it waits for itself. Direct children have the `depth` 1."""
+
+    depth: int
+    head: Head
+    reasons: tuple[Reason, ...]
+
+
+@lenient_dataclass
+class Why:
+    """The reasons why an execution does not progress.
+
+    `causes`: the children that it waits for, each after its parent. `culprit`: the execution that holds up the others.
+    `sentence` explains this in words. `next` says how the culprit continues, or what you have to do.
+    """
+
+    now: Instant
+    head: Head
+    reasons: tuple[Reason, ...]
+    causes: tuple[Cause, ...]
+    culprit: ExecutionRef
+    sentence: str
+    next: str
+
+    @property
+    def explained(self) -> tuple[Cause, ...]:
+        """The execution asked about, at depth 0, and the causes below it."""
+        return Cause(depth=0, head=self.head, reasons=self.reasons), *self.causes
+
+
+@strict_dataclass
+class ReadWhy(Query[Why]):
+    """Explain why an execution does not progress, down to the child that holds it up."""
+
+    namespace: Namespace
+    execution_id: ExecutionId
+
+
+@lenient_dataclass
+class Story:
+    """Everything about one execution, from a single snapshot.
+
+    `records` has an entry for each token. `children` are the first ones, `events` the last ones.
+    """
+
+    why: Why
+    own_meta: Meta = Meta()
+    records: tuple[TokenRecord, ...]
+    children: tuple[Edge, ...]
+    events: tuple[Event, ...]
+
+
+@strict_dataclass
+class ReadStory(Query[Story]):
+    """Read everything about one execution at once: reasons, owners, children and the last `limit` events."""
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    limit: int = 100
+
+
+@lenient_dataclass
+class Need:
+    """Executions that need the same action from you. `more`: there may be more than `count`.
+
+    `since`: when the first of them began to wait. `oldest`: the few that have waited longest. `workflow` is set if all
+    have the same, `queue` if it has no worker for them, `message` if they wait for one.
+    """
+
+    code: str
+    text: str
+    namespace: Namespace
+    workflow: str | None = None
+    queue: str | None = None
+    message: str | None = None
+    count: int
+    more: bool
+    since: Instant
+    oldest: tuple[ExecutionRef, ...]
+
+
+@lenient_dataclass
+class Needs:
+    """Executions that need action. `others` is a sentence about those that continue by themselves."""
+
+    now: Instant
+    items: tuple[Need, ...]
+    others: str
+
+
+@strict_dataclass
+class ListNeeds(Query[Needs]):
+    """List executions that need action, in all namespaces.
+
+    They are blocked, have no worker, wait for a message, or are overdue. The call reads a limited number of rows,
+    however many executions there are.
+    """
+
+
+@lenient_dataclass
+class Backlog:
+    """A queue and the number of executions that wait in it for a worker. `more`: there may be more than `waiting`.
+
+    `oldest` has been claimable since `since`. `text` explains why no worker has claimed it.
+    """
+
+    namespace: Namespace
+    queue: str
+    waiting: int
+    more: bool
+    oldest: ExecutionRef | None = None
+    since: Instant | None = None
+    text: str = ""
+
+
+@lenient_dataclass
+class Queues:
+    """The queues. `hint_since`: when the oldest hint that is still in the outbox was written."""
+
+    now: Instant
+    items: tuple[Backlog, ...]
+    hint_since: Instant | None
+
+
+@strict_dataclass
+class ListQueues(Query[Queues]):
+    """List the queues with running or waiting executions, in all namespaces, and how long the oldest has waited."""

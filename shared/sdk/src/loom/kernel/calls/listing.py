@@ -1,0 +1,110 @@
+"""Queries that list and count executions."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from loom.ids import Chain, ExecutionRef, Instant, Namespace, Sequence, lenient_dataclass, strict_dataclass
+from loom.kernel.calls.call import Query
+from loom.kernel.heads import Head, Status
+from loom.kernel.records import Meta
+
+
+@lenient_dataclass
+class Executions:
+    """`metas` has an entry for each item, without the `meta` itself. It is null if the execution has none."""
+
+    items: tuple[Head, ...]
+    cursor: str | None
+    metas: tuple[Meta | None, ...] = ()
+
+
+@strict_dataclass
+class ListExecutions(Query[Executions]):
+    """List executions, newest first. Without `statuses` you get all of them.
+
+    `name`, `tags` and `states` filter by the texts of their owners' metas: the same name, all of these tags, one of
+    these states. `with_meta`: list only executions that have a meta.
+
+    To get the next page, send the `cursor` of the last response. The last page has none.
+    """
+
+    namespace: Namespace
+    statuses: tuple[Status, ...] | None = None
+    workflow: str | None = None
+    id_prefix: str | None = None
+    ended_before: Instant | None = None
+    name: str | None = None
+    tags: tuple[str, ...] = ()
+    states: tuple[str, ...] | None = None
+    with_meta: bool = False
+    cursor: str | None = None
+    limit: int = 100
+
+
+@lenient_dataclass
+class Counts:
+    """The number of executions in each status, up to 1,000. `more`: the statuses that have more than that."""
+
+    counts: dict[str, int]
+    more: tuple[str, ...] = ()
+
+
+@strict_dataclass
+class CountExecutions(Query[Counts]):
+    """Count the executions in each status. The call takes as long in a large store as in a small one."""
+
+    namespace: Namespace
+
+
+@lenient_dataclass
+class Namespaces:
+    items: tuple[Namespace, ...]
+
+
+@strict_dataclass
+class ListNamespaces(Query[Namespaces]):
+    pass
+
+
+@lenient_dataclass
+class DueList:
+    items: tuple[Due, ...]
+    cursor: str | None
+
+
+@strict_dataclass
+class ListDue(Query[DueList]):
+    """List executions that Loom's services have to act on, in all namespaces. The `kind` says which.
+
+    - `overdue`: parked, and a timer passed more than `grace_ms` ago
+    - `satisfied`: parked, and enough of the children that it waits for have ended
+    - `cancels`: the deadline of a cancel request has passed
+    - `deadlines`: `deadline_at` has passed, and no cancel is requested
+    - `closes`: still running, although the parent has ended; `on_parent_close` says what to do
+
+    A page may have fewer items than `limit`, or none. Continue until a response has no cursor.
+    """
+
+    kind: Literal["overdue", "satisfied", "cancels", "deadlines", "closes"]
+    grace_ms: int = 0
+    cursor: str | None = None
+    limit: int = 500
+
+
+@lenient_dataclass
+class Due:
+    """One execution to act on, with the fields that the next call needs.
+
+    `late_ms`: how long ago this became due. It is null for the kinds that no hint announces, so that only sweeps find
+    them.
+    """
+
+    execution: ExecutionRef
+    chain: Chain
+    park_seq: Sequence | None = None
+    wait: str | None = None
+    keys: tuple[str, ...] = ()
+    cancel_seq: Sequence | None = None
+    on_parent_close: Literal["terminate", "cancel"] | None = None
+    late_ms: int | None = None

@@ -1,0 +1,192 @@
+"""Queries for the stored data of one execution."""
+
+from __future__ import annotations
+
+from loom.ids import (
+    Chain,
+    ExecutionId,
+    ExecutionRef,
+    Incarnation,
+    Instant,
+    Namespace,
+    SeenIncarnation,
+    Sequence,
+    Token,
+    lenient_dataclass,
+    strict_dataclass,
+)
+from loom.kernel.calls.call import Query
+from loom.kernel.calls.keeping import Pins
+from loom.kernel.events import Event
+from loom.kernel.heads import Head, InboxMessage, Status
+from loom.kernel.parks import Edge, Wait
+from loom.kernel.records import Meta, StepReport, Transcript
+
+
+@strict_dataclass
+class ReadHead(Query[Head]):
+    namespace: Namespace
+    execution_id: ExecutionId
+
+
+END = Sequence(2**53 - 1)
+"""As the `from_seq` of ReadEvents: only the end of the execution. Greater numbers are not exact in JavaScript."""
+
+
+@lenient_dataclass
+class Log:
+    """Events of an execution. If the execution does not exist, there are none and `last_seq` is 0.
+
+    `end`: the terminal event, if you have asked only for that and the execution has ended.
+    """
+
+    events: tuple[Event, ...]
+    last_seq: Sequence
+    incarnation: Incarnation | None = None
+    status: Status | None = None
+    reports: tuple[StepReport, ...] = ()
+    end: Event | None = None
+
+
+@strict_dataclass
+class ReadEvents(Query[Log]):
+    """Read up to `limit` events, starting at `from_seq`.
+
+    To wait for the result, send 9007199254740991 as `from_seq`. The response then has no `events`, but the `end`.
+
+    `after_report`: also read what running steps have reported after the report with this number. Begin with 0.
+
+    `wait_ms`: how long the service may wait for something new before it returns an empty list. With the header `Accept:
+    text/event-stream` you get a stream instead, with such a response in each message.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"
+    from_seq: Sequence = Sequence(1)
+    after_report: int | None = None
+    limit: int = 1000
+    wait_ms: int = 0
+
+
+@strict_dataclass
+class ReadMeta(Query[Meta]):
+    """Read the owner's record of its execution. If there is none, the `version` is 0."""
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"
+
+
+@lenient_dataclass
+class StoredBytes:
+    """Stored bytes. REST sends them as they are."""
+
+    data: bytes
+
+
+@strict_dataclass
+class ReadValue(Query[StoredBytes]):
+    """Read a large value that an input, a result, an event or a message refers to."""
+
+    namespace: Namespace
+    digest: str
+
+
+@strict_dataclass
+class ReadTranscript(Query[StoredBytes]):
+    namespace: Namespace
+    execution_id: ExecutionId
+    ref: str
+    incarnation: SeenIncarnation = "*"
+
+
+@lenient_dataclass
+class Transcripts:
+    items: tuple[Transcript, ...]
+
+
+@strict_dataclass
+class ListTranscripts(Query[Transcripts]):
+    """List transcripts with their sizes and digests, sorted by the bytes of their names.
+
+    `prefix`: list only names that begin with it. `after`: the name of the last transcript that you have.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"
+    prefix: str | None = None
+    after: str | None = None
+    limit: int = 1000
+
+
+@lenient_dataclass
+class OpenPark:
+    """Everything that you need to resume an execution.
+
+    `park_seq` is null if it is not parked. It is also null with `unknown_tail`: then a newer server answered the park
+    with an event that this one doesn't know.
+    """
+
+    execution: ExecutionRef
+    chain: Chain
+    status: Status
+    token: Token
+    last_seq: Sequence
+    park_seq: Sequence | None
+    unknown_tail: bool
+    waits: tuple[Wait, ...]
+    wake_at: Instant | None
+    edges: tuple[Edge, ...]  # of the children that the waits name
+
+
+@strict_dataclass
+class ReadPark(Query[OpenPark]):
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"
+
+
+@lenient_dataclass
+class Inbox:
+    items: tuple[InboxMessage, ...]
+
+
+@strict_dataclass
+class ReadInbox(Query[Inbox]):
+    """Read unread messages, oldest first. `name` and `key` filter them.
+
+    `after`: the `inbox_seq` of the last message that you have.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"
+    name: str | None = None
+    key: str | None = None
+    after: int = 0
+    limit: int = 100
+
+
+@lenient_dataclass
+class Children:
+    items: tuple[Edge, ...]
+
+
+@strict_dataclass
+class ReadChildren(Query[Children]):
+    """List the children of an execution, oldest first. `after`: the key of the last child that you have."""
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"
+    after: str | None = None
+    limit: int = 1000
+
+
+@strict_dataclass
+class ReadPins(Query[Pins]):
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"

@@ -1,0 +1,417 @@
+"""Replay: pass the events of the log to a workflow function one at a time, and compare them with its commands."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import defaultdict
+from typing import Any
+
+from loom.client.failures import RAISED_BY_USERS, read_failure
+from loom.client.payloads import decode_arguments, decode_value
+from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed
+from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
+from loom.kernel.events import Event
+from loom.kernel.heads import Head
+from loom.kernel.kinds import EventKind
+from loom.worker.context import ChildHandle, Context
+from loom.worker.effects.commands import (
+    AttachChild,
+    AwaitChild,
+    AwaitGroup,
+    AwaitMessage,
+    BeginChild,
+    ChildRequest,
+    Command,
+    Commands,
+    RunStep,
+    Sleep,
+)
+from loom.worker.event_loop import groups
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.event_loop.tasks import WorkflowTask
+from loom.worker.registry import Workflow
+
+
+class WorkflowInstance:
+    """A running workflow function with its own event loop. Call its methods from plain callbacks of the worker's loop.
+
+    `apply` takes each event, whether it is old or new, and runs the function until it waits. `take_new_commands` then
+    returns what the function has called. A replay and the first run are the same in everything else (loop rule 2).
+    """
+
+    def __init__(self, workflow: Workflow[..., Any], head: Head) -> None:
+        self.loop = WorkflowLoop()
+        self.commands = Commands(self.loop)
+        self.context = Context(self.commands, head.ref, head.link, head.replay)
+        self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
+        self._uses_cancel_heard = head.replay > 2  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
+        self._workflow = workflow
+        self._task: WorkflowTask | None = None
+        self._child_requests: dict[str, Command] = {}  # by child key: the command that started or attached it
+        self._children: set[str] = set()  # keys of children that are started or attached
+        self._watchers: dict[str, list[Command]] = defaultdict(list)  # by child key: the commands that wait for it
+        self._missing: dict[str, set[str]] = {}  # by command id of a gather: the children without an outcome
+        self._indexed = 0  # how many of the new commands are in the tables above
+        self._counted_from = Token(0)  # the first owner after the last park or eviction
+        self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
+        self._parked = False  # the log is inside a park: groups are evaluated at its end, with all outcomes
+        self._changed_groups: dict[str, Command] = {}  # groups that got an outcome and aren't evaluated yet
+
+    @property
+    def done(self) -> bool:
+        """True when the workflow function has returned or raised."""
+        return self._task is not None and self._task.done()
+
+    @property
+    def outcome(self) -> Any | BaseException:
+        """The return value of the workflow function, or the exception that it raised."""
+        assert self._task is not None
+        if self._task.cancelled():
+            return asyncio.CancelledError()
+        error = self._task.exception()
+        return self._task.result() if error is None else error
+
+    def apply(self, event: Event) -> None:
+        """Apply one event, then run the function until it waits.
+
+        Raises NonDeterminism if the event doesn't fit the function's commands, and NotReplaySafe if the function has
+        used something that a replay can't repeat.
+        """
+        self._index_new_commands()
+        payload: Any = event.payload.parse() if event.kind in _PARSED else None
+        match event.kind:
+            case EventKind.EXECUTION_STARTED:
+                self._begin(event, payload)
+            case EventKind.STEP_STARTED:
+                self._mark_started(event, payload)
+            case EventKind.STEP_RETRIED:
+                self._mark_retried(event, payload)
+            case EventKind.STEP_COMPLETED | EventKind.STEP_FAILED:
+                self._end_command(event, payload)
+            case EventKind.MESSAGE_CONSUMED:
+                self._deliver_message(event, payload)
+            case EventKind.MESSAGE_SET_ASIDE:
+                self._misfits.pop(payload["event"], None)
+            case EventKind.CHILD_STARTED:
+                self._deliver_child(event, payload)
+            case EventKind.CHILD_OUTCOME:
+                self._deliver_outcome(event, payload)
+            case EventKind.EXECUTION_SUSPENDED:
+                self._compare_park(event, payload)
+            case EventKind.EXECUTION_RESUMED:
+                self._deliver_resume(event, payload)
+            case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
+                self._reset_lost_owners(event)
+            case EventKind.CANCEL_HEARD if self._uses_cancel_heard:
+                self._request_cancel(Sequence(payload["request"]), Instant(payload["at"]))
+            case EventKind.EXECUTION_CANCEL_REQUESTED if not self._uses_cancel_heard:
+                self._request_cancel(event.seq, event.recorded_at)
+        if not self.done:  # after the return, other tasks could still change the returned object
+            self.run()
+
+    def run(self) -> None:
+        """Run the function until it waits. Raises NotReplaySafe if it has used something that can't be repeated."""
+        self.loop.run_until_idle()
+        if self.loop.poison is not None:
+            raise self.loop.poison
+
+    def take_new_commands(self) -> list[Command]:
+        """Return the commands since the last call, in the order in which they were made, without cancelled ones."""
+        self._index_new_commands()
+        new_commands, self.commands.new, self._indexed = self.commands.new, [], 0
+        return [command for command in new_commands if command.open]
+
+    def take_misfit(self) -> tuple[Sequence, StepFailed] | None:
+        """Return the MESSAGE_CONSUMED of a message that didn't fit, and the error. None if the log has them all."""
+        return self._misfits.popitem() if self._misfits else None
+
+    def missing_of(self, group: Command) -> set[str]:
+        """Return the keys of those children in a gather that have no outcome in the log yet."""
+        return self._missing[group.id]
+
+    def count_lost_owners(self, own: Token) -> int:
+        """Return how many owners before `own` in a row were lost while the same step was running."""
+        steps = (command for command in self.commands.by_id.values() if isinstance(command.request, RunStep))
+        tried_by = (step.tried_by for step in steps if step.open and step.tried_by is not None)
+        return max((own.counter - max(owner, self._counted_from).counter for owner in tried_by), default=0)
+
+    def repeats(self, bug: BaseException) -> bool:
+        """Return whether a replay repeats this bug, or the function's reaction to it, even with fixed code.
+
+        That is the case if the log has the bug as a command's failure, or a command that the function made in an
+        `except` or `finally` clause because of it.
+        """
+        return any(
+            command.failure is bug or (command.is_logged and command.handled_bug is bug)
+            for command in self.commands.by_id.values()
+        )
+
+    def children_out_of_reach(self) -> set[str]:
+        """Return the keys of children that were not awaited and that no later run can refer to."""
+        return {key for key in self._children & self.context.own_keys if not self.context.arrivals_of((key,))}
+
+    def locate_watcher(self, key: str) -> Command | None:
+        """Return the oldest open command that waits for this child, or None."""
+        return next((command for command in self._watchers.get(key, ()) if command.open), None)
+
+    def cancel_branches(self) -> None:
+        """Cancel the tasks that still run after the workflow function has returned."""
+        self.loop.cancel_branches()
+        self.run()
+
+    def close(self) -> None:
+        """Stop the function for good. Break reference cycles, so that memory is freed at once."""
+        self.loop.detach()
+        self.commands.by_id.clear()
+        self.context.forget_children()
+        self.commands.context = self.loop.context = None
+        del self.loop.call_step
+
+    # Apply events.
+
+    def _begin(self, event: Event, payload: Any) -> None:
+        self.context.advance_time(event.recorded_at)
+        self._task = self.loop.start(self._main(payload["input"]))
+        if payload["cancel"] and not self._uses_cancel_heard:
+            self.run()  # inherited from the previous run: raised at the first await, not before the function starts
+            self._request_cancel(event.seq, event.recorded_at)
+
+    async def _main(self, form: Any) -> Any:
+        args, kwargs = decode_arguments(self._workflow.function, form, skip=1)
+        return await self._workflow.function(self.context, *args, **kwargs)
+
+    def _mark_started(self, event: Event, payload: Any) -> None:
+        command = self._locate(payload["command"], payload["type"], payload.get("digest", ""), event)
+        command.started_seq = event.seq
+        command.tried_by = event.fence
+        if isinstance(command.request, Sleep):
+            command.wake_at = Instant(payload["wake_at"])
+
+    def _mark_retried(self, event: Event, payload: Any) -> None:
+        command = self._locate(payload["command"], RunStep.TYPE, None, event)
+        command.tried_by = event.fence
+        command.attempts = payload["attempt"]
+        command.retry_at = Instant(payload["retry_at"])
+
+    def _end_command(self, event: Event, payload: Any) -> None:
+        command = self._locate(payload["command"], payload["type"], payload.get("digest"), event)
+        self.context.advance_time(Instant(payload["at"]))
+        if event.kind == EventKind.STEP_FAILED:
+            cls = ChildFailed if isinstance(command.request, ChildRequest) else StepFailed
+            is_bug = payload.get("bug", False)
+            command.failure = cls(_name_in(command.id), *read_failure(payload["failure"]), is_bug=is_bug)
+            self._fulfil(command, command.failure)
+        elif isinstance(command.request, Sleep):
+            self._wake(command)
+        elif isinstance(command.request, ChildRequest):
+            self._fulfil_child(command, command.request, payload["result"])
+        else:
+            self._fulfil(command, self._decode_result(command, payload.get("result")))
+
+    def _decode_result(self, command: Command, value: Any) -> Any:
+        annotation = command.request.step.result_type if isinstance(command.request, RunStep) else Any
+        return _decode(value, annotation, StepFailed, _name_in(command.id))
+
+    def _wake(self, command: Command) -> None:
+        assert isinstance(command.request, Sleep)
+        event = command.request.event
+        # Keep this text: a workflow may pass it to a step, whose arguments must be the same in every replay.
+        error = None if event is None else MessageTimeout(f"{event} did not come within {command.request.delay_ms} ms")
+        self._fulfil(command, error)
+
+    def _deliver_message(self, event: Event, payload: Any) -> None:
+        if payload["wait"] is None:
+            return
+        command = self._locate(payload["wait"], AwaitMessage.TYPE, None, event)
+        assert isinstance(command.request, AwaitMessage)
+        if command.ended:
+            raise NonDeterminism("a second message, as the first one didn't fit", f"ended {command.label}", _at(event))
+        self.context.advance_time(event.recorded_at)
+        name = command.request.name
+        message = _decode(payload["payload"], command.request.annotation, StepFailed, name)
+        if isinstance(message, StepFailed):
+            self._misfits[event.seq] = message
+        else:
+            self._fulfil(command, message)
+
+    def _deliver_child(self, event: Event, payload: Any) -> None:
+        command = self._child_requests.get(payload["key"])
+        if command is None:
+            raise NonDeterminism(f"child {payload['key']}", self._describe_latest_for(payload["key"]), _at(event))
+        request = command.request
+        assert isinstance(request, ChildRequest)
+        if isinstance(request, BeginChild) and request.workflow != payload["workflow"]:
+            raise NonDeterminism(f"a child of {payload['workflow']}", f"a child of {request.workflow}", _at(event))
+        self._fulfil_child(command, request, payload["child"])
+
+    def _fulfil_child(self, command: Command, request: ChildRequest, child: Any) -> None:
+        ref = ExecutionRef(
+            namespace=Namespace(child["namespace"]),
+            execution_id=ExecutionId(child["execution_id"]),
+            incarnation=Incarnation.parse(child["incarnation"]),
+        )
+        self._children.add(request.key)
+        self._fulfil(command, ChildHandle(self.context, request.key, request.workflow, ref))
+
+    def _deliver_outcome(self, event: Event, payload: Any) -> None:
+        key = payload["key"]
+        started = self._child_requests.get(key)
+        if started is None or key not in self._watchers:
+            raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
+        self.context.advance_time(event.recorded_at)
+        assert isinstance(started.request, ChildRequest)
+        outcome = _outcome_of(started.request, payload)
+        self.context.add_outcome(key, outcome)
+        for command in self._watchers[key]:
+            if isinstance(command.request, AwaitGroup):
+                self._missing[command.id].discard(key)
+                self._changed_groups[command.id] = command
+            else:
+                self._fulfil(command, outcome)
+        if not self._parked:
+            self._settle_groups(isinstance(outcome, BaseException))
+
+    def _settle_groups(self, failed: bool) -> None:
+        """Complete the changed groups that have enough outcomes. `failed`: whether any new outcome may be a failure."""
+        changed, self._changed_groups = self._changed_groups, {}
+        for command in changed.values():
+            group = command.request
+            assert isinstance(group, AwaitGroup)
+            waits_on = group.policy == "all" and not (failed and group.on_error == "raise")
+            if command.open and not (waits_on and self._missing[command.id]):
+                self._settle_group(command, group)
+
+    def _settle_group(self, command: Command, group: AwaitGroup) -> None:
+        arrivals = self.context.arrivals_of(group.keys)
+        if groups.is_met(group.policy, group.on_error, arrivals, len(group.keys)):
+            try:
+                self._fulfil(command, groups.result_of(group.policy, group.on_error, arrivals))
+            except ChildFailed as error:
+                self._fulfil(command, error)
+
+    def _compare_park(self, event: Event, payload: Any) -> None:
+        self._parked = True
+        for wait in payload["waits"]:
+            if "operator" in wait:
+                continue
+            command = self._locate(wait["id"], None, None, event)
+            actual = command.wait
+            if actual is None or _form_of(actual) not in wait:
+                kind = next(name for name in wait if name != "id")
+                raise NonDeterminism(f"a {kind} wait {wait['id']}", command.label, _at(event))
+            if isinstance(command.request, Sleep):
+                command.wake_at = Instant(wait["timer"]["wake_at"])
+
+    def _deliver_resume(self, event: Event, payload: Any) -> None:
+        self._parked = False
+        self._reset_lost_owners(event)
+        self._settle_groups(failed=True)
+        self.context.advance_time(event.recorded_at)
+        command = self.commands.by_id.get(payload["wait"] or "")
+        if command is not None and isinstance(command.request, Sleep):
+            self._wake(command)
+
+    def _reset_lost_owners(self, event: Event) -> None:
+        """Stop counting the owners before this event as lost: they parked the execution, or it was evicted."""
+        self._counted_from = event.fence.next(event.fence.epoch)
+
+    def _request_cancel(self, request: Sequence, at: Instant) -> None:
+        assert self._task is not None
+        self.context.advance_time(at)
+        self.seen_cancel_seq = request
+        self._task.cancel()
+
+    # Commands.
+
+    def _index_new_commands(self) -> None:
+        """Add new commands to the tables of child requests and watchers."""
+        new_commands = self.commands.new
+        for command in new_commands[self._indexed :]:
+            match command.request:
+                case BeginChild(key=key) | AttachChild(key=key):
+                    self._child_requests[key] = command
+                case AwaitChild(key=key):
+                    self._watchers[key].append(command)
+                case AwaitGroup(keys=keys):
+                    known = {keys[place] for place, _ in self.context.arrivals_of(keys)}
+                    self._missing[command.id] = set(keys) - known
+                    for key in self._missing[command.id]:
+                        self._watchers[key].append(command)
+        self._indexed = len(new_commands)
+
+    def _locate(self, id: str, type_name: str | None, digest: str | None, event: Event) -> Command:
+        """Return the command with this id. Raises NonDeterminism if there is none, or its type or digest differs."""
+        command = self.commands.by_id.get(id)
+        if command is None:
+            expected = f"{type_name or 'wait'} {id}"
+            raise NonDeterminism(expected, self.commands.describe_latest(id.split("/", 1)[0]), _at(event))
+        if type_name is not None and type_name != command.request.TYPE:
+            raise NonDeterminism(f"{type_name} {id}", command.label, _at(event))
+        if digest is not None and command.digest != digest:
+            raise NonDeterminism(
+                f"{command.label} with arguments of digest {digest}",
+                f"{command.label} with arguments of digest {command.digest}",
+                _at(event),
+            )
+        return command
+
+    def _describe_latest_for(self, key: str) -> str:
+        return self.commands.describe_latest(key.split("/", 1)[0])
+
+    def _fulfil(self, command: Command, result: Any | BaseException) -> None:
+        """Set the result of a command's future, unless the workflow has cancelled it (loop rule 5)."""
+        command.ended = True
+        if command.future.done():
+            return
+        if isinstance(result, BaseException):
+            command.future.set_exception(result)
+        else:
+            command.future.set_result(result)
+
+
+_PARSED = frozenset(
+    {
+        EventKind.EXECUTION_STARTED,
+        EventKind.ANNOTATED,
+        EventKind.STEP_STARTED,
+        EventKind.STEP_RETRIED,
+        EventKind.STEP_COMPLETED,
+        EventKind.STEP_FAILED,
+        EventKind.CANCEL_HEARD,
+        EventKind.MESSAGE_CONSUMED,
+        EventKind.MESSAGE_SET_ASIDE,
+        EventKind.CHILD_STARTED,
+        EventKind.CHILD_OUTCOME,
+        EventKind.EXECUTION_SUSPENDED,
+        EventKind.EXECUTION_RESUMED,
+    }
+)
+"""Kinds whose payload is parsed. The worker or the store wrote it. Payloads of the application's events never are."""
+
+
+def _outcome_of(started: ChildRequest, payload: Any) -> Any | BaseException:
+    if payload["status"] == "completed":
+        return _decode(payload["outcome"], started.result_type, ChildFailed, started.workflow)
+    if payload["status"] == "failed":
+        return ChildFailed(started.workflow, *read_failure(payload["outcome"]))
+    outcome = payload["outcome"] or {}
+    return ChildFailed(started.workflow, payload["status"], str(outcome.get("reason") or ""), outcome)
+
+
+def _decode(value: Any, annotation: Any, error: type[StepFailed] | type[ChildFailed], name: str) -> Any:
+    try:
+        return decode_value(value, annotation)
+    except RAISED_BY_USERS as mismatch:  # pydantic's ValidationError, or an exception from a user's validator
+        return error(name, type(mismatch).__name__, str(mismatch), is_bug=True)
+
+
+def _name_in(id: str) -> str:
+    return id.split("/", 1)[1].rpartition("/")[0]
+
+
+def _form_of(wait: Any) -> str:
+    return next(name for name in ("timer", "message", "child", "group") if hasattr(wait, name))
+
+
+def _at(event: Event) -> str:
+    return f"event {event.seq}"

@@ -1,0 +1,1 @@
+"""The effects of a workflow function: its commands, its status, and the outcome or bug with which it ends."""

@@ -1,0 +1,71 @@
+"""Bugs: exceptions that show a mistake in the code. They block an execution, which continues once the code is fixed."""
+
+from __future__ import annotations
+
+import re
+import sysconfig
+import traceback
+from pathlib import Path
+
+import pydantic
+
+from loom.client.failures import describe_exception
+from loom.errors import ChildFailed, LoopRunning, StepFailed, TooLarge
+from loom.worker.effects.outcomes import ResultTooLarge
+
+MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to hold the place and some advice
+
+_BUILT_IN = (TypeError, AttributeError, NameError, LookupError, ImportError, AssertionError, RecursionError)
+_PLACE = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?$', re.MULTILINE)
+_NOT_OWN = (
+    str(Path(__file__).parents[2]),  # the package `loom`
+    str(Path(pydantic.__file__).parent),
+    sysconfig.get_path("stdlib"),
+    "<frozen ",
+)
+_INSTALLED = re.compile(r"[/\\](site|dist)-packages[/\\]")
+
+
+def is_bug(error: BaseException) -> bool:
+    """Return whether the exception shows a mistake in the code, or a value that doesn't fit its type or is too large.
+
+    An exception class of the user's own is raised deliberately, even if it derives from LookupError.
+    """
+    if isinstance(error, StepFailed | ChildFailed):
+        return error.is_bug
+    is_built_in = isinstance(error, _BUILT_IN) and type(error).__module__ == "builtins"
+    return is_built_in or isinstance(error, pydantic.ValidationError | ResultTooLarge | TooLarge | LoopRunning)
+
+
+def locate_bug(error: object) -> BaseException | None:
+    """Return the bug with which a workflow function ended, or the first one in its exception group, or None."""
+    if isinstance(error, BaseExceptionGroup):
+        return next((bug for each in error.exceptions if (bug := locate_bug(each)) is not None), None)
+    return error if isinstance(error, BaseException) and is_bug(error) else None
+
+
+def outline_error(error: BaseException) -> str:
+    """Return the exception's type and the user's line of code in one line. Leaves out the message, which may have data.
+
+    For a failed step or child, these are the type and line of its own exception.
+    """
+    text = "".join(traceback.format_tb(error.__traceback__))
+    if not isinstance(error, StepFailed | ChildFailed):
+        return type(error).__name__ + _format_place(text)
+    return f"{error.name}: {error.type_name}{_format_place(error.traceback or text)}"
+
+
+def explain_error(error: BaseException) -> str:
+    """Return the same with the exception's message."""
+    message = error.message if isinstance(error, StepFailed | ChildFailed) else describe_exception(error)["message"]
+    return f"{outline_error(error)}: {' '.join(message.split())[:MESSAGE_CHARS_MAX]}"
+
+
+def _format_place(text: str) -> str:
+    """Return the innermost place in the user's own code. If it is installed as a package, the outermost is returned."""
+    places = [place for place in _PLACE.findall(text) if not place[0].startswith(_NOT_OWN)]
+    own = [place for place in places if not _INSTALLED.search(place[0])]
+    if not places:
+        return ""
+    file, line, function, source = own[-1] if own else places[0]
+    return f" at {file}:{line} in {function}" + (f" `{source}`" if source else "")

@@ -1,0 +1,365 @@
+"""The commands of a workflow function. Their ids consist of branch, name and index in the branch (loop rule 4)."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from collections import Counter
+from dataclasses import dataclass
+from typing import Any, ClassVar, Literal
+
+from loom.client.payloads import digest_value
+from loom.client.workflow_ref import Close, Scope
+from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
+from loom.kernel import calls as c
+from loom.kernel.forms import text_form
+from loom.kernel.parks import Child, ChildWait, Group, GroupWait, Message, MessageWait, Timer, TimerWait, Wait
+from loom.kernel.raw_json import RawJson
+from loom.worker.effects.bugs import locate_bug
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.event_loop.tasks import WorkflowFuture
+from loom.worker.steps import Step
+
+
+@dataclass(frozen=True, slots=True)
+class RunStep:
+    """Run a step's function. Ends with its result, or with the failure of its last attempt."""
+
+    TYPE: ClassVar[str] = "step"
+
+    step: Step[..., Any, Any]
+    args: tuple[Any, ...]
+    kwargs: dict[str, Any]
+    context: object  # as an argument, which it is in older workflows, it has no JSON form
+
+    @property
+    def digested(self) -> Any:
+        return [["context" if arg is self.context else ["value", arg] for arg in self.args], self.kwargs]
+
+
+@dataclass(frozen=True, slots=True)
+class SendMessage:
+    """Send a message to another execution, with this one's credential."""
+
+    TYPE: ClassVar[str] = "send"
+
+    execution_id: str
+    name: str
+    key: str | None
+    payload: RawJson
+    message_id: str | None
+
+    @property
+    def digested(self) -> Any:
+        return [self.execution_id, self.name, self.key, self.payload, self.message_id]
+
+    def call(self, own: Credential, effect_key: str) -> c.Send:
+        """Return the call to the store. `effect_key` makes it idempotent."""
+        return c.Send(
+            namespace=own.namespace,
+            execution_id=ExecutionId(self.execution_id),
+            chain="*",
+            message_id=self.message_id or effect_key,
+            name=self.name,
+            key=self.key,
+            payload=self.payload,
+            sender=own,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class BeginChild:
+    """Start a child. Ends with CHILD_STARTED."""
+
+    TYPE: ClassVar[str] = "child"
+
+    key: str
+    workflow: str
+    version: str | None
+    queue: str | None
+    input: RawJson
+    result_type: Any
+    delay_ms: int | None
+    timeout_ms: int | None
+    on_parent_close: Close
+    scope: Scope
+    exact_version: bool  # the workflow asked for this version, so an existing child must have it
+
+    @property
+    def digested(self) -> Any:
+        return [self.key, self.workflow, self.version or "0", self.input]
+
+    def is_for(self, other: ChildRequest) -> bool:
+        """Return whether `other` asks for the same child."""
+        if not isinstance(other, BeginChild) or (other.workflow, other.input) != (self.workflow, self.input):
+            return False
+        return other.version == self.version or not self.exact_version
+
+    def call(self, own: Credential, effect_key: str) -> c.StartChild:
+        """Return the call to the store. `effect_key` makes it idempotent."""
+        return self.make_child(effect_key).start_alone(own.namespace, own.execution_id, own)
+
+    def make_child(self, effect_key: str) -> c.NewChild:
+        """Return the child for a call that starts several."""
+        return c.NewChild(
+            batch_id=effect_key,
+            child_key=self.key,
+            workflow=self.workflow,
+            code_version=self.version,
+            queue=self.queue,
+            input=self.input,
+            on_parent_close=self.on_parent_close,
+            scope=self.scope,
+            delay_ms=self.delay_ms,
+            timeout_ms=self.timeout_ms,
+            exact_version=self.exact_version,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class AttachChild:
+    """Make an existing execution a child. Ends with CHILD_STARTED."""
+
+    TYPE: ClassVar[str] = "attach"
+
+    key: str
+    execution_id: str
+    result_type: Any
+    on_parent_close: Close
+    scope: Scope
+
+    @property
+    def workflow(self) -> str:
+        """The execution's id. Errors name it instead of the workflow, which isn't known here."""
+        return self.execution_id
+
+    @property
+    def digested(self) -> Any:
+        return [self.key, self.execution_id]
+
+    def is_for(self, other: ChildRequest) -> bool:
+        """Return whether `other` asks for the same child."""
+        return isinstance(other, AttachChild) and other.execution_id == self.execution_id
+
+    def call(self, own: Credential, effect_key: str) -> c.Attach:
+        """Return the call to the store. `effect_key` makes it idempotent."""
+        return c.Attach(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            batch_id=effect_key,
+            child_key=self.key,
+            child_id=ExecutionId(self.execution_id),
+            chain="*",
+            on_parent_close=self.on_parent_close,
+            scope=self.scope,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Emit:
+    """Write an event of the application's own."""
+
+    TYPE: ClassVar[str] = "emit"
+
+    kind: str
+    payload: RawJson
+
+    @property
+    def digested(self) -> Any:
+        return [self.kind, self.payload]
+
+
+@dataclass(frozen=True, slots=True)
+class Sleep:
+    """Wait for `delay_ms` from the moment of the call. With `event` it is the timeout of a wait for that message."""
+
+    TYPE: ClassVar[str] = "sleep"
+
+    delay_ms: int
+    event: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitMessage:
+    """Wait for a message with this name, and with this key unless that is None."""
+
+    TYPE: ClassVar[str] = "message"
+
+    name: str
+    key: str | None
+    annotation: Any
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitChild:
+    """Wait until this child has ended."""
+
+    TYPE: ClassVar[str] = "await"
+
+    key: str
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitGroup:
+    """Wait until enough of these children have ended."""
+
+    TYPE: ClassVar[str] = "gather"
+
+    keys: tuple[str, ...]
+    policy: Literal["all", "any"] | int
+    on_error: Literal["raise", "collect"]
+
+    @property
+    def group(self) -> Group:
+        return Group(members=self.keys, policy=self.policy, on_error=self.on_error)
+
+
+ChildRequest = BeginChild | AttachChild
+Request = RunStep | SendMessage | ChildRequest | Emit | Sleep | AwaitMessage | AwaitChild | AwaitGroup
+LoggedRequest = RunStep | SendMessage | ChildRequest
+"""Requests whose start is logged as STEP_STARTED, with the digest of their arguments."""
+
+NAME_CHARS_MAX = 200
+FIRST_BRANCH = "0"
+ID_CHARS_MAX = 255  # the limit of all stores for the id of a wait
+RUN_CHARS_MAX = 15  # reserved for `@<run>` at the end of a child's key
+
+
+@dataclass(slots=True, eq=False)
+class Command:
+    """One request of a workflow function and its progress. If it is a wait, parks use the same id."""
+
+    id: str
+    branch: str
+    request: Request
+    digest: str  # hash of the arguments; empty for waits
+    future: WorkflowFuture
+    started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
+    wake_at: Instant | None = None  # deadline of a sleep, once it is in the log
+    tried_by: Token | None = None  # the owner that started it or recorded its last failed attempt
+    attempts: int = 0  # number of failed attempts in the log
+    retry_at: Instant | None = None  # when the next attempt may start
+    ended: bool = False  # its completion is in the log
+    failure: BaseException | None = None  # with which it ended in the log
+    handled_bug: BaseException | None = None  # it was made in an `except` or `finally` clause because of this bug
+
+    @property
+    def open(self) -> bool:
+        """True until the command has a result or the workflow has cancelled it."""
+        return not self.ended and not self.future.done()
+
+    @property
+    def is_logged(self) -> bool:
+        """True if the log has an event of this command."""
+        return self.started_seq is not None or self.ended
+
+    @property
+    def label(self) -> str:
+        """Its type and id, for error messages."""
+        return f"{self.request.TYPE} {self.id}"
+
+    @property
+    def wait(self) -> Wait | None:
+        """The wait to park on, or None if only a running worker can complete the command."""
+        match self.request:
+            case RunStep() if self.retry_at is not None:
+                return TimerWait(id=self.id, timer=Timer(wake_at=self.retry_at))
+            case Sleep(delay_ms=delay_ms):
+                delay = delay_ms if self.wake_at is None else None
+                return TimerWait(id=self.id, timer=Timer(wake_at=self.wake_at, delay_ms=delay))
+            case AwaitMessage(name=name, key=key):
+                return MessageWait(id=self.id, message=Message(name=name, key=key))
+            case AwaitChild(key=key):
+                return ChildWait(id=self.id, child=Child(key=key))
+            case AwaitGroup():
+                return GroupWait(id=self.id, group=self.request.group)
+        return None
+
+
+class Commands:
+    """All commands of a workflow function. Only the running function adds to them."""
+
+    def __init__(self, loop: WorkflowLoop) -> None:
+        self.loop = loop
+        self.by_id: dict[str, Command] = {}
+        self.new: list[Command] = []  # in the order of the calls; emptied by `take_new_commands`
+        self.context: object = None  # the workflow function's first argument
+        self._counts: Counter[tuple[str, str]] = Counter()
+        loop.call_step = self.call_step
+
+    def call_step(self, step: Step[..., Any, Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> WorkflowFuture:
+        """Add a command that runs a step, and return the future for its result.
+
+        Raises ValueError if the step's name or label is too long or unprintable.
+        """
+        if step.label:
+            check_name(step.label)
+        return self.ask(check_name(step.name), RunStep(step, args, kwargs, self.context))
+
+    def ask(self, name: str, request: Request, future: WorkflowFuture | None = None) -> WorkflowFuture:
+        """Add a command and return the future for its result.
+
+        If two commands share a future, the first that ends sets the result. Raises Detached after the function was
+        stopped, and RuntimeError outside a task of the workflow.
+        """
+        future = future or self.loop.create_result()
+        if not self.loop.is_detached:
+            branch = self.branch()
+            nth = self._counts[branch, name]
+            self._counts[branch, name] += 1
+            digested = getattr(request, "digested", None)
+            digest = "" if digested is None else digest_value(digested)
+            command = Command(_check_id(f"{branch}/{name}/{nth}"), branch, request, digest, future)
+            command.handled_bug = locate_bug(sys.exception())
+            self.by_id[command.id] = command
+            self.new.append(command)
+        return future
+
+    def check_leaving(self) -> None:
+        """Check that `continue_as_new` is allowed here.
+
+        Raises RuntimeError outside the main task, and Detached after the function was stopped.
+        """
+        self.loop.create_result()
+        if self.branch() != FIRST_BRANCH:
+            raise RuntimeError("continue_as_new must be called in the workflow's main task, not in one that it created")
+
+    def branch(self) -> str:
+        """Return the id of the running task. Raises RuntimeError in a step and in a callback."""
+        if asyncio._get_running_loop() is not self.loop:
+            raise RuntimeError("this ctx call works only in the workflow function, not in a step")
+        branch = self.loop.current_branch()
+        if not branch:
+            raise RuntimeError("steps and ctx calls work only in a task, not in a callback")
+        return branch
+
+    def peek_id(self, name: str) -> str:
+        """Return the id that the running task's next command with this name will get."""
+        branch = self.branch()
+        return f"{branch}/{name}/{self._counts[branch, name]}"
+
+    def describe_latest(self, branch: str) -> str:
+        """Describe the latest command of a branch, for error messages."""
+        asked = [command.label for command in self.by_id.values() if command.branch == branch]
+        return asked[-1] if asked else f"no command in branch {branch}"
+
+
+def check_name(name: str) -> str:
+    """Return `name` if it can be part of a command's id. Raises ValueError if it is empty, too long or unprintable."""
+    if not name or len(name) > NAME_CHARS_MAX or not name.isprintable():
+        raise ValueError(f"a name must have 1 to {NAME_CHARS_MAX} printable characters, not {name!r}")
+    return name
+
+
+def check_key(key: str | None) -> str | None:
+    """Return `key` if a message can have it, or None if any key will do. Raises ValueError for an invalid one."""
+    if key is not None and (rule := text_form(Message, "key").why_not(key)):
+        raise ValueError(f"a key {rule}, not {key[:80]!r}")
+    return key
+
+
+def _check_id(id: str) -> str:
+    if len(id) > ID_CHARS_MAX:
+        raise ValueError(f"tasks are nested too deeply: the command's id would be too long: {id[:80]}…")
+    return id

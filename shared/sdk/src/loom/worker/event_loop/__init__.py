@@ -1,0 +1,1 @@
+"""The event loop of a workflow function, with its tasks and its ways to wait."""

@@ -1,0 +1,317 @@
+"""The event loop of a workflow function. It offers tasks and futures, but nothing whose effect varies between replays.
+
+It can't detect `time.time()`, `random`, blocking calls, threads that the function starts itself, or code that depends
+on the order of a set of strings, of coroutines, of `asyncio.all_tasks()`, or of finished gathers in `as_completed`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import logging
+import sys
+import threading
+from collections import Counter, deque
+from collections.abc import AsyncGenerator, Callable, Collection, Coroutine, Iterator
+from contextlib import contextmanager, suppress
+from contextvars import Context
+from types import FrameType
+from typing import Any, cast
+
+from loom.errors import Detached, NotReplaySafe
+from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
+
+REFUSALS_MAX = 3  # afterwards a refused call never completes, which stops code that catches every exception
+CALLBACKS_MAX = 1_000_000  # in one run; stops a function that loops on sleep(0), which would block its worker forever
+CALLERS_MAX = 5  # how many stack frames above create_task are searched for `as_completed`
+
+_TIMED = "a timeout or asyncio.sleep"
+_UNSAFE = {
+    "call_later": (_TIMED, "ctx.sleep, ctx.timeout, ctx.wait or ctx.as_completed"),
+    "call_at": (_TIMED, "ctx.sleep or ctx.timeout"),
+    "time": ("a timeout or the loop's clock", "ctx.timeout or ctx.now"),
+    "run_in_executor": ("a thread or an executor", "a step"),
+    "call_soon_threadsafe": ("a call from another thread", "a step"),
+    "create_connection": ("a connection", "a step"),
+    "subprocess_exec": ("a subprocess", "a step"),
+    "subprocess_shell": ("a subprocess", "a step"),
+}
+
+_AS_COMPLETED = asyncio.as_completed.__code__
+_WAIT = asyncio.wait.__code__
+
+logger = logging.getLogger("loom.worker.loop")
+
+
+_Abstract: Any = asyncio.AbstractEventLoop  # typed as Any, because type checkers don't see the methods added below
+
+
+class WorkflowLoop(_Abstract):  # type: ignore[misc]
+    """The event loop of one workflow function. All methods that aren't defined here raise NotReplaySafe (loop rule 1).
+
+    The worker calls `start` and `run_until_idle` from plain callbacks of its own loop. For each result it then
+    completes the future and runs the loop again.
+
+    `poison` is the first NotReplaySafe that was raised. The worker checks it after each run, before it writes anything,
+    because the function may have caught the exception.
+    """
+
+    call_step: Callable[[Any, Any, Any], WorkflowFuture]
+    """Runs a step with these positional and keyword arguments for the workflow function (loop rule 12)."""
+
+    context: Any
+    """The workflow function's first argument. Adapters for agents find it here."""
+
+    def __init__(self) -> None:
+        self.poison: NotReplaySafe | None = None
+        self.is_detached = False
+        self._ready: deque[asyncio.Handle] = deque()
+        self._open: dict[int, WorkflowTask] = {}  # in order of creation; also keeps unreferenced tasks alive
+        self._children: Counter[str] = Counter()
+        self._numbers = itertools.count()
+        self._refusals = 0
+
+    def start(self, coroutine: Coroutine[Any, Any, Any]) -> WorkflowTask:
+        """Create the main task, branch `0`. Call its `cancel()` for a cancel request."""
+        return self.create_task(coroutine)
+
+    def run_until_idle(self) -> None:
+        """Run until all tasks wait.
+
+        Meanwhile this is the thread's running loop; afterwards the previous one is again. No exception of the workflow
+        gets out, not even SystemExit and KeyboardInterrupt. If there is no end after CALLBACKS_MAX callbacks, set
+        `poison`.
+        """
+        worker = asyncio._get_running_loop()
+        assert worker is None or asyncio.current_task(worker) is None, "call this from plain callbacks, not from tasks"
+        if not self._ready:
+            return
+        with _as_running_loop(self):
+            for _ in range(CALLBACKS_MAX):
+                if not self._ready:
+                    return
+                handle = self._ready.popleft()
+                if not handle.cancelled():
+                    with suppress(SystemExit, KeyboardInterrupt):
+                        handle._run()  # private, but every loop calls it; it reports errors to call_exception_handler
+        if self._ready:
+            self._poison(NotReplaySafe("a loop that never waits", "an await of what the loop polls for"))
+
+    def cancel_branches(self) -> None:
+        """Cancel all tasks that are still running, oldest first."""
+        for task in list(self._open.values()):
+            task.cancel()
+
+    def detach(self) -> None:
+        """Stop for good and close all open coroutines, newest first.
+
+        Call this when the execution parks or leaves this worker. The workflow gets no CancelledError. Its `finally`
+        clauses run, but calls through the context raise Detached, and other exceptions and awaits are ignored (loop
+        rule 11). When this returns, every coroutine has ended.
+        """
+        self.is_detached = True
+        self._refusals = 0
+        self._ready.clear()
+        if not self._open:
+            return
+        tasks = list(self._open.values())
+        self._open.clear()
+        with _as_running_loop(self), _ignore_unraisable():
+            while tasks:
+                tasks.pop().close_coroutine()
+
+    def create_result(self) -> WorkflowFuture:
+        """Return the future for the result of a `ctx` call. Call this before anything else in it.
+
+        Raises Detached after `detach`, but only REFUSALS_MAX times. Then the future never completes, so that even a
+        function which catches every exception comes to a halt.
+        """
+        if self.is_detached:
+            self._refuse(Detached())
+        return self.create_future()
+
+    def current_branch(self) -> str:
+        """Return the branch of the running task, or an empty string in a callback."""
+        task = asyncio.current_task(self)
+        if isinstance(task, WorkflowTask):
+            return task.branch
+        if task is not None:
+            self.refuse_unsafe("asyncio.Task", "asyncio.create_task")
+        return ""
+
+    def refuse_unsafe(self, call: str, instead: str) -> None:
+        """Raise NotReplaySafe, and keep the first one as `poison`. Raise Detached after `detach`.
+
+        After REFUSALS_MAX exceptions this returns instead, and the caller must return a future that never completes.
+        """
+        if self.is_detached:
+            self._refuse(Detached())
+        else:
+            error = NotReplaySafe(call, instead)
+            self._poison(error)
+            self._refuse(error)
+
+    def _poison(self, error: NotReplaySafe) -> None:
+        if self.poison is None:
+            self.poison = error
+
+    def _refuse(self, error: BaseException) -> None:
+        self._refusals += 1
+        if self._refusals <= REFUSALS_MAX:
+            raise error
+
+    # Called by asyncio and the workflow function.
+
+    def create_task(
+        self,
+        coro: Coroutine[Any, Any, Any] | WorkflowFuture,
+        *,
+        name: str | None = None,
+        context: Context | None = None,
+    ) -> WorkflowTask:
+        """Create a task as the next branch of the running one. After `detach` close `coro` and raise Detached.
+
+        `coro` may also be a future, because a step call returns one: `group.create_task(charge(order))`.
+
+        Raises NotReplaySafe if `as_completed` calls this for bare coroutines. It iterates over a set of them, whose
+        order depends on memory addresses.
+        """
+        if isinstance(coro, WorkflowFuture):
+            coro = _await(coro)
+        if not asyncio.iscoroutine(coro):
+            raise TypeError(f"expected a coroutine, got {coro!r}")
+        if self.is_detached:
+            coro.close()
+            return cast(WorkflowTask, self.create_result())
+        if _is_called_by_as_completed():
+            self.refuse_unsafe("as_completed over bare coroutines", "tasks, or ctx.as_completed")
+        task = WorkflowTask(
+            coro, number=next(self._numbers), branch=self._name_branch(), loop=self, name=name, context=context
+        )
+        self._open[task.number] = task
+        task.add_done_callback(self._forget)
+        return task
+
+    def _name_branch(self) -> str:
+        parent = self.current_branch()
+        nth = self._children[parent]
+        self._children[parent] += 1
+        return f"{parent}.{nth}" if parent else str(nth)
+
+    def _forget(self, task: asyncio.Task[Any]) -> None:
+        assert isinstance(task, WorkflowTask)
+        self._open.pop(task.number, None)
+
+    def create_future(self) -> WorkflowFuture:
+        """Create a future, numbered in the order of creation.
+
+        Raises NotReplaySafe if `asyncio.wait` calls this for several futures, one of them a gather. It returns sets of
+        them, whose order then depends on memory addresses.
+        """
+        members = _list_waited_for()
+        if len(members) > 1 and not all(isinstance(member, WorkflowFuture | WorkflowTask) for member in members):
+            self.refuse_unsafe("asyncio.wait over a gather or an asyncio.Future", "tasks, or ctx.wait")
+        return WorkflowFuture(next(self._numbers), loop=self)
+
+    def call_soon(self, callback: Callable[..., Any], *args: Any, context: Context | None = None) -> asyncio.Handle:
+        """Add a callback to the end of the ready queue. Do nothing after `detach`."""
+        handle = asyncio.Handle(callback, args, self, context)
+        if not self.is_detached:
+            self._ready.append(handle)
+        return handle
+
+    def call_exception_handler(self, context: dict[str, Any]) -> None:
+        """Log an exception that the workflow never handled. Do nothing after `detach`."""
+        if not self.is_detached:
+            logger.error(context["message"], exc_info=context.get("exception"))
+
+    def time(self) -> float:
+        """Refuse: asyncio reads the loop's clock only for timeouts."""
+        self.refuse_unsafe(*_UNSAFE["time"])
+        return 0.0
+
+    def get_debug(self) -> bool:
+        return False
+
+    def is_running(self) -> bool:
+        return True
+
+    def is_closed(self) -> bool:
+        return False
+
+    def get_task_factory(self) -> None:
+        return None
+
+
+def _refuse_the_rest(loop: type[WorkflowLoop]) -> None:
+    """Make all other event loop methods raise NotReplaySafe, including those that a new Python version adds."""
+    for name in dir(asyncio.AbstractEventLoop):
+        if not name.startswith("__") and name not in vars(loop):
+            setattr(loop, name, _make_refusal(name))
+
+
+def _make_refusal(name: str) -> Callable[..., WorkflowFuture]:
+    call, instead = _UNSAFE.get(name, (f"loop.{name}", "a step"))
+
+    def refuse(self: WorkflowLoop, *args: Any, **kwargs: Any) -> WorkflowFuture:
+        self.refuse_unsafe(call, instead)
+        return self.create_future()
+
+    return refuse
+
+
+async def _await(future: WorkflowFuture) -> Any:
+    return await future
+
+
+def _is_called_by_as_completed() -> bool:
+    """Return whether asyncio.as_completed is among the caller's nearest callers."""
+    frame: FrameType | None = sys._getframe(2)
+    for _ in range(CALLERS_MAX):
+        if frame is None or frame.f_code is _AS_COMPLETED:
+            return frame is not None
+        frame = frame.f_back
+    return False
+
+
+def _list_waited_for() -> Collection[object]:
+    """Return the futures that asyncio.wait waits for if it called the caller's caller, otherwise nothing."""
+    frame = sys._getframe(2).f_back
+    return frame.f_locals["fs"] if frame is not None and frame.f_code is _WAIT else ()
+
+
+@contextmanager
+def _as_running_loop(loop: WorkflowLoop) -> Iterator[None]:
+    """Make `loop` the thread's running loop, and disable the hooks for async generators (loop rules 8 and 9)."""
+    running, hooks = asyncio._get_running_loop(), sys.get_asyncgen_hooks()
+    assert running is not loop, "a workflow function must not run its own loop"
+    asyncio._set_running_loop(loop)  # documented for implementations of event loops, despite its name
+    sys.set_asyncgen_hooks(_leave_alone, _leave_alone)
+    try:
+        yield
+    finally:
+        sys.set_asyncgen_hooks(*hooks)
+        asyncio._set_running_loop(running)
+
+
+def _leave_alone(_: AsyncGenerator[Any, Any]) -> None:
+    pass
+
+
+_hook = threading.RLock()  # sys.unraisablehook belongs to the whole process, and two workers may detach at once
+
+
+@contextmanager
+def _ignore_unraisable() -> Iterator[None]:
+    """Suppress reports of unraisable exceptions in this thread, such as "coroutine ignored GeneratorExit"."""
+    thread = threading.get_ident()
+    with _hook:
+        report = sys.unraisablehook
+        sys.unraisablehook = lambda args: None if threading.get_ident() == thread else report(args)
+        try:
+            yield
+        finally:
+            sys.unraisablehook = report
+
+
+_refuse_the_rest(WorkflowLoop)

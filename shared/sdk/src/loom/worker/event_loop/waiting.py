@@ -1,0 +1,111 @@
+"""Versions of asyncio's wait functions for workflows. Their timeouts are sleeps in the event log."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Iterable
+from contextlib import asynccontextmanager
+from functools import partial
+from typing import Any
+
+from loom.worker.event_loop import groups
+
+Members = list[asyncio.Future[Any]]
+
+
+async def gather(members: Members, policy: groups.Policy, on_error: groups.OnError) -> Any:
+    """Wait until enough members have finished. Cancel the others."""
+    arrivals: list[tuple[int, Any]] = []
+    failed = 0
+
+    def is_met(place: int, member: asyncio.Future[Any]) -> bool:
+        nonlocal failed
+        came = _outcome_of(member)
+        arrivals.append((place, came))
+        failed += isinstance(came, BaseException)
+        return groups.is_enough(policy, on_error, len(arrivals) - failed, failed, members=len(members))
+
+    try:
+        await _until(is_met, members)
+    finally:
+        for member in members:
+            member.cancel()
+    return groups.result_of(policy, on_error, arrivals)
+
+
+def _outcome_of(member: asyncio.Future[Any]) -> Any:
+    """Return the result or the exception of a member that is done."""
+    if member.cancelled():
+        return asyncio.CancelledError()
+    error = member.exception()
+    return member.result() if error is None else error
+
+
+async def wait(members: Members, sleep: asyncio.Future[None] | None, return_when: str) -> tuple[Members, Members]:
+    """Wait until `return_when` is fulfilled or `sleep` ends. Return the done and the pending members, both in order."""
+    left = len(members)
+
+    def is_enough(_: int, member: asyncio.Future[Any]) -> bool:
+        nonlocal left
+        left -= member is not sleep
+        failed = not member.cancelled() and member.exception() is not None
+        return (
+            left == 0
+            or member is sleep
+            or return_when == asyncio.FIRST_COMPLETED
+            or (return_when == asyncio.FIRST_EXCEPTION and failed)
+        )
+
+    try:
+        if members:
+            await _until(is_enough, [*members, *([sleep] if sleep else [])])
+    finally:
+        if sleep:
+            sleep.cancel()
+    return [member for member in members if member.done()], [member for member in members if not member.done()]
+
+
+async def _until(is_enough: Callable[[int, asyncio.Future[Any]], bool], members: Members) -> None:
+    """Call `is_enough` with each member's index and future as it ends, until it returns True.
+
+    Uses one callback per member, so the cost of each end doesn't grow with their number, as it does with asyncio.wait.
+    """
+    enough = asyncio.get_running_loop().create_future()
+
+    def look(place: int, member: asyncio.Future[Any]) -> None:
+        if not enough.done() and is_enough(place, member):
+            enough.set_result(None)
+
+    for place, member in enumerate(members):
+        member.add_done_callback(partial(look, place))
+    await enough
+
+
+@asynccontextmanager
+async def timeout(sleep: asyncio.Future[None]) -> AsyncIterator[None]:
+    """Cancel the block when the sleep ends first, and raise TimeoutError."""
+    task = asyncio.current_task()
+    assert task is not None
+    asked_before, expired = task.cancelling(), False
+
+    def expire(ended: asyncio.Future[None]) -> None:
+        nonlocal expired
+        if not ended.cancelled():
+            expired = True
+            task.cancel()
+
+    sleep.add_done_callback(expire)
+    try:
+        yield
+    except asyncio.CancelledError as error:
+        if expired and task.uncancel() <= asked_before:
+            raise TimeoutError from error
+        raise
+    finally:
+        sleep.remove_done_callback(expire)
+        sleep.cancel()
+
+
+def as_futures(members: Iterable[Any]) -> Members:
+    """Return futures and tasks unchanged, and start a task for each coroutine, in order."""
+    return [asyncio.ensure_future(member) for member in members]

@@ -1,0 +1,1 @@
+"""The isolation of executions that may have killed workers. Each runs in a process of its own."""

@@ -1,0 +1,90 @@
+"""The quarantine of a worker: runs executions that may have killed workers, each in a process of its own."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable
+
+from loom.kernel import calls as c
+from loom.worker.isolation.witness import Witness
+from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.running.run import WorkerRuntime
+
+TRIALS_MAX = 4  # processes at a time; with only one, a harmless execution with a long step would delay all others
+LOOK_MS = 15_000  # longest time between two polls; quarantined executions are rare and not urgent
+
+logger = logging.getLogger("loom.worker.quarantine")
+
+
+class Quarantine:
+    """Claims quarantined executions of a worker's workflows and runs each in a process of its own, until `stop`."""
+
+    def __init__(self, runtime: WorkerRuntime, poll: Callable[[], c.ClaimRunnable]) -> None:
+        self._runtime = runtime
+        self._poll = poll
+        # This renewer runs on the worker's loop. If that is blocked, the other renewer releases all leases that it has,
+        # but the process of a trial isn't affected and must keep its lease.
+        self._renewals = LeaseRenewer(runtime.store, runtime.rng, runtime.ttl_ms)
+        self._room = asyncio.Semaphore(TRIALS_MAX)
+        self._stopping = asyncio.Event()
+        self._witnesses: set[Witness] = set()
+
+    def stop(self) -> None:
+        """Release the executions that are running now, after their current steps."""
+        self._stopping.set()
+        for witness in self._witnesses:
+            witness.stop()
+
+    async def run(self) -> None:
+        """Poll for quarantined executions: at once after one was found, otherwise every few seconds."""
+        await self._renewals.start()
+        async with asyncio.TaskGroup() as trials:
+            while not self._stopping.is_set():
+                claimed = None if self._room.locked() else await self._claim()
+                if claimed is None:
+                    await self._pause()
+                else:
+                    trials.create_task(self.try_alone(claimed))
+
+    async def _claim(self) -> c.Claimed | None:
+        try:
+            claims = await self._runtime.store.ask(self._poll())
+        except Exception as error:
+            logger.debug("polling for quarantined executions failed: %s", error)
+            return None
+        return claims.items[0] if claims.items else None
+
+    async def try_alone(self, claimed: c.Claimed) -> None:
+        """Run a claimed execution in its own process until it ends, parks or kills that process.
+
+        Waits first if TRIALS_MAX processes are running.
+        """
+        try:
+            witness = Witness(claimed, ttl_ms=self._runtime.ttl_ms, drain_ms=self._runtime.drain_ms)
+            release = await self._run_trial(witness)
+            if release is not None:
+                await self._runtime.store.ask(release)
+        except Exception as error:  # must not end the worker
+            logger.warning(
+                "could not run %s in a process of its own; another worker can claim it when the lease expires: %s",
+                claimed.credential,
+                error,
+            )
+
+    async def _run_trial(self, witness: Witness) -> c.Release | None:
+        if self._stopping.is_set():
+            witness.stop()
+        self._witnesses.add(witness)
+        try:
+            return await witness.run(self._renewals, self._room)
+        finally:
+            self._witnesses.remove(witness)
+
+    async def _pause(self) -> None:
+        look_ms = min(LOOK_MS, self._runtime.ttl_ms / 4) * self._runtime.rng.uniform(0.5, 1.5)
+        try:
+            async with asyncio.timeout(look_ms / 1000):
+                await self._stopping.wait()
+        except TimeoutError:
+            pass

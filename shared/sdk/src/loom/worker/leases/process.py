@@ -1,0 +1,105 @@
+"""Signal handling for a worker with a process of its own. Signals stop the worker, and blocking code can't prevent it.
+
+Three kinds of code can block the worker's event loop. A signal is handled differently for each:
+
+- Python code and system calls that signals interrupt: Python's signal handler runs in the main thread as usual.
+- C code that can't be interrupted, for example in a database driver: only other threads run. They read the signal from
+  the file descriptor to which Python writes it.
+- C code that holds the GIL, for example in `re`: no other thread runs either. A system timer, which the other threads
+  keep resetting while they run, ends the process. It counts CPU time, so a suspended process survives.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import faulthandler
+import logging
+import os
+import signal
+import socket
+from collections.abc import Callable
+from types import FrameType
+from typing import Any, NoReturn, Self
+
+SPARE_S = 1.0  # how much later than the watchdog thread the system timer ends the process
+
+_SIGNALS = (signal.SIGINT, signal.SIGTERM)
+
+logger = logging.getLogger("loom.worker.process")
+
+
+class OwnProcess:
+    """A context manager that calls `stop` at the first SIGINT or SIGTERM. The second one ends the process at once.
+
+    After the first signal the process may run for `drain_ms`, and `leave_ms` longer if its loop isn't blocked. Enter
+    and exit it in the main thread, on the worker's loop. Another thread calls `why_end`.
+    """
+
+    def __init__(self, stop: Callable[[], None], *, lease_ms: int, drain_ms: int, leave_ms: int) -> None:
+        self._stop = stop
+        self._lease_s = lease_ms / 1000
+        self._drain_s = drain_ms / 1000
+        self._leave_s = leave_ms / 1000
+        self._drain_left_s: float | None = None  # rest of the drain time, after a signal
+
+    def __enter__(self) -> Self:
+        self._loop = asyncio.get_running_loop()
+        self._signals, self._written = socket.socketpair()
+        self._signals.setblocking(False)
+        self._written.setblocking(False)
+        signal.set_wakeup_fd(self._written.fileno())
+        self._before: dict[int, Any] = {number: signal.signal(number, self._on_signal) for number in _SIGNALS}
+        faulthandler.register(signal.SIGVTALRM, chain=True)  # print the stacks, then end
+        _end_after(self._lease_s)
+        return self
+
+    def __exit__(self, *exc: object) -> None:
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
+        faulthandler.unregister(signal.SIGVTALRM)
+        for number, handler in self._before.items():
+            signal.signal(number, handler)
+        signal.set_wakeup_fd(-1)
+        self._signals.close()
+        self._written.close()
+
+    def _on_signal(self, number: int, frame: FrameType | None) -> None:
+        for each in _SIGNALS:
+            signal.signal(each, signal.SIG_DFL)
+        _end_after(self._drain_s)
+        self._loop.call_soon_threadsafe(self._stop)
+
+    def why_end(self, silent_s: float, passed_s: float) -> str | None:
+        """Return the reason why the process must end now, or None. Call this every `passed_s` seconds.
+
+        `silent_s`: how long the worker's loop has not responded.
+        """
+        if self._drain_left_s is not None:
+            self._drain_left_s -= passed_s
+        elif self._is_signalled():
+            self._drain_left_s = self._drain_s
+        if silent_s >= self._lease_s:
+            return f"its event loop has been blocked for {silent_s:.1f} s, a whole lease"
+        left_s = self._lease_s - silent_s
+        if self._drain_left_s is not None:
+            is_blocked = silent_s > passed_s
+            left_s = min(left_s, self._drain_left_s + (0 if is_blocked else self._leave_s))
+        if left_s <= 0:
+            return f"the worker got a signal, but is still running after the drain limit of {self._drain_s:.1f} s"
+        _end_after(left_s)
+        return None
+
+    def _is_signalled(self) -> bool:
+        try:
+            return any(number in _SIGNALS for number in self._signals.recv(1_000))
+        except BlockingIOError:
+            return False
+
+    def end(self, reason: str, culprit: object, stack: str) -> NoReturn:
+        """Log the reason and the running code, then exit with code 1, even if the main thread is blocked."""
+        logger.critical("ending this process: %s; its main thread is running %s\n%s", reason, culprit, stack)
+        os._exit(1)
+
+
+def _end_after(computing_s: float) -> None:
+    """Make the system end the process after this much CPU time, unless this is called again before."""
+    signal.setitimer(signal.ITIMER_VIRTUAL, computing_s + SPARE_S)

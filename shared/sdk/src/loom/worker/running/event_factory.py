@@ -1,0 +1,82 @@
+"""Builders for the events that a worker writes. `driving/replay.py` reads them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from loom.client.failures import describe, describe_exception
+from loom.errors import StepFailed
+from loom.ids import Instant, Sequence
+from loom.kernel.events import NewEvent
+from loom.kernel.kinds import EventKind
+from loom.kernel.raw_json import RawJson, encode
+from loom.worker.effects.bugs import is_bug
+from loom.worker.effects.commands import Command, Emit, RunStep
+
+
+def step_started(command: Command) -> NewEvent:
+    """Build the event that precedes the command's side effects."""
+    label = command.request.step.label if isinstance(command.request, RunStep) else None
+    return _event(EventKind.STEP_STARTED, command, digest=command.digest, **({"label": label} if label else {}))
+
+
+def sleep_started(command: Command, wake_at: Instant) -> NewEvent:
+    """Build the event that sets the sleep's deadline, so that it is the same on every machine."""
+    return _event(EventKind.STEP_STARTED, command, wake_at=wake_at)
+
+
+def emitted_events(command: Command, at: Instant) -> tuple[NewEvent, NewEvent]:
+    """Build the application's own event, and the one that completes its `ctx.emit`."""
+    assert isinstance(command.request, Emit)
+    done = _event(EventKind.STEP_COMPLETED, command, digest=command.digest, at=at)
+    return NewEvent(kind=command.request.kind, payload=command.request.payload), done
+
+
+def step_completed(command: Command, at: Instant, result: RawJson | None = None) -> NewEvent:
+    """Build the event for a command that succeeded, with its result if it has one."""
+    fields = {} if result is None else {"result": result}
+    return _event(EventKind.STEP_COMPLETED, command, **fields, at=at)
+
+
+def step_failed(command: Command, error: BaseException, at: Instant) -> NewEvent:
+    """Build the event for a command that failed and has no attempts left."""
+    bug = {"bug": True} if is_bug(error) else {}
+    return _event(EventKind.STEP_FAILED, command, failure=describe_exception(error), **bug, at=at)
+
+
+def step_cancelled(command: Command, reason: str, at: Instant) -> NewEvent:
+    """Build the event for a step that was cancelled while it ran."""
+    failure = describe("Cancelled", f"the step was cancelled: {reason}")
+    return _event(EventKind.STEP_FAILED, command, failure=failure, at=at)
+
+
+def step_retried(command: Command, attempt: int, error: BaseException, at: Instant, retry_at: Instant) -> NewEvent:
+    """Build the event for a failed attempt, number `attempt`, after which another follows at `retry_at`."""
+    failure = describe_exception(error)
+    return _event(EventKind.STEP_RETRIED, command, attempt=attempt, failure=failure, at=at, retry_at=retry_at)
+
+
+def cancel_heard(request: Sequence, at: Instant) -> NewEvent:
+    """Build the event that fixes the place in the log where the workflow gets this cancel request."""
+    return NewEvent(kind=EventKind.CANCEL_HEARD, payload=encode({"request": request, "at": at}))
+
+
+def message_consumed(command: Command, message_id: str) -> NewEvent:
+    """Build the event that passes a message from the inbox to a wait."""
+    return NewEvent(kind=EventKind.MESSAGE_CONSUMED, message_id=message_id, wait=command.id)
+
+
+def message_set_aside(consumed_seq: Sequence, error: StepFailed) -> NewEvent:
+    """Build the event that says why a message didn't end its wait."""
+    failure = describe(error.type_name, error.message)
+    payload = {"event": consumed_seq, "name": error.name, "failure": failure}
+    return NewEvent(kind=EventKind.MESSAGE_SET_ASIDE, payload=encode(payload))
+
+
+def outcome_consumed(wait: str, child_key: str) -> NewEvent:
+    """Build the event that passes a child's outcome to a wait."""
+    return NewEvent(kind=EventKind.CHILD_OUTCOME, child_key=child_key, wait=wait)
+
+
+def _event(kind: EventKind, command: Command, **members: Any) -> NewEvent:
+    return NewEvent(kind=kind, payload=encode({"command": command.id, "type": command.request.TYPE, **members}))

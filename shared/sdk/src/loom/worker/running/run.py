@@ -1,0 +1,705 @@
+"""The run of one claimed execution: replay its event log, run new steps, then park or complete it."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import math
+import secrets
+from collections.abc import Iterable
+from concurrent.futures import Executor
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from itertools import groupby
+from random import Random
+from typing import Any
+
+from loom import metrics
+from loom.client.failures import RAISED_BY_USERS, describe_exception, outline_exception, read_failure
+from loom.client.values import Codec
+from loom.errors import (
+    Continuation,
+    Invalid,
+    NonDeterminism,
+    NotReplaySafe,
+    OwnershipLost,
+    Refused,
+    StepFailed,
+    TooLarge,
+)
+from loom.ids import Instant, Sequence
+from loom.kernel import calls as c
+from loom.kernel.events import NewEvent
+from loom.kernel.kinds import EventKind
+from loom.kernel.limits import Limits
+from loom.kernel.parks import Operator, OperatorWait
+from loom.kernel.prose.events import format_block
+from loom.kernel.raw_json import RawJson, encode
+from loom.stores.event_store import EventStore
+from loom.worker.driving.attempts import Attempts, RunningAttempt
+from loom.worker.driving.deadlines import Deadlines
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
+from loom.worker.effects.commands import (
+    AttachChild,
+    AwaitChild,
+    AwaitGroup,
+    AwaitMessage,
+    BeginChild,
+    ChildRequest,
+    Command,
+    Emit,
+    LoggedRequest,
+    RunStep,
+    SendMessage,
+    Sleep,
+)
+from loom.worker.effects.outcomes import continuation_in, decide_terminal, encode_result, failed_event
+from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.registry import Workflow
+from loom.worker.running import event_factory
+from loom.worker.running.batches import split_children, split_into_batches
+from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
+from loom.worker.running.run_trace import RunTrace
+from loom.worker.step_calls.places import Seat
+from loom.worker.this_step import Ending
+
+PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
+CRASH_BACKOFF_MS = 10_000  # before an execution can be claimed again that this worker failed to run
+SUSPECT_AFTER = 2  # owners in a row that died during the same step: then it runs in a process of its own
+BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a known cause: then the execution is blocked
+REASON_CHARS_MAX = 1_000
+GRACE_S = 1.0  # for cancelled steps to finish
+REPEATED = "A resume can't help, because the event log has this error or the workflow's reaction to it"
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class RunResult(StrEnum):
+    """The way in which a run ended."""
+
+    PARKED = "parked"  # the execution waits for a timer, a message or a child
+    SETTLED = "settled"  # the execution has ended, or continues as new
+    BLOCKED = "blocked"  # the execution waits for an operator
+    LOST = "lost"  # the worker no longer owns the execution
+    RELEASED = "released"  # the worker is stopping; another one continues
+    BACKED_OFF = "backed-off"  # an unexpected error in the worker; another attempt follows later
+    SUSPECT = "suspect"  # the execution may have killed workers; run it in its own process, under the same grant
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WorkerRuntime:
+    """The store, limits and settings that all runs of a worker share."""
+
+    store: EventStore
+    renewals: LeaseRenewer
+    limits: Limits
+    threads: Executor
+    rng: Random
+    ttl_ms: int
+    drain_ms: int
+    codec: Codec | None
+    tries_alone: bool  # the worker can run a suspicious execution in a separate process
+
+
+class Run:
+    """The work on one claimed execution, from the claim until it parks, ends or is released.
+
+    The workflow function gets its events in the order of the log.
+    """
+
+    def __init__(
+        self, workflow: Workflow[..., Any], claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat
+    ) -> None:
+        self._runtime = runtime
+        self._seat = seat
+        self._own = claimed.credential
+        self._blocks_on_bug = workflow.on_bug == "block"
+        self._failure = claimed.head.failure
+        self._instance = WorkflowInstance(workflow, claimed.head)
+        self._trace = RunTrace(claimed)
+        self._log = OwnedLog(
+            runtime.store,
+            claimed,
+            self._instance,
+            renewals=runtime.renewals,
+            limits=runtime.limits,
+            rng=runtime.rng,
+            valid_until=requested_at + claimed.ttl_ms / 1000,
+            trace=self._trace,
+            codec=runtime.codec,
+        )
+        self._attempts = Attempts(claimed.credential, runtime.threads, self._log.wake, seat, self._log)
+        # Derived from the claim. Deadlines of sleeps in the log are on the store's clock, which may differ from ours.
+        self._clock_offset_ms = claimed.lease_until - claimed.ttl_ms - _loop_ms()
+        self._waits: dict[str, Command] = {}  # open waits, oldest first
+        self._closed: list[Command] = []  # waits that have ended or were cancelled, not yet removed from `_waits`
+        self._sleeps = Deadlines()
+        self._undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
+        self._pauses = Deadlines()  # steps that wait for their next attempt
+        self._children_to_ignore: set[str] = set()  # keys whose outcome no gather needs; goes with the next append
+        self._cancel_deadline: Instant | None = None
+        self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
+        self._stopping = False
+
+    def stop(self) -> None:
+        """Stop the workflow function at once, record running steps, then release the execution."""
+        self._stopping = True
+        self._log.wake.set()
+
+    async def execute(self) -> RunResult:
+        """Run the execution until it parks, ends or can't continue here. Raises only CancelledError."""
+        result, loss = RunResult.LOST, None
+        self._log.start_renewing()
+        try:
+            result = await self._replay_and_advance()
+        except OwnershipLost as lost:
+            logger.warning("OwnershipLost: stopped running %s, another worker may own it: %s", self._own, lost)
+            metrics.WORKER_LOST.add()
+            loss = lost
+        except RAISED_BY_USERS as error:
+            logger.exception(
+                "unexpected error while running %s; another attempt can start in %d ms", self._own, CRASH_BACKOFF_MS
+            )
+            result = await self._back_off(error)
+        finally:
+            self._log.close()
+            self._attempts.end_all("detached")
+            await in_callback(self._instance.close)
+            self._trace.end(result, loss)
+        return result
+
+    async def _replay_and_advance(self) -> RunResult:
+        try:
+            try:
+                await self._replay()
+                await self._log.compare_status()
+                return await self._check_crash_loop() or await self._advance()
+            except (NonDeterminism, NotReplaySafe) as error:
+                return await self._block(error)
+            except StepFailed as error:
+                return await self._block_for(error)
+        except EventRejected as error:
+            return await self._fail(error.__cause__ or error)
+
+    async def _replay(self) -> None:
+        """Replay the event log. The trace begins afterwards, so replayed work gets no spans."""
+        try:
+            await self._log.replay()
+        finally:
+            self._trace.begin(self._now())
+
+    async def _check_crash_loop(self) -> RunResult | None:
+        """Return a result if the execution may have killed its last owners, or None to run it here.
+
+        The sign is a step that several owners in a row started and didn't finish, whatever else they completed.
+        """
+        lost = self._instance.count_lost_owners(self._own.token)
+        if lost >= BLOCKED_AFTER and self._failure is not None:
+            return await self._block_because(self._failure)
+        return RunResult.SUSPECT if lost >= SUSPECT_AFTER and self._runtime.tries_alone else None
+
+    async def _back_off(self, cause: BaseException) -> RunResult:
+        """Release the execution with a delay and the cause.
+
+        This counts as a claim without progress: after some of them the execution is quarantined, and finally blocked.
+        """
+        failure = f"its worker failed at event {self._log.last_seq} of the log: {type(cause).__name__}: {cause}"
+        try:
+            await self._log.release(delay_ms=CRASH_BACKOFF_MS, failure=_sanitize(failure))
+        except Exception as error:
+            logger.warning(
+                "could not release %s; another worker can claim it when the lease expires: %s", self._own, error
+            )
+        return RunResult.BACKED_OFF
+
+    async def _advance(self) -> RunResult:
+        """Take one action after another until the run ends.
+
+        Two at once could wake tasks in a different order than a replay does. The workflow function gets everything that
+        has finished before its new commands start.
+        """
+        while True:
+            self._log.wake.clear()
+            self._log.check_owned()
+            now = self._now()
+            self._trace.rotate_if_full(now)
+            self._forget_closed()
+            self._seat.keep(not self._waits and not self._pauses)
+            if self._stopping:
+                return await self._drain()
+            if self._instance.done:
+                return await self._settle()
+            if self._log.has_unseen_cancel():
+                await self._log.record_cancel(self._now())
+            elif misfit := self._instance.take_misfit():
+                await self._set_aside(*misfit)
+            elif sleep := self._sleeps.take(now):
+                await self._log.record(event_factory.step_completed(sleep, self._now()))
+            elif self._waits and await self._consume():
+                continue
+            elif self._attempts.ended:
+                await self._record(self._attempts.ended.popleft())
+            elif retry := self._pauses.take(now):
+                await self._begin(retry)
+            elif await self._wait_for_cancelled_steps():
+                continue
+            elif new_commands := self._instance.take_new_commands():
+                await self._start(new_commands)
+            elif self._log.has_unwritten:
+                await self._catch_up()  # the response may report new messages or outcomes
+            elif self._is_busy():
+                await self._wait_until(self._next_due())
+            else:
+                return await self._park()
+
+    async def _catch_up(self) -> None:
+        """Write the recorded events, then cancel the steps that the workflow no longer needs."""
+        await self._log.flush()
+        self._attempts.end_unwanted()
+
+    # Start commands.
+
+    async def _start(self, new_commands: list[Command]) -> None:
+        """Record new commands as started, in the order of their calls. Then start all that are still wanted."""
+        for command in new_commands:
+            self._remember_wait(command)
+        for events in split_into_batches(list(self._make_start_events(new_commands)), self._runtime.limits):
+            await self._append(*events)
+        for starts_child, group in groupby(new_commands, lambda command: isinstance(command.request, BeginChild)):
+            commands = list(group)
+            if starts_child and len(commands) > 1 and not self._stopping:
+                await self._begin_together([command for command in commands if command.open])
+            for command in commands:
+                if command.open and not self._stopping:
+                    await self._begin(command)
+
+    def _remember_wait(self, command: Command) -> None:
+        if not isinstance(command.request, (Sleep, AwaitMessage, AwaitChild, AwaitGroup)):
+            return
+        self._waits[command.id] = command
+        command.future.add_done_callback(lambda _: self._closed.append(command))
+        self._log.has_unchecked_work = True
+        if isinstance(command.request, Sleep):
+            due_at = command.wake_at or Instant(self._now() + command.request.delay_ms)
+            self._sleeps.add(due_at, command)
+            if command.wake_at is None:
+                self._undated.append((command, due_at))
+
+    def _make_start_events(self, new_commands: list[Command]) -> Iterable[tuple[NewEvent, ...]]:
+        now = self._now()
+        for command in new_commands:
+            if isinstance(command.request, Emit):
+                yield event_factory.emitted_events(command, now)
+            elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
+                yield (event_factory.step_started(command),)
+        if self._is_busy() or any(isinstance(command.request, RunStep) for command in new_commands):
+            sleeps, self._undated = self._undated, []
+            for command, due_at in sleeps:
+                if command.open:
+                    yield (event_factory.sleep_started(command, due_at),)
+
+    async def _begin(self, command: Command) -> None:
+        match command.request:
+            case RunStep() if command.retry_at is not None and command.retry_at > self._now():
+                self._pauses.add(command.retry_at, command)
+            case RunStep():
+                await self._catch_up()
+                self._attempts.launch(command)
+            case SendMessage():
+                await self._send(command, command.request)
+            case BeginChild() | AttachChild():
+                await self._begin_child(command, command.request)
+
+    async def _send(self, command: Command, request: SendMessage) -> None:
+        try:
+            call = request.call(self._own, self._effect_key(command))
+            await self._log.ask(replace(call, payload=await self._log.values.write(call.payload)))
+        except (Refused, Invalid) as error:
+            await self._record_end(command, event_factory.step_failed(command, error, self._now()))
+        else:
+            await self._log.record(event_factory.step_completed(command, self._now()))
+
+    async def _begin_child(self, command: Command, request: ChildRequest) -> None:
+        """Start or attach a child. If the key already has one, for example from the previous run, use that."""
+        call: c.StartChild | c.Attach = request.call(self._own, self._effect_key(command))
+        try:
+            if isinstance(call, c.StartChild):
+                call = replace(call, input=await self._log.values.write(call.input))
+            started = await self._log.ask(call)
+        except (Refused, Invalid) as error:
+            await self._record_end(command, event_factory.step_failed(command, error, self._now()))
+            return
+        await self._record_child(command, request, started)
+
+    async def _record_child(self, command: Command, request: ChildRequest, started: c.ChildStarted) -> None:
+        if started.seq is None:
+            await self._log.record(event_factory.step_completed(command, self._now(), encode(started.child)))
+        else:
+            payload = {"key": request.key, "child": started.child, "workflow": request.workflow}
+            await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
+
+    async def _begin_together(self, commands: list[Command]) -> None:
+        """Start the children of these commands with as few calls as possible.
+
+        Leave those that the store refuses to `_begin`, which gets the reason. An older store refuses all.
+        """
+        wanted = [(command, child) for command in commands if (child := await self._make_child(command))]
+        for some in split_children(wanted, self._runtime.limits):
+            call = c.StartChildren(
+                namespace=self._own.namespace,
+                execution_id=self._own.execution_id,
+                credential=self._own,
+                children=tuple(child for _, child in some),
+            )
+            try:
+                answer = await self._log.ask(call)
+            except (Refused, Invalid) as error:
+                logger.debug("%s: starting each child alone: %s", self._own, error)
+                return
+            started = [(command, item) for (command, _), item in zip(some, answer.items, strict=True) if item]
+            for command, item in sorted(started, key=lambda each: each[1].seq or math.inf):  # in the order of the log
+                assert isinstance(command.request, BeginChild)
+                await self._record_child(command, command.request, item)
+
+    async def _make_child(self, command: Command) -> c.NewChild | None:
+        """Return the child that the command asks for, None if its input is too large."""
+        assert isinstance(command.request, BeginChild)
+        child = command.request.make_child(self._effect_key(command))
+        try:
+            return replace(child, input=await self._log.values.write(child.input))
+        except (Refused, Invalid):
+            return None
+
+    def _effect_key(self, command: Command) -> str:
+        """Return an idempotency key: the same for every attempt at this command, and different for all others."""
+        return f"{int(self._own.incarnation)}/{command.started_seq}"
+
+    async def _append(self, *events: NewEvent) -> None:
+        ignore_outcomes, self._children_to_ignore = tuple(sorted(self._children_to_ignore)), set()
+        await self._log.append(*events, ignore_outcomes=ignore_outcomes)
+
+    # Record results.
+
+    async def _record(self, running: RunningAttempt) -> None:
+        await running.view.finish_reports()
+        event = await self._event_for(running)
+        if event is None or not await self._record_end(running.command, event):
+            return
+        if event.kind != EventKind.STEP_RETRIED and self._has_traces(running):
+            self._log.forget_step(running.command.id, running.view.checkpoint.ref)
+        if running.command.open:
+            assert running.command.retry_at is not None, "only a step with another attempt is still open"
+            self._pauses.add(running.command.retry_at, running.command)
+
+    async def _record_end(self, command: Command, event: NewEvent) -> bool:
+        """Record the end of a command or attempt, and return True.
+
+        Return False if the command failed with a bug that at once ended the workflow function. The log then doesn't get
+        the failure (loop rule 13).
+        """
+        await self._log.record(event)
+        if command.failure is None or self._locate_bug(command.failure) is None or not self._instance.done:
+            return True
+        if self._locate_bug(self._instance.outcome) is None or not self._log.withdraw():
+            return True
+        command.failure = None
+        return False
+
+    def _locate_bug(self, error: object) -> BaseException | None:
+        """Return the bug that blocks the execution if the workflow function ends with `error`, or None."""
+        return locate_bug(error) if self._blocks_on_bug else None
+
+    def _has_traces(self, running: RunningAttempt) -> bool:
+        """Return whether any attempt at the step, perhaps of another worker, may have left reports or a checkpoint."""
+        command = running.command
+        return running.view.has_traces or command.attempts > 0 or command.tried_by != self._own.token
+
+    async def _event_for(self, running: RunningAttempt) -> NewEvent | None:
+        """Return the event that records the end of an attempt.
+
+        Return None if the next owner must run the step again. Raises StepFailed if an operator must decide about it.
+        """
+        command, now = running.command, self._now()
+        error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
+        if error is None:
+            return await self._result_of(running, now)
+        if self._is_left_open(running, error):
+            return None
+        if running.task.cancelled():
+            return event_factory.step_cancelled(command, running.view.ending or "by itself", now)
+        step, number = running.request.step, running.view.attempt
+        if self._is_needed(command) and step.retry.blocks_after(number, error):
+            raise StepFailed(step.name, *read_failure(describe_exception(error)))
+        if not self._is_needed(command) or step.retry.is_over(number, error):
+            return event_factory.step_failed(command, error, now)
+        retry_at = Instant(now + step.retry.pause_ms(number, self._runtime.rng))
+        return event_factory.step_retried(command, number, error, now, retry_at)
+
+    def _is_left_open(self, running: RunningAttempt, error: BaseException) -> bool:
+        """Return whether the log must not get this failure, because the workflow function was stopped (loop rule 13).
+
+        With fixed code, or in another worker, it may still need the step.
+        """
+        if running.task.cancelled() and running.view.ending == "detached":
+            return True
+        if not self._instance.loop.is_detached:
+            return False
+        blocks = running.request.step.retry.blocks_after(running.view.attempt, error)
+        return blocks or self._instance.done or self._locate_bug(error) is not None
+
+    def _is_needed(self, command: Command) -> bool:
+        """Return whether the workflow function still needs the result."""
+        return not command.future.done() and not self._instance.done
+
+    async def _result_of(self, running: RunningAttempt, now: Instant) -> NewEvent | None:
+        try:
+            text = encode_result(running.task.result(), self._runtime.limits.value_bytes)
+            return event_factory.step_completed(running.command, now, await self._log.values.write(text))
+        except RAISED_BY_USERS as error:  # encoding may call user code
+            is_open = self._is_left_open(running, error)
+            return None if is_open else event_factory.step_failed(running.command, error, now)
+
+    async def _consume(self) -> bool:
+        """Pass a message, or the outcomes of children, to the waits that need them. Return whether there were any.
+
+        Asks the store only if it has reported new ones.
+        """
+        pending = self._log.take_pending_work()
+        if pending.messages:
+            for command in [wait for wait in self._waits.values() if isinstance(wait.request, AwaitMessage)]:
+                if await self._consume_message(command):
+                    return True
+        return (
+            pending.outcomes
+            and any(isinstance(wait.request, AwaitChild | AwaitGroup) for wait in self._waits.values())
+            and await self._consume_outcomes()
+        )
+
+    async def _set_aside(self, consumed_seq: Sequence, error: StepFailed) -> None:
+        """Record why a message didn't end its wait. The execution goes on waiting for one that fits."""
+        logger.warning("%s: set aside the message %s of event %d: wrong type", self._own, error.name, consumed_seq)
+        await self._log.record(event_factory.message_set_aside(consumed_seq, error))
+
+    async def _consume_message(self, command: Command) -> bool:
+        assert isinstance(command.request, AwaitMessage)
+        call = c.ReadInbox(
+            namespace=self._own.namespace,
+            execution_id=self._own.execution_id,
+            incarnation=self._own.incarnation,
+            name=command.request.name,
+            key=command.request.key,
+            limit=1,
+        )
+        inbox = await self._log.ask(call)
+        for message in inbox.items:
+            await self._append(event_factory.message_consumed(command, message.message_id))
+        return bool(inbox.items)
+
+    async def _consume_outcomes(self) -> bool:
+        waits = {key: wait for key in await self._ended_children() if (wait := self._instance.locate_watcher(key))}
+        outcomes = [(event_factory.outcome_consumed(wait.id, key),) for key, wait in waits.items()]
+        for events in split_into_batches(outcomes, self._runtime.limits):
+            await self._append(*events)
+        return bool(outcomes)
+
+    async def _ended_children(self) -> list[str]:
+        ended: list[str] = []
+        after: str | None = None
+        while True:
+            call = c.ReadChildren(
+                namespace=self._own.namespace,
+                execution_id=self._own.execution_id,
+                incarnation=self._own.incarnation,
+                after=after,
+            )
+            page = await self._log.ask(call)
+            ended += [edge.child_key for edge in page.items if edge.ended and edge.consumed_at_seq is None]
+            if not page.items:
+                return ended
+            after = page.items[-1].child_key
+
+    # Wait.
+
+    def _forget_closed(self) -> None:
+        """Remove the waits that have ended or were cancelled."""
+        closed, self._closed = self._closed, []
+        for command in closed:
+            del self._waits[command.id]
+            if isinstance(command.request, AwaitGroup):
+                self._children_to_ignore |= {
+                    key for key in self._instance.missing_of(command) if not self._instance.locate_watcher(key)
+                }
+
+    def _is_busy(self) -> bool:
+        """Return whether the execution must not park: a step runs, or the next attempt at one is due soon."""
+        retry_at = self._pauses.first
+        return self._attempts.live or (retry_at is not None and retry_at <= self._now() + PAUSE_MAX_MS)
+
+    def _next_due(self) -> float | None:
+        """Return the seconds until the next sleep ends or the next attempt is due; None if there is neither."""
+        due = min((at for at in (self._sleeps.first, self._pauses.first) if at is not None), default=None)
+        return None if due is None else max(0, due - self._now()) / 1000
+
+    async def _wait_for_cancelled_steps(self) -> bool:
+        """After a cancel request, wait until a cancelled step has ended. Return False if there is nothing to wait for.
+
+        Only then may the workflow clean up. Otherwise a refund could overtake the payment that it should undo. Half of
+        the time until the cancel deadline is left for the cleanup, even if a step doesn't end.
+        """
+        if self._instance.seen_cancel_seq is None or not self._attempts.has_cancelled:
+            return False
+        call = c.ReadHead(namespace=self._own.namespace, execution_id=self._own.execution_id)
+        head = await self._log.ask(call)
+        if head.cancel_deadline != self._cancel_deadline:
+            self._cancel_deadline = head.cancel_deadline
+            self._clean_up_at = Instant((self._now() + (head.cancel_deadline or self._now())) // 2)
+        left_ms = self._clean_up_at - self._now()
+        if left_ms > 0:
+            due = self._next_due()
+            await self._wait_until(min(left_ms / 1000, left_ms / 1000 if due is None else due))
+        return left_ms > 0
+
+    async def _wait_until(self, seconds: float | None) -> None:
+        await self._catch_up()
+        await self._log.write_status()
+        alarm = None if seconds is None else asyncio.get_running_loop().call_later(seconds, self._log.wake.set)
+        await self._log.wake.wait()
+        if alarm is not None:
+            alarm.cancel()
+
+    def _now(self) -> Instant:
+        return Instant(_loop_ms() + self._clock_offset_ms)
+
+    # End the run.
+
+    async def _park(self) -> RunResult:
+        if not self._waits and not self._pauses:
+            return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
+        waits = (command.wait for command in (*self._waits.values(), *self._pauses))
+        await self._log.park(filter(None, waits), self._instance.seen_cancel_seq)
+        return RunResult.PARKED
+
+    async def _block(self, error: NonDeterminism | NotReplaySafe) -> RunResult:
+        kind = type(error).__name__
+        if isinstance(error, NonDeterminism):
+            return await self._block_because(kind, expected=error.expected, actual=error.actual, at=error.at)
+        return await self._block_because(f"{kind}: {error}")
+
+    async def _block_because(self, reason: str, **members: str) -> RunResult:
+        """Park until an operator decides.
+
+        A pending cancel request counts as seen. Otherwise it would end this park at once, and every one after it.
+        """
+        await in_callback(self._instance.loop.detach)
+        self._attempts.end_all("detached")
+        details = {name: _sanitize(text) for name, text in members.items()}
+        operator = Operator(reason=_sanitize(reason), **details)
+        return await self._ask_operator(operator, format_block(operator))
+
+    async def _ask_operator(self, operator: Operator, outline: str) -> RunResult:
+        await self._log.park((OperatorWait(id="blocked", operator=operator),), self._log.cancel_seq)
+        logger.error("%s is blocked: %s", self._own, outline)
+        return RunResult.BLOCKED
+
+    async def _block_for(self, error: BaseException) -> RunResult:
+        """Wait for running steps, then park until an operator decides. The next owner repeats steps that fail now."""
+        await in_callback(self._instance.loop.detach)
+        self._attempts.drop_waiting()
+        await self._finish_steps("detached")
+        advice = f". {REPEATED}" if self._instance.repeats(error) else ""
+        return await self._ask_operator(Operator(reason=_sanitize(explain_error(error) + advice)), outline_error(error))
+
+    async def _settle(self) -> RunResult:
+        """End the execution after its workflow function has returned or raised.
+
+        Cancel its other tasks, wait for running steps, then write the last event. Commands that the function made just
+        before it returned still start; those that its cancelled tasks make do not. A bug blocks the execution instead.
+        """
+        terminal = self._terminal()
+        if (bug := self._locate_bug(terminal)) is not None:
+            return await self._block_for(bug)
+        continuation, new_commands = continuation_in(self._instance.outcome), self._instance.take_new_commands()
+        await in_callback(self._instance.cancel_branches)
+        await self._start([command for command in new_commands if command.open])
+        await self._finish_steps("cancel")
+        return await (self._end(terminal) if continuation is None else self._continue(continuation))
+
+    async def _continue(self, continuation: Continuation) -> RunResult:
+        """Start the next run of the chain. An input that is too large is a bug."""
+        try:
+            input = await self._log.values.write(RawJson(continuation.input))
+        except TooLarge as error:
+            return await self._fail(error)
+        await self._log.write_status()
+        call = c.ContinueAsNew(
+            namespace=self._own.namespace,
+            execution_id=self._own.execution_id,
+            credential=self._own,
+            batch_id=secrets.token_hex(16),
+            input=input,
+            workflow=continuation.workflow,
+            code_version=continuation.version,
+            ignore_outcomes=tuple(sorted(self._children_to_ignore | self._instance.children_out_of_reach())),
+        )
+        try:
+            await self._log.ask(call)
+        except TooLarge as error:
+            return await self._fail(error)
+        return RunResult.SETTLED
+
+    def _terminal(self) -> NewEvent | BaseException:
+        cancel_seen, bytes_max = self._instance.seen_cancel_seq is not None, self._runtime.limits.value_bytes
+        return decide_terminal(self._instance.outcome, cancel_seen=cancel_seen, bytes_max=bytes_max)
+
+    async def _end(self, terminal: NewEvent | BaseException) -> RunResult:
+        """Write the last event, or fail the execution with the given exception."""
+        if isinstance(terminal, NewEvent):
+            await self._log.write(NewEvent(kind=terminal.kind, payload=await self._log.values.write(terminal.payload)))
+        else:
+            await self._log.write(failed_event(terminal))
+            logger.error("%s failed: %s", self._own, outline_exception(terminal))
+        return RunResult.SETTLED
+
+    async def _fail(self, error: BaseException) -> RunResult:
+        """Fail the execution, or block it if the error is a bug."""
+        bug = self._locate_bug(error)
+        return await (self._end(error) if bug is None else self._block_for(bug))
+
+    async def _drain(self) -> RunResult:
+        await in_callback(self._instance.loop.detach)
+        self._attempts.drop_waiting()
+        await self._finish_steps("detached")
+        await self._log.release()
+        return RunResult.RELEASED
+
+    async def _finish_steps(self, reason: Ending) -> None:
+        """Wait for running steps and record their results. After the drain limit cancel them."""
+        loop = asyncio.get_running_loop()
+        limit, is_cancelled = loop.time() + self._runtime.drain_ms / 1000, False
+        while self._attempts.live:
+            self._log.wake.clear()
+            self._log.check_owned()
+            if self._attempts.ended:
+                await self._record(self._attempts.ended.popleft())
+            elif loop.time() < limit:
+                await self._wait_until(limit - loop.time())
+            elif not is_cancelled:
+                await self._catch_up()
+                steps = ", ".join(self._attempts.steps)
+                logger.warning(
+                    "%s: steps cancelled after the drain limit of %d ms: %s", self._own, self._runtime.drain_ms, steps
+                )
+                self._attempts.end_all(reason)
+                limit, is_cancelled = loop.time() + GRACE_S, True
+            else:
+                return
+
+
+def _sanitize(text: str) -> str:
+    """Shorten a text for the event log. Remove NUL and escape lone surrogates, which the store would reject."""
+    return text[:REASON_CHARS_MAX].replace("\x00", "").encode("utf-8", "backslashreplace").decode() or "?"
+
+
+def _loop_ms() -> int:
+    return round(asyncio.get_running_loop().time() * 1000)

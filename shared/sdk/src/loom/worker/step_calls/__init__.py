@@ -1,0 +1,1 @@
+"""Calls of step functions: the threads and places in which they run, and their reports."""
