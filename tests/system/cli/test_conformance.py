@@ -6,9 +6,10 @@ from typing import Any
 import pytest
 
 import loom_conformance
-from loom.kernel.calls import PORT_VERSION, AcquireLeadership
+from loom.kernel.calls import PORT_VERSION, AcquireLeadership, ReadStore, SwitchFeature
+from loom.kernel.features import FEATURES, REDRIVES
 from loom_cli import conformance
-from loom_conformance import Case, NotReachable
+from loom_conformance import Case, NotReachable, Subject
 from loom_conformance.door import Row
 from loom_conformance.harness import Harness
 from loom_conformance.inputs import INPUTS
@@ -119,6 +120,37 @@ def test_conformance_suite_append_passes_beside_all_services(tmp_path: Path) -> 
 
     assert result.returncode == 0, result.stdout + result.stderr
     assert "not-alone" in refused.stderr
+
+
+@pytest.mark.parametrize("on_postgres", [False, True], ids=["sqlite", "postgres"])
+def test_conformance_suite_fleet_passes_beside_all_services(tmp_path: Path, on_postgres: bool, request) -> None:
+    """The cases run at the same time, while the services send their own heartbeats."""
+    database = []
+    if on_postgres:
+        postgres = request.getfixturevalue("postgres")
+        database = ["--postgres", postgres.database_url(asyncio.run(postgres.create_database()))]
+
+    with loom_dev(tmp_path, "--port", "0", *database) as (_, announced):
+        result = loom("conformance", "--suite", "fleet", "--url", announced["url"], cwd=tmp_path)
+
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert " 3/4, 1 not reachable" in result.stdout
+
+
+@pytest.mark.parametrize("off", [(), (REDRIVES,), FEATURES], ids=["all-on", "one-off", "all-off"])
+async def test_conformance_leaves_the_gates_and_the_fleet_usable(shell: Shell, off: tuple[str, ...]) -> None:
+    """A gate that an operator left off stays off, and no instance of a case keeps it from being switched on later."""
+    for name in off:
+        await shell.store.ask(SwitchFeature(name=name, on=False))
+    before = (await shell.store.ask(ReadStore())).features
+
+    installation = Subject(name="without a test hook", store=shell.store, clock=shell.clock)
+    reports = [await loom_conformance.run(installation, suite) for suite in ("records", "fleet")]
+
+    after = await shell.store.ask(ReadStore())
+    assert [report.failed for report in reports] == [(), ()]
+    assert after.features == before
+    assert {(node.role, node.features) for node in after.fleet} == {("conformance", FEATURES)}
 
 
 async def test_conformance_of_an_unknown_suite_lists_the_suites(shell: Shell) -> None:

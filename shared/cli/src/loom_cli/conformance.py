@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from loom_conformance.door import Row
 
 DOOR = "door"
-UNDISTURBED = ("append",)  # suites that only park on operator waits, which no service answers
+UNDISTURBED = ("append", "fleet")  # suites without a park that a service would answer
 CONCURRENCY = 4
 CASE_S = 600  # a case that takes longer fails
 

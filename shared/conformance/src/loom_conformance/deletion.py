@@ -18,7 +18,6 @@ from loom.errors import (
 )
 from loom.ids import Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES
 from loom.kernel.heads import Status
 from loom.stores.timer_store import WAKE, ClaimDue, ReadTimers, RetirePassed, Schedule, TimerKey
 from loom_conformance.case import Suite
@@ -99,13 +98,12 @@ async def a_tombstone_is_removed_after_its_days(harness: Harness) -> None:
     """I46: a tombstone is removed after `tombstone_days`. Until then it says how the execution ended."""
     execution = await harness.start_deleted()
     days = (await harness.limits()).tombstone_days
-    heartbeat = c.Heartbeat(instance=mint("node"), role="timers", version="1", features=FEATURES)
 
     await harness.pass_days(days - 1)
-    await harness.store.ask(heartbeat)
+    await harness.send_heartbeat(mint("node"))
     check_equal((await execution.head()).status, "deleted")
     await harness.pass_days(2)
-    await harness.store.ask(heartbeat)
+    await harness.send_heartbeat(mint("node"))
 
     await check_refused(NotFound, execution.head())
 

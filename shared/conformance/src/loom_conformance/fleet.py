@@ -1,6 +1,12 @@
-"""The fleet: which instances report to the store, and which feature gates are on. Each case restores the gates."""
+"""The fleet: which instances report to the store, and which feature gates are on.
+
+A gate applies to the whole store. So only a store with a test hook has one switched, never somebody's installation.
+"""
 
 from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 
 from loom.errors import FleetBehind, Invalid
 from loom.kernel import calls as c
@@ -9,17 +15,27 @@ from loom.kernel.heads import Node
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import Harness, mint
+from loom_conformance.subject import NotReachable
 
 SUITE = Suite("fleet")
 
 
-async def _send_heartbeat(harness: Harness, instance: str, *features: str) -> c.Features:
-    call = c.Heartbeat(instance=instance, role="timers", version="0.1.0", features=features)
-    return await harness.store.ask(call)
+@asynccontextmanager
+async def _instance(harness: Harness) -> AsyncIterator[str]:
+    """Yield the name of a new instance. In the end it knows all features, so that it holds back no gate."""
+    instance = mint("node")
+    try:
+        yield instance
+    finally:
+        await harness.send_heartbeat(instance)
 
 
 async def _switch(harness: Harness, name: str, on: bool) -> tuple[str, ...]:
     return (await harness.store.ask(c.SwitchFeature(name=name, on=on))).features
+
+
+async def _read_gates(harness: Harness) -> tuple[str, ...]:
+    return (await harness.store.ask(c.ReadStore())).features
 
 
 async def _nodes(harness: Harness, instance: str) -> list[Node]:
@@ -29,16 +45,15 @@ async def _nodes(harness: Harness, instance: str) -> list[Node]:
 @SUITE.case
 async def an_instance_that_sent_a_heartbeat_is_in_the_fleet(harness: Harness) -> None:
     """Each instance has one row with its last heartbeat. A heartbeat returns the feature gates that are on."""
-    instance = mint("node")
+    async with _instance(harness) as instance:
+        gates = await harness.send_heartbeat(instance, ())
+        (first,) = await _nodes(harness, instance)
+        await harness.pass_time(20)
+        await harness.send_heartbeat(instance, (*FEATURES, "of-a-newer-version"))
+        (second,) = await _nodes(harness, instance)
 
-    response = await _send_heartbeat(harness, instance)
-    (first,) = await _nodes(harness, instance)
-    await harness.pass_time(20)
-    await _send_heartbeat(harness, instance, *FEATURES, "of-a-newer-version")
-    (second,) = await _nodes(harness, instance)
-
-    check_equal(response.features, (await harness.store.ask(c.ReadStore())).features)
-    check_equal((first.role, first.version, first.features), ("timers", "0.1.0", ()))
+    check_equal(gates, await _read_gates(harness))
+    check_equal((first.role, first.version, first.features), ("conformance", "0.1.0", ()))
     check_equal(second.features, (*FEATURES, "of-a-newer-version"))
     check(second.seen_at > first.seen_at, "the time of the last heartbeat is kept")
 
@@ -46,25 +61,42 @@ async def an_instance_that_sent_a_heartbeat_is_in_the_fleet(harness: Harness) ->
 @SUITE.case
 async def a_feature_unknown_to_a_live_instance_stays_off(harness: Harness) -> None:
     """I56: a feature can't be switched on while a live instance doesn't know it. It can always be switched off."""
-    instance = mint("node")
-    others = tuple(name for name in (await _send_heartbeat(harness, instance, *FEATURES)).features if name != REDRIVES)
-    try:
+    if harness.subject.hook is None:
+        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
+    before = await _read_gates(harness)
+    others = tuple(name for name in before if name != REDRIVES)
+
+    async with _instance(harness) as instance:
+        await harness.send_heartbeat(instance, ())
         check_equal(await _switch(harness, REDRIVES, False), others)
         check_equal(await _switch(harness, REDRIVES, False), others)
-        await _send_heartbeat(harness, instance)
 
         await check_refused(FleetBehind, _switch(harness, REDRIVES, True))
-        check(REDRIVES not in (await _send_heartbeat(harness, instance)).features, "the feature is still off")
-    finally:
-        await _send_heartbeat(harness, instance, *FEATURES)
-        check_equal(set(await _switch(harness, REDRIVES, True)), {REDRIVES, *others})
+        check_equal(await harness.send_heartbeat(instance, ()), others, "the gates after the refusal")
+
+    check_equal(set(await _switch(harness, REDRIVES, True)), {REDRIVES, *others})
+    check_equal(await _switch(harness, REDRIVES, REDRIVES in before), before)
+
+
+@SUITE.case
+async def an_instance_that_is_behind_is_reported_even_if_the_gate_is_on(harness: Harness) -> None:
+    """I56: switching on a gate that is already on checks the fleet, too. The refusal changes no gate."""
+    before = await _read_gates(harness)
+    if REDRIVES not in before:
+        raise NotReachable(f"needs the feature gate {REDRIVES} to be on")
+
+    async with _instance(harness) as instance:
+        await harness.send_heartbeat(instance, ())
+        await check_refused(FleetBehind, _switch(harness, REDRIVES, True))
+
+    check_equal(await _read_gates(harness), before)
 
 
 @SUITE.case
 async def an_unknown_feature_cannot_be_switched_on(harness: Harness) -> None:
     """An unknown feature can't be switched on, so that a typo has no effect."""
-    before = (await harness.store.ask(c.ReadStore())).features
+    before = await _read_gates(harness)
 
     await check_refused(Invalid, _switch(harness, mint("feature"), True))
 
-    check_equal((await harness.store.ask(c.ReadStore())).features, before)
+    check_equal(await _read_gates(harness), before)

@@ -24,6 +24,7 @@ from loom.ids import (
 )
 from loom.kernel import calls as c
 from loom.kernel.events import Event, NewEvent
+from loom.kernel.features import FEATURES
 from loom.kernel.heads import Head
 from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
@@ -128,6 +129,11 @@ class Harness:
 
     async def limits(self) -> Limits:
         return (await self.store.ask(c.ReadStore())).limits
+
+    async def send_heartbeat(self, instance: str, features: tuple[str, ...] = FEATURES) -> tuple[str, ...]:
+        """Report an instance that knows `features`, in a role that no service has. Return the gates that are on."""
+        call = c.Heartbeat(instance=instance, role="conformance", version="0.1.0", features=features)
+        return (await self.store.ask(call)).features
 
     def mint_id(self) -> ExecutionId:
         return ExecutionId(mint(self._prefix))

@@ -382,7 +382,7 @@ async def _read_value(harness: Harness, digest: str) -> bytes:
 async def _forget_unused_values(harness: Harness) -> None:
     """Let two days pass, and let a service of the fleet send a heartbeat, which deletes unused values."""
     await harness.pass_days(2)
-    await harness.store.ask(c.Heartbeat(instance=mint("node"), role="timers", version="1", features=()))
+    await harness.send_heartbeat(mint("node"))
 
 
 # --- lists ------------------------------------------------------------------------------------------------------------
