@@ -132,6 +132,7 @@ class Storm:
         self._progress.started = self._load.started
         self._progress.takeovers = self._gauges.takeovers
         self._progress.refusals = sum((self._gauges.refusals or {}).values())
+        self._progress.late_appends = (self._gauges.refusals or {}).get("events", 0)
 
     async def _await_end(self) -> None:
         """Wait until every parent has ended, at most as long as the form allows."""

@@ -1,4 +1,4 @@
-"""The forms of a storm: length and required faults of the long one (`make storm`) and the short one (`make test`)."""
+"""The forms of a storm: length and required faults of the long one (`make storm`) and the short one."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ LONG = Form(
         Lane("postgres", 2, 0, 0),
         Lane("kafka", 2, 0, 0),
     ),
-    quorum=Quorum(parents=200, kills=10, freezes=5, restarts=2, takeovers=50, refusals=50),
+    quorum=Quorum(parents=200, kills=10, freezes=5, restarts=2, takeovers=50, refusals=50, late_appends=20),
 )
 
 SHORT = Form(
@@ -60,7 +60,7 @@ SHORT = Form(
         Lane("retention", 1, 1, LEADER_LEASE_S),
         Lane("worker", 3, 5, 4.0),
     ),
-    quorum=Quorum(parents=12, kills=1, freezes=1, restarts=0, takeovers=5, refusals=5),
+    quorum=Quorum(parents=12, kills=1, freezes=1, restarts=0, takeovers=5, refusals=5, late_appends=3),
 )
 
 CONTROL = Form(
@@ -70,7 +70,7 @@ CONTROL = Form(
     limit_s=90,
     calm_s=5,
     lanes=(Lane("worker", 1, 4, 3.0),),
-    quorum=Quorum(parents=12, kills=0, freezes=0, restarts=0, takeovers=5, refusals=0),
+    quorum=Quorum(parents=12, kills=0, freezes=0, restarts=0, takeovers=5, refusals=0, late_appends=0),
 )
 """For a store without a guard. Suspended owners that write after a takeover are the only faults it needs."""
 

@@ -5,11 +5,14 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Iterable, Mapping
+from contextlib import nullcontext
 
 from tests.fixtures.replicas import Process, Replica
 from tests.fixtures.stack import Stack
 from tools.drills.storm.faults import Fault
+from tools.drills.storm.holding import holding_results
 from tools.drills.storm.quorum import Progress
+from tools.drills.storm.replicas import WorkerReplica
 from tools.drills.storm.waiting import is_set_within
 
 
@@ -56,7 +59,9 @@ class FaultInjector:
         return True
 
     async def _freeze(self, replica: Process, for_s: float) -> bool:
-        replica.freeze()
+        is_worker = isinstance(replica, WorkerReplica)
+        async with holding_results(replica.history, self._over) if is_worker else nullcontext():
+            replica.freeze()
         cut_short = await is_set_within(self._over, for_s)
         replica.thaw()
         return not cut_short

@@ -11,7 +11,10 @@ from tools.drills.storm.faults import ROLES, SERVERS, Fault
 
 @dataclass(frozen=True, slots=True)
 class Quorum:
-    """The minimum of kills and suspensions per role, restarts per server, takeovers, refusals and parents."""
+    """The minimum of kills and suspensions per role, restarts per server, takeovers, refusals and parents.
+
+    `refusals`: stale writes of any kind. `late_appends`: those among them that would have added events.
+    """
 
     parents: int
     kills: int
@@ -19,6 +22,7 @@ class Quorum:
     restarts: int
     takeovers: int
     refusals: int
+    late_appends: int
 
 
 @dataclass(slots=True)
@@ -29,9 +33,11 @@ class Progress:
     done: Counter[tuple[str, str]] = field(default_factory=Counter)  # by role and act
     takeovers: int = 0
     refusals: int = 0
+    late_appends: int = 0
 
     def __str__(self) -> str:
-        return f"{self.started} parents started; takeovers {self.takeovers}, stale writes refused {self.refusals}"
+        refused = f"stale writes refused {self.refusals}, of which appends {self.late_appends}"
+        return f"{self.started} parents started; takeovers {self.takeovers}, {refused}"
 
     def count(self, fault: Fault) -> None:
         """Count the fault as done."""
@@ -51,3 +57,5 @@ def list_missing(quorum: Quorum, progress: Progress) -> Iterator[str]:
         yield f"takeovers {progress.takeovers} of {quorum.takeovers}"
     if progress.refusals < quorum.refusals:
         yield f"stale writes refused {progress.refusals} of {quorum.refusals}"
+    if progress.late_appends < quorum.late_appends:
+        yield f"late appends refused {progress.late_appends} of {quorum.late_appends}"

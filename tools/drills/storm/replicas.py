@@ -21,8 +21,13 @@ class WorkerReplica(Process):
     module: str = "tools.drills.storm.worker"
     starts: int = 0
 
+    @property
+    def history(self) -> Path:
+        """The history of the last start."""
+        return self.histories / f"{self.name}-{self.starts}.jsonl"
+
     def start(self) -> None:
         self.starts += 1
-        words = [self.store_url, str(self.histories / f"{self.name}-{self.starts}.jsonl"), str(self.lease_ms)]
+        words = [self.store_url, str(self.history), str(self.lease_ms)]
         path = os.pathsep.join([self.python_path, os.environ.get("PYTHONPATH", "")])
         self.run(["-m", self.module, *words], {**os.environ, "PYTHONPATH": path})

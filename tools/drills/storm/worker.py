@@ -9,7 +9,7 @@ from pathlib import Path
 
 import loom
 from loom.client.event_store import HttpEventStore
-from tools.drills.storm.history import Record, RecordingStore
+from tools.drills.storm.holding import HoldingStore
 from tools.drills.storm.workflows import WORKFLOWS
 
 CONCURRENCY = 8
@@ -18,7 +18,7 @@ POLL_WAIT_MS = 2_000
 
 async def work(url: str, history: Path, lease_ms: int) -> None:
     """Run a worker until it is stopped or killed."""
-    store = RecordingStore(HttpEventStore(url), Record(history))
+    store = HoldingStore(HttpEventStore(url), history)
     worker = loom.Worker(
         store,
         WORKFLOWS,

@@ -28,7 +28,7 @@ def test_storm_faults_depend_only_on_the_seed(form: Form) -> None:
 @pytest.mark.parametrize("seed", range(20))
 def test_one_round_of_storm_faults_reaches_the_quorum(form: Form, seed: int) -> None:
     """Every role is killed and suspended often enough within the form's length, one fault at a time."""
-    reached = {name: getattr(form.quorum, name) for name in ("takeovers", "refusals")}
+    reached = {name: getattr(form.quorum, name) for name in ("takeovers", "refusals", "late_appends")}
     progress = Progress(started=form.quorum.parents, **reached)
     for lane in form.lanes:
         faults = list_round(form, seed, lane.role)
@@ -48,11 +48,12 @@ def test_storm_faults_hit_both_replicas_of_each_role() -> None:
 
 def test_storm_quorum_requires_each_kind_of_event() -> None:
     """Negative control for the quorum."""
-    quorum = Quorum(parents=1, kills=1, freezes=1, restarts=1, takeovers=1, refusals=1)
+    quorum = Quorum(parents=1, kills=1, freezes=1, restarts=1, takeovers=1, refusals=1, late_appends=1)
     progress = Progress()
 
     missing = [*list_missing(quorum, progress)]
 
-    assert len(missing) == 2 * len(ROLES) + len(SERVERS) + 3
+    assert len(missing) == 2 * len(ROLES) + len(SERVERS) + 4
     progress.takeovers = progress.refusals = 1
     assert len([*list_missing(quorum, progress)]) == len(missing) - 2
+    assert [*list_missing(quorum, progress)][-1] == "late appends refused 0 of 1"
