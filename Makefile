@@ -13,7 +13,8 @@ PYTHONS  := python3 python3.13 python3.12 python3.11
 BIN      := .venv/bin
 STAMP    := .venv/.installed
 UV       ?= $(BIN)/uv
-COMPILE  := pip compile --quiet --universal --generate-hashes --no-annotate --no-header --python-version 3.11
+# pip 23.2 only accepts the pin of a package that another one needs with an extra if the pin names that extra.
+COMPILE  := pip compile --quiet --universal --generate-hashes --no-annotate --no-header --no-strip-extras --python-version 3.11
 
 # Install the Debian packages that a command prints. If you are not root, print what to install and stop.
 define install

@@ -1,3 +1,4 @@
+import re
 from itertools import pairwise
 
 import pytest
@@ -23,9 +24,7 @@ def read_lock(name: str) -> str:
 
 def read_pins(lock: str) -> dict[str, Version]:
     """Return the pinned version of each package."""
-    heads = [line.split()[0] for line in lock.splitlines() if line[:1].isalnum()]
-    pairs = [head.split("==") for head in heads]
-    return {name: Version(version) for name, version in pairs}
+    return {name: Version(version) for name, version in re.findall(r"^([\w.-]+)(?:\[.*])?==(\S+)", lock, re.MULTILINE)}
 
 
 def why_leaky(line: str) -> str | None:
@@ -94,6 +93,11 @@ def test_image_lock_matches_the_developers_lock() -> None:
 
     assert list_unsatisfied(project["dependencies"] + project["optional-dependencies"]["server"], pins) == []
     assert {name: version for name, version in pins.items() if developers.get(name) != version} == {}
+
+
+def test_pins_name_their_extras() -> None:
+    """Without the extra in its pin, pip 23.2 looks for the newest psycopg and rejects it as not pinned."""
+    assert "\npsycopg[binary]==" in read_lock("requirements-peers.txt")
 
 
 def test_outdated_lock_is_detected() -> None:

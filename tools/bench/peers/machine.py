@@ -67,7 +67,7 @@ def _find(path: str, name: str) -> str:
 
 
 def _list_peers() -> list[str]:
-    pins = dict(re.findall(r"^(\S+)==(\S+)", LOCK.read_text(), re.MULTILINE))
+    pins = dict(re.findall(r"^([\w-]+)(?:\[.*])?==(\S+)", LOCK.read_text(), re.MULTILINE))
     return [f"{name} {pins[name]}" for name in PEERS]
 
 
