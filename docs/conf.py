@@ -1,0 +1,94 @@
+"""Settings of the site that `make docs` builds with Sphinx.
+
+The site has every Markdown file of the repository at its own path, so the same links work here and on a Git host.
+"""
+
+import re
+import shutil
+from importlib.metadata import version as read_version
+from pathlib import Path
+
+from docutils import nodes
+from docutils.utils import new_document
+from myst_parser.parsers.sphinx_ import MystParser
+from sphinx.addnodes import pending_xref
+from sphinx.application import Sphinx
+from sphinx.util import logging
+from sphinx.util.docutils import SphinxDirective
+
+project = "Loom"
+release = read_version("loom-durable")
+extensions = ["myst_parser", "sphinx.ext.autodoc"]
+
+root_doc = "docs/index"
+include_patterns = ["*.md", "docs/**", "charts/**", "examples/**", "services/**", "shared/**", "tools/**"]
+myst_heading_anchors = 4
+highlight_language = "text"
+
+html_theme = "furo"
+html_title = "Loom"
+html_show_copyright = False
+html_copy_source = False
+
+add_module_names = False
+autodoc_member_order = "bysource"
+autodoc_default_options = {"members": True, "undoc-members": True}
+autodoc_preserve_defaults = True
+python_use_unqualified_type_names = True
+python_maximum_signature_line_length = 90
+
+NOT_IN_THE_INDEX = {"Decisions": ["adr/*"], "Packages": ["/shared/*/README", "/services/*/README"]}
+
+
+def setup(app: Sphinx) -> None:
+    """Make Sphinx read the pages as a Git host does, and docstrings as Markdown."""
+    app.connect("source-read", add_navigation)
+    app.connect("source-read", copy_pictures)
+    app.connect("doctree-read", unlink_folders)
+    app.connect("autodoc-process-docstring", mark_as_markdown)
+    app.add_directive("markdown", Markdown)
+
+
+def add_navigation(app: Sphinx, name: str, source: list[str]) -> None:
+    """List the pages in the first column of the index's tables under their headings. The build fails for others."""
+    if name != root_doc:
+        return
+    sections = {
+        heading: [f"{title} <{path}>" for title, path in re.findall(r"^\| \[(.+?)\]\((.+?)\.md\)", text, re.MULTILINE)]
+        for heading, text in re.findall(r"^## (.+)\n((?:(?!## ).*\n)*)", source[0], re.MULTILINE)
+    }
+    for heading, pages in (sections | NOT_IN_THE_INDEX).items():
+        source[0] += "\n".join(["", "```{toctree}", ":hidden:", ":glob:", f":caption: {heading}", *pages, "```", ""])
+
+
+def copy_pictures(app: Sphinx, name: str, source: list[str]) -> None:
+    """Copy the files of HTML pictures, which have a light and a dark version. Sphinx only sees those in Markdown."""
+    for link in re.findall(r'<(?:img|source) [^>]*\bsrc(?:set)?="([^":]+)"', source[0]):
+        path = Path(name).parent / link
+        if (app.srcdir / path).is_file():
+            (app.outdir / path).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(app.srcdir / path, app.outdir / path)
+        else:
+            logging.getLogger(__name__).warning("picture not found: %s", link, location=name)
+
+
+def unlink_folders(app: Sphinx, page: nodes.document) -> None:
+    """Replace each link to an existing folder by its text, because the site has no pages for folders."""
+    for link in list(page.findall(pending_xref)):
+        if link["reftype"] == "myst" and (Path(page["source"]).parent / link["reftarget"]).is_dir():
+            link.replace_self(link.children)
+
+
+def mark_as_markdown(app: Sphinx, what: str, name: str, thing: object, options: object, lines: list[str]) -> None:
+    """Wrap a docstring in the directive below, because autodoc expects reStructuredText."""
+    if any(lines):
+        lines[:] = [".. markdown::", "", *(f"   {line}" for line in lines), ""]
+
+
+class Markdown(SphinxDirective):
+    has_content = True
+
+    def run(self) -> list[nodes.Node]:
+        document = new_document(self.get_location(), self.state.document.settings)
+        MystParser().parse("\n".join(self.content), document)
+        return [node for node in document.children if node.tagname != "substitution_definition"]
