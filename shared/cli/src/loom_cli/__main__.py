@@ -64,7 +64,7 @@ COMMANDS: tuple[Command, ...] = (
 
 GC_THRESHOLDS = (50_000, 20, 100)
 """How many new objects make Python look for cyclic garbage. Calls leave almost none, and by default it looks after 700,
-which costs services and workers up to a tenth of their CPU time."""
+which wastes CPU time in services and workers."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:

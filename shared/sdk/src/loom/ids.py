@@ -85,7 +85,7 @@ SeenChain = Chain | Literal["*"]
 _T = TypeVar("_T")
 
 _value_class = dataclass(slots=True, kw_only=True, unsafe_hash=True)
-"""Only type checkers treat these classes as frozen. With `frozen=True`, making one takes three times as long."""
+"""Only type checkers treat these classes as frozen. With `frozen=True`, they would be slow to make."""
 
 
 @dataclass_transform(frozen_default=True, kw_only_default=True)

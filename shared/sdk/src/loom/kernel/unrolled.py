@@ -1,6 +1,6 @@
 """Loops over the fields of a class, written out as source code once, as `dataclasses` does for `__init__`.
 
-Every call is encoded and checked field by field. A loop with `getattr` takes about twice as long.
+Every call is encoded and checked field by field. A loop with `getattr` would be slower.
 """
 
 from __future__ import annotations

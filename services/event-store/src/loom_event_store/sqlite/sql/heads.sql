@@ -40,7 +40,7 @@ SELECT * FROM heads
 SELECT coalesce(max(head), 0) FROM heads;
 
 -- name: move_head
--- for changes that concern no index, such as an append or a renewal; it writes half as many pages as `write_head`.
+-- for changes that concern no index, such as an append or a renewal; it writes fewer pages than `write_head`.
 -- Every column is either set or compared, so that no change is lost.
 UPDATE heads SET
     token = :token, owner = :owner, lease_until = :lease_until, last_seq = :last_seq, last_position = :last_position,
