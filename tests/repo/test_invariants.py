@@ -12,14 +12,14 @@ def test_document_lists_the_tests_of_each_invariant() -> None:
     assert update_document(document, read_citations()) == document
 
 
-def test_every_invariant_has_a_test_or_is_marked_later() -> None:
-    """Every invariant is cited by a test or case, or marked `later`."""
+def test_every_invariant_has_a_test() -> None:
+    """Every invariant is cited by a test or case."""
     assert list_untested(update_document(DOCUMENT.read_text("utf-8"), read_citations())) == []
 
 
 def test_invariant_without_a_test_is_detected() -> None:
     """An outdated document and an invariant without a test are detected."""
-    document = "| I7 | Only legal events. | suite `legality` |\n| I49 | The log first. | later |"
+    document = "| I7 | Only legal events. | suite `legality` |"
 
     stale = update_document(document, {})
 

@@ -40,13 +40,13 @@ def list_cited(text: str) -> set[str]:
 
 
 def update_document(document: str, cited: Citations) -> str:
-    """Return the document with a new last column. Rows marked `later` stay as they are."""
+    """Return the document with a new last column."""
     return "\n".join(_row(line, cited) for line in document.split("\n"))
 
 
 def _row(line: str, cited: Citations) -> str:
     match = _ROW.match(line)
-    if match is None or match[3] == "later":
+    if match is None:
         return line
     return f"| {match[1]} | {match[2]} | {_places(cited.get(match[1], set()))} |"
 
