@@ -249,7 +249,7 @@ defaults:
   extraEnv: []
 
 # The services. Each section takes the values of `defaults`, and the service's own `settings`: variables such as
-# `LOOM_SWEEP_MS: 2000`, which docs/operating.md lists.
+# `LOOM_SWEEP_MS: 2000`, which docs/settings.md lists.
 components:
   # The REST API, which decides every write.
   event-store:

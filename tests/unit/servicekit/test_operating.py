@@ -1,4 +1,4 @@
-"""The tables in docs/operating.md match the code."""
+"""The tables in the pages for operators match the code."""
 
 from __future__ import annotations
 
@@ -14,12 +14,15 @@ from tests.fixtures.paths import ROOT
 from tests.fixtures.replicas import ROLES
 from tests.fixtures.variables import SETTINGS, format_default, variables_of
 
-DOCUMENT = ROOT / "docs" / "operating.md"
+
+def read_page(name: str) -> str:
+    """Return the text of a page in docs."""
+    return (ROOT / "docs" / name).read_text("utf-8")
 
 
-def rows_of(section: str) -> list[list[str]]:
+def rows_of(page: str, section: str) -> list[list[str]]:
     """Return the cells of the table under a heading, without its header."""
-    parts = re.split(r"^## (.*)$", DOCUMENT.read_text("utf-8"), flags=re.MULTILINE)
+    parts = re.split(r"^## (.*)$", read_page(page), flags=re.MULTILINE)
     text = dict(zip(parts[1::2], parts[2::2], strict=True))[section]
     rows = [
         [cell.strip().strip("`") for cell in line.strip("|").split(" | ")] for line in text.splitlines() if "|" in line
@@ -29,7 +32,7 @@ def rows_of(section: str) -> list[list[str]]:
 
 def test_every_exit_code_of_migrate_is_documented() -> None:
     """Scripts rely on the exit codes."""
-    documented = {int(cells[0]) for cells in rows_of("What migrate does")}
+    documented = {int(cells[0]) for cells in rows_of("postgres.md", "What migrate does")}
 
     assert documented == {0, 2, *(fault.exit_code for fault in MigrationFault.__subclasses__())}
 
@@ -39,11 +42,9 @@ def test_every_setting_is_documented_with_its_default_and_services() -> None:
     read: dict[str, dict[str, str]] = {}
     for service, cls in SETTINGS.items():
         for name, default in variables_of(cls).items():
-            if not name.startswith(
-                ("LOOM_KAFKA_", "LOOM_TRACING_", "LOOM_METRICS_")
-            ):  # these have sections of their own
+            if not name.startswith(("LOOM_KAFKA_", "LOOM_TRACING_", "LOOM_METRICS_")):  # these have pages of their own
                 read.setdefault(name, {})[service] = format_default(default)
-    documented = {cells[0]: (cells[1].replace("`", ""), cells[2]) for cells in rows_of("The services")}
+    documented = {cells[0]: (cells[1].replace("`", ""), cells[2]) for cells in rows_of("settings.md", "All settings")}
 
     assert documented == {
         name: (
@@ -56,7 +57,7 @@ def test_every_setting_is_documented_with_its_default_and_services() -> None:
 
 def test_every_setting_of_kafka_is_documented_with_its_default() -> None:
     """An undocumented setting would never be found."""
-    documented = {cells[0]: cells[1] for cells in rows_of("Kafka") if cells[0].startswith("LOOM_KAFKA_")}
+    documented = {cells[0]: cells[1] for cells in rows_of("kafka.md", "Settings") if cells[0].startswith("LOOM_KAFKA_")}
 
     assert documented == {
         f"LOOM_KAFKA_{field.name.upper()}": _format_default(field.default) for field in fields(KafkaSettings)
@@ -65,7 +66,7 @@ def test_every_setting_of_kafka_is_documented_with_its_default() -> None:
 
 def test_every_setting_of_metrics_is_documented_with_its_default() -> None:
     """An undocumented setting would never be found."""
-    documented = {cells[0]: cells[1] for cells in rows_of("Metrics and logs") if cells[0].startswith("LOOM_METRICS_")}
+    documented = {cells[0]: cells[1] for cells in rows_of("metrics.md", "Collecting metrics")}
 
     assert documented == {
         f"LOOM_METRICS_{field.name.upper()}": _format_default(field.default) for field in fields(MetricsSettings)
@@ -74,7 +75,9 @@ def test_every_setting_of_metrics_is_documented_with_its_default() -> None:
 
 def test_every_metric_is_documented_as_the_catalogue_defines_it() -> None:
     """Name, kind, labels, exporting services and help text."""
-    documented = [cells for cells in rows_of("Metrics and logs") if cells[0] in {metric.name for metric in CATALOGUE}]
+    documented = [
+        cells for cells in rows_of("metrics.md", "All metrics") if cells[0] in {metric.name for metric in CATALOGUE}
+    ]
 
     assert documented == [row_of(metric) for metric in CATALOGUE]
 
@@ -88,7 +91,9 @@ def row_of(metric: Metric) -> list[str]:
 
 def test_every_metric_recommended_for_alerts_exists() -> None:
     """An alert on a metric that no service exports never fires."""
-    watched = set(re.findall(r"\bloom_[a-z_]+_(?:seconds|total|lag)\b", DOCUMENT.read_text("utf-8")))
+    watched = set(
+        re.findall(r"\bloom_[a-z_]+_(?:seconds|total|lag)\b", read_page("kafka.md") + read_page("metrics.md"))
+    )
 
     assert watched
     assert watched <= {metric.name for metric in CATALOGUE}
@@ -105,4 +110,4 @@ def test_documented_role_settings_are_those_that_migrate_sets() -> None:
     text = SQL["roles"].text
     given = dict(re.findall(r"ALTER ROLE %I IN DATABASE %I SET (\w+) = %[Ls]', application, here, '?([^')]+)", text))
 
-    assert {cells[0]: cells[1] for cells in rows_of("Isolation, and the role's settings")} == given
+    assert {cells[0]: cells[1] for cells in rows_of("postgres.md", "Isolation, and the role's settings")} == given

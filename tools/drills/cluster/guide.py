@@ -1,4 +1,4 @@
-"""The commands that docs/operating.md gives for Kubernetes, run exactly as documented: from installation to restore."""
+"""The commands that docs/kubernetes.md gives, run exactly as documented: from installation to restore."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tools.drills.cluster.images import values_of
 from tools.drills.cluster.kubernetes import Namespace, Unexpected
 from tools.generate.chart_docs import CHARTS
 
-GUIDE = CHARTS.parent / "docs" / "operating.md"
+GUIDE = CHARTS.parent / "docs" / "kubernetes.md"
 STAYING = ("kubectl port-forward", "loom run")  # these run in the foreground, and are ready once they print something
 
 
@@ -36,8 +36,7 @@ def follow_guide(namespace: Namespace, images: Mapping[str, str], folder: Path) 
 
 def read_blocks() -> list[str]:
     """Return the blocks of commands in the order in which a reader types them."""
-    section = GUIDE.read_text("utf-8").partition("\n## Kubernetes\n")[2].partition("\n## ")[0]
-    return re.findall(r"```shell\n(.*?)\n```", section, re.DOTALL)
+    return re.findall(r"```shell\n(.*?)\n```", GUIDE.read_text("utf-8"), re.DOTALL)
 
 
 def _lines_of(blocks: Sequence[str]) -> Iterator[str]:
