@@ -67,7 +67,7 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-brokers test-dumps laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-brokers test-dumps laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test test-dumps test-system up upgrade \
@@ -110,6 +110,7 @@ lock: ## Resolve the requirements again, and write their versions and hashes
 	$(UV) $(COMPILE) --extra server pyproject.toml requirements-dev.in -o requirements-dev.txt
 	$(UV) $(COMPILE) --extra server pyproject.toml -c requirements-dev.txt -o requirements.txt
 	$(UV) $(COMPILE) requirements-agents.in -c requirements-dev.txt -o requirements-agents.txt
+	$(UV) $(COMPILE) requirements-docs.in -c requirements-dev.txt -o requirements-docs.txt
 	$(UV) $(COMPILE) requirements-peers.in -o requirements-peers.txt
 	echo hatchling | $(UV) $(COMPILE) - -c requirements-dev.txt -o requirements-build.txt
 
@@ -263,6 +264,11 @@ bench-http: $(STAMP) ## Measure the CPU time of a call through the SDK's HTTP cl
 
 access: $(STAMP) ## Send requests without permission to every route, and check that all are rejected
 	@$(BIN)/python -m tools.drills.access
+
+docs: $(STAMP) ## Build the manual in build/site, and fail on a broken link
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-docs.txt
+	$(BIN)/sphinx-build --quiet --fresh-env --fail-on-warning --conf-dir docs --doctree-dir build/doctrees . build/site
+	@echo "open build/site/docs/index.html"
 
 pictures: $(STAMP) ## Take the screenshots in docs/images
 	$(CHROMIUM)

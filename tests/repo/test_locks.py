@@ -12,6 +12,7 @@ LOCKS = (
     "requirements-dev.txt",
     "requirements-agents.txt",
     "requirements-build.txt",
+    "requirements-docs.txt",
     "requirements-peers.txt",
     "requirements.txt",
 )
