@@ -124,6 +124,7 @@ async def test_a_slow_call_delays_no_other_in_its_batch(app: FastAPI) -> None:
         ((BatchedCall(method="GET", path="/docs"),), 400, "can't be in a batch"),
         ((BatchedCall(method="GET", path=READ.path, headers={"Authorization": "x"}),), 400, "can't be a header"),
         ((replace(READ, method="G" * 17),), 400, "too long"),
+        ((replace(READ, path=f"{EXECUTIONS}?{'x' * 65_536}"),), 400, "too long"),
         ((replace(READ, headers={"tracestate": "x" * 8_193}),), 400, "too long"),
         ((READ,) * (BATCH_CALLS + 1), 413, f"more than {BATCH_CALLS} calls"),
     ],

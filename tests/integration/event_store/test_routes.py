@@ -31,20 +31,17 @@ from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.paths import ROOT
-from tests.fixtures.shortcuts import without_shortcuts
 
 SHOP, ORDER = Namespace("shop"), ExecutionId("ord-17")
 SECRET = GrantSecret("0123456789abcdefSECRET")
 DOCS = ROOT / "docs"
 
 
-@pytest.fixture(params=["shortcuts", "FastAPI"])
-async def transport(request: pytest.FixtureRequest) -> AsyncIterator[httpx.ASGITransport]:
-    """Run the service over a store in memory, with and without shortcuts to its routes."""
+@pytest.fixture
+async def transport() -> AsyncIterator[httpx.ASGITransport]:
+    """Run the service over a store in memory."""
     service = build_service(EventStoreSettings(dev=True), store=MemoryEventStore(), bus=InProcessBus())
     app = create_app([service])
-    if request.param == "FastAPI":
-        without_shortcuts(app)
     async with app.router.lifespan_context(app):
         yield httpx.ASGITransport(app, raise_app_exceptions=False)
 

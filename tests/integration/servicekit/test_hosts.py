@@ -7,11 +7,9 @@ import threading
 
 import httpx
 import pytest
-from fastapi import APIRouter
-from starlette.requests import Request
 
-from loom_servicekit.access.gate import needs
-from loom_servicekit.http.bodies import read_json
+from loom_servicekit.access.gate import Need
+from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.http.hosts import LoopbackHosts
 from loom_servicekit.process.app import create_app
 from loom_servicekit.process.server import server
@@ -71,15 +69,13 @@ def test_only_servers_on_loopback_check_the_host_header(host: str, status: int) 
 )
 async def test_a_body_with_another_content_type_than_json_is_refused(media_type: str, status: int) -> None:
     """Without a CORS preflight, a page of another origin can send only text and forms."""
-    routes = APIRouter()
 
-    @routes.post("/written")
-    @needs(None)
-    async def post_json(request: Request) -> int:
-        return len(read_json(request))
+    async def act(call: None, request: Request) -> int:
+        return len(request.read_json())
 
-    transport = httpx.ASGITransport(create_app([Service(name="a", routers=(routes,))]))
+    route = Route(method="POST", template="/v1/written", need=Need(None), act=act, operation=None)
+    transport = httpx.ASGITransport(create_app([Service(name="a", routes=(route,))]))
     async with httpx.AsyncClient(transport=transport, base_url="http://loom") as client:
-        answer = await client.post("/written", content=b"{}", headers={"Content-Type": media_type})
+        answer = await client.post("/v1/written", content=b"{}", headers={"Content-Type": media_type})
 
     assert answer.status_code == status

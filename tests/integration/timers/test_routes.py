@@ -11,7 +11,7 @@ from loom.stores.timer_store import ReadTimers, Retire, Schedule, TimerStore
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.process.app import create_app
 from loom_servicekit.service import Service
-from loom_timers.routes import PATHS, router
+from loom_timers.routes import PATHS, routes
 from tests.fixtures.over_httpx import OverHttpx
 from tests.integration.timers.rows import ID, NAMESPACE, key_of, read
 
@@ -37,7 +37,7 @@ JSON = {"Content-Type": "application/json"}
 @pytest.fixture
 def transport(timers: TimerStore) -> httpx.ASGITransport:
     """Return the routes of the service, without a network."""
-    service = Service(name="timers", routers=(router(timers),), schemas=schemas_of(PATHS))
+    service = Service(name="timers", routes=routes(timers), schemas=schemas_of(PATHS))
     return httpx.ASGITransport(create_app([service]))
 
 

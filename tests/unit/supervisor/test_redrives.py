@@ -12,7 +12,7 @@ from loom.stores.timer_store import MemoryTimerStore, Redrive
 from loom_servicekit.process.app import create_app
 from loom_servicekit.service import Service
 from loom_supervisor.redrive import ParentRedriver
-from loom_supervisor.routes import router
+from loom_supervisor.routes import routes
 from tests.fixtures.cluster import Cluster, Owner, on_child
 from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.store_stub import StoreStub
@@ -37,7 +37,7 @@ async def satisfied_parent(cluster: Cluster) -> Owner:
 
 async def redrive(store: Any, owner: Owner, *, park_seq: int = 3, incarnation: int | None = None) -> str:
     """Request the re-drive over HTTP, as timers does."""
-    app = create_app([Service(name="s", routers=(router(ParentRedriver(store)),))])
+    app = create_app([Service(name="s", routes=routes(ParentRedriver(store)))])
     redriver = HttpRedriver("http://supervisor", transport=OverHttpx(httpx.ASGITransport(app)), attempts=1)
     execution = ExecutionRef(
         namespace=owner.ref.namespace,

@@ -27,13 +27,13 @@ from tools.bench.targets.logs import use_long_log
 from tools.bench.targets.measurements import Bench, Experiment
 from tools.bench.targets.pgbench import insert_rows
 from tools.bench.targets.report import format_calls, format_targets
-from tools.bench.targets.rest import append_through_fastapi, call_over_rest
+from tools.bench.targets.rest import call_over_rest
 from tools.bench.targets.sustained import fill_empty_store
 
 SETTINGS = {**DURABLE, "max_connections": "500"}
 SHORT = (insert_rows, call_over_rest, append_at_once, resume_parks)
 SHORT_S = 0.7
-FULL = (*SHORT, acquire_parks, run_executions, append_too_often, append_through_fastapi, use_long_log, fill_empty_store)
+FULL = (*SHORT, acquire_parks, run_executions, append_too_often, use_long_log, fill_empty_store)
 FULL_S = 2
 
 

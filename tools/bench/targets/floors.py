@@ -57,5 +57,4 @@ TARGETS = (
     Target(id="T11", measured="append to a long log", beside="append to a short log", floor=0.8),
     Target(id="T11", measured="read the end of a long log", beside="read the end of a short log", floor=0.8),
     Target(id="T13", measured="append, last seconds", beside="append, first seconds", floor=0.8),
-    Target(id="T16", measured="append over REST", beside="append through FastAPI", floor=2),
 )

@@ -22,7 +22,6 @@ from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
 from tests.fixtures.collector import running_collector
 from tests.fixtures.event_stores import migrated_database
-from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.replicas import Replica
 from tools.bench import calls
@@ -34,14 +33,6 @@ PER_S = 300
 
 MARKER = "idempotency!"
 """Stands for the idempotency key, which has as many characters."""
-
-
-@dataclass(slots=True, kw_only=True)
-class Detour(Replica):
-    """An event store whose requests all go through FastAPI."""
-
-    def start(self) -> None:
-        self.run(["-m", "tools.bench.targets.detour"], {**self.environ, "PYTHONPATH": str(ROOT)})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,18 +103,6 @@ async def call_over_rest(bench: Bench) -> AsyncIterator[Round]:
                 parked = await client.send("park", map(calls.park, owners))
                 parks = [decode_answer(c.Parked, parked.bodies[number]) for number in range(len(owners))]
                 await client.send("resume", map(calls.resume, owners, parks))
-
-            yield run_round
-
-
-@asynccontextmanager
-async def append_through_fastapi(bench: Bench) -> AsyncIterator[Round]:
-    """Measure appends without the shortcuts of the API."""
-    async with migrated_database(bench.server) as database:
-        with running_service(bench, Detour, database.application, "through FastAPI") as client:
-
-            async def run_round() -> None:
-                await client.append(await client.start_owned())
 
             yield run_round
 

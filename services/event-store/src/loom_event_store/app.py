@@ -13,7 +13,7 @@ from loom_event_store.end_hints import EndHints
 from loom_event_store.longpolls import LongPolls
 from loom_event_store.overheard import NotifyingStore
 from loom_event_store.relay import Relay
-from loom_event_store.routes import router
+from loom_event_store.routes import routes
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.wakeups import Wakeups
 from loom_servicekit.api.schemas import schemas_of
@@ -50,7 +50,8 @@ def build_service(
         overheard.on_write = on_write
     return Service(
         name="event-store",
-        routers=(router(store, settings.limits, polls, on_write), console.router(store)),
+        routes=routes(store, settings.limits, polls, on_write),
+        routers=(console.router(store),),
         background=(
             polls,
             ends,

@@ -72,17 +72,17 @@ class LongPolls:
             lambda: defaultdict(_PollQueue)
         )
         self._polled: dict[str, set[str]] = {}  # by namespace: the queues that polls for claims wait for
-        self._stopping = False
+        self.stopping = False
         self._subscription: Subscription | None = None
 
     async def start(self) -> None:
-        self._stopping = False
+        self.stopping = False
         self._subscription = self._bus.subscribe(
             (NotifyResume, ChildDone), self._on_hint, group=None, on_gap=self._notify_all
         )
 
     async def stop(self) -> None:
-        self._stopping = True
+        self.stopping = True
         for queue in [queue for queues in self._queues.values() for queue in queues.values()]:
             for waiter in queue.waiters:
                 waiter.set()
@@ -157,9 +157,7 @@ class LongPolls:
         served = True  # unless the store says otherwise; if it fails, the next poll must ask
         try:
             found: _Found = await self._store.ask(call)
-            while (
-                not is_enough(found) and not self._stopping and await self._wait_for_turn(own_queue, waiter, deadline)
-            ):
+            while not is_enough(found) and not self.stopping and await self._wait_for_turn(own_queue, waiter, deadline):
                 if hung_up.done():
                     break
                 waiter.clear()

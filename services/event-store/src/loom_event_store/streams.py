@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from dataclasses import replace
 from time import monotonic
 
-from starlette.requests import Request
 from starlette.responses import StreamingResponse
 
 from loom.errors import Invalid, LoomError
@@ -16,6 +15,8 @@ from loom.kernel import calls as c
 from loom.kernel.heads import ENDED, Status
 from loom.kernel.raw_json import encode
 from loom_event_store.longpolls import LongPolls
+from loom_servicekit.api.routes import Request
+from loom_servicekit.http.headers import read_header
 
 MEDIA_TYPE = "text/event-stream"
 HEARTBEAT_MS = 15_000  # so that both ends and proxies can tell a quiet connection from a dead one
@@ -26,7 +27,7 @@ _ID = re.compile(r"(\d{1,18})\.(\d{1,18})")
 
 def wants_stream(call: object, request: Request) -> bool:
     """Return whether the request is for a log as a stream."""
-    return isinstance(call, c.ReadEvents) and MEDIA_TYPE in request.headers.get("accept", "")
+    return isinstance(call, c.ReadEvents) and MEDIA_TYPE.encode() in (read_header(request.headers, b"accept") or b"")
 
 
 def continue_from(call: c.ReadEvents, last_id: str | None) -> c.ReadEvents:
@@ -39,18 +40,17 @@ def continue_from(call: c.ReadEvents, last_id: str | None) -> c.ReadEvents:
 
 async def open_stream(call: c.ReadEvents, request: Request, polls: LongPolls) -> StreamingResponse:
     """Return the stream. Raises the errors of the call."""
-    call = replace(continue_from(call, request.headers.get("last-event-id")), wait_ms=HEARTBEAT_MS)
+    last_id = read_header(request.headers, b"last-event-id") or b""
+    call = replace(continue_from(call, last_id.decode("latin-1")), wait_ms=HEARTBEAT_MS)
     if call.after_report is None:
         call = replace(call, after_report=0)
     first = await polls.ask(replace(call, wait_ms=0), request.receive)
-    messages = _send_messages(call, first, request, polls, lambda: request.app.state.life.stopping)
+    messages = _send_messages(call, first, request, polls)
     headers = {"Cache-Control": "no-store", "X-Accel-Buffering": "no"}
     return StreamingResponse(messages, headers=headers, media_type=MEDIA_TYPE)
 
 
-async def _send_messages(
-    call: c.ReadEvents, log: c.Log, request: Request, polls: LongPolls, is_stopping: Callable[[], bool]
-) -> AsyncIterator[str]:
+async def _send_messages(call: c.ReadEvents, log: c.Log, request: Request, polls: LongPolls) -> AsyncIterator[str]:
     """Yield a message for each change. Ends with the execution, after `STREAM_S`, or when the service stops."""
     ends_at = monotonic() + STREAM_S
     while True:
@@ -65,7 +65,7 @@ async def _send_messages(
             return
         else:
             yield ": still here\n\n"
-        if is_stopping() or monotonic() > ends_at:
+        if polls.stopping or monotonic() > ends_at:
             return
         try:
             log = await polls.ask(call, request.receive)

@@ -6,7 +6,7 @@ from loom.stores.event_store import EventStore
 from loom_retention.archive import FolderArchive
 from loom_retention.calls import PATHS
 from loom_retention.catalogue import Catalogue
-from loom_retention.routes import router
+from loom_retention.routes import routes
 from loom_retention.settings import RetentionSettings
 from loom_retention.sweep import Sweeper, SweepSchedule
 from loom_servicekit.api.schemas import schemas_of
@@ -24,7 +24,7 @@ def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: 
     schedule = SweepSchedule(store, sweeper, catalogue, owner, every_ms=settings.retention_every_ms)
     return Service(
         name="retention",
-        routers=(router(catalogue, schedule, settings.keep),),
+        routes=routes(catalogue, schedule, settings.keep),
         background=(Heartbeats(store, "retention", owner, requires_store=True), schedule),
         schemas=schemas_of(PATHS),
     )

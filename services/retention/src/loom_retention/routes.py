@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
-
 from loom_retention import calls as c
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import RetentionPolicy
 from loom_retention.reports import Report
 from loom_retention.sweep import SweepSchedule
-from loom_servicekit.api.endpoints import router_of
+from loom_servicekit.api.routes import Route, routes_of
 
 
-def router(catalogue: Catalogue, schedule: SweepSchedule, default: RetentionPolicy) -> APIRouter:
+def routes(catalogue: Catalogue, schedule: SweepSchedule, default: RetentionPolicy) -> tuple[Route, ...]:
     """Return the routes of retention."""
     handlers = _Handlers(catalogue, schedule, default)
-    return router_of(
+    return routes_of(
         "retention",
         {
             c.READ_POLICIES: handlers.read_policies,

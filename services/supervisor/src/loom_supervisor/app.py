@@ -17,7 +17,7 @@ from loom_servicekit.service import Service
 from loom_supervisor.consumer import TRIGGERS, ChildHintHandler
 from loom_supervisor.redrive import ParentRedriver
 from loom_supervisor.resume import ParentResumer
-from loom_supervisor.routes import PATHS, router
+from loom_supervisor.routes import PATHS, routes
 from loom_supervisor.settings import SupervisorSettings
 from loom_supervisor.sweep import SweepActions
 
@@ -45,7 +45,7 @@ def build_service(
     actions = SweepActions(store, parents)
     return Service(
         name="supervisor",
-        routers=(router(build_redriver(store)),),
+        routes=routes(build_redriver(store)),
         background=(
             Heartbeats(store, "supervisor", owner, requires_store=True),
             Consumer(bus, TRIGGERS, ChildHintHandler(parents).handle, group=group_of("supervisor"), coalesce=True),

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
-
 from loom.client.timers import REDRIVE
 from loom.stores.timer_store import Redriver
-from loom_servicekit.api.endpoints import router_of
+from loom_servicekit.api.routes import Route, routes_of
 
 PATHS = (REDRIVE,)
 
 
-def router(redriver: Redriver) -> APIRouter:
+def routes(redriver: Redriver) -> tuple[Route, ...]:
     """Return the routes of the resource `redrives`."""
-    return router_of("supervisor", {REDRIVE: redriver.redrive})
+    return routes_of("supervisor", {REDRIVE: redriver.redrive})

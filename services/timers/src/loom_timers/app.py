@@ -19,7 +19,7 @@ from loom_servicekit.replicas.sweeps import Sweep
 from loom_servicekit.service import Service
 from loom_timers.consumer import TimerScheduler
 from loom_timers.firing import TimerDispatcher
-from loom_timers.routes import PATHS, router
+from loom_timers.routes import PATHS, routes
 from loom_timers.settings import TimersSettings
 from loom_timers.sweep import GRACE_MS, OverdueParks
 
@@ -45,7 +45,7 @@ def build_service(
     leadership = Leadership(store, "timers.overdue", owner)
     return Service(
         name="timers",
-        routers=(router(timers),),
+        routes=routes(timers),
         background=(
             Heartbeats(store, "timers", owner, requires_store=True),
             Consumer(bus, (ExecutionParked,), TimerScheduler(store, timers).handle, group=group_of("timers")),

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
-
 from loom.client.timers import READ, RETIRE, SCHEDULE
 from loom.stores.timer_store import TimerRows
-from loom_servicekit.api.endpoints import router_of
+from loom_servicekit.api.routes import Route, routes_of
 
 PATHS = (SCHEDULE, RETIRE, READ)
 
 
-def router(timers: TimerRows) -> APIRouter:
+def routes(timers: TimerRows) -> tuple[Route, ...]:
     """Return the routes of the resource `timers`."""
-    return router_of("timers", {SCHEDULE: timers.schedule, RETIRE: timers.retire, READ: timers.read})
+    return routes_of("timers", {SCHEDULE: timers.schedule, RETIRE: timers.retire, READ: timers.read})

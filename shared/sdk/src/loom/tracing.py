@@ -280,6 +280,11 @@ def record_refusal(error: LoomError, expected: Token | None = None) -> None:
     _end_refused(trace.get_current_span(), error, expected)
 
 
+def record_fault(error: Exception) -> None:
+    """Mark the current span as failed by an unexpected error that doesn't end it."""
+    _end_failed(trace.get_current_span(), error)
+
+
 def _end_refused(span: Span, error: LoomError, expected: Token | None = None) -> None:
     if not span.is_recording():
         return

@@ -11,6 +11,7 @@ from typing import Any, Protocol
 from fastapi import APIRouter
 
 from loom.errors import LoomError
+from loom_servicekit.api.routes import Route
 from loom_servicekit.http.bodies import BODIES_BYTES
 
 log = logging.getLogger(__name__)
@@ -32,11 +33,13 @@ class Background(Protocol):
 class Service:
     """One service of a process.
 
-    `schemas`: OpenAPI components that its routes refer to. `pages`: the names of its pages by address, for the header
-    of every page. `body_bytes`: the maximum size of a request body. `bodies_bytes`: that of all bodies at a time.
+    `routes`: its API. `schemas`: the OpenAPI components that they refer to. `routers`: its pages. `pages`: their names
+    by address, for the header of every page. `body_bytes`: the maximum size of a request body. `bodies_bytes`: that of
+    all bodies at a time.
     """
 
     name: str
+    routes: tuple[Route, ...] = ()
     routers: tuple[APIRouter, ...] = ()
     background: tuple[Background, ...] = ()
     schemas: Mapping[str, Any] = field(default_factory=dict)

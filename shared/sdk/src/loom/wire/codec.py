@@ -11,7 +11,7 @@ from functools import cache
 from typing import Any, TypeVar
 from urllib.parse import parse_qsl, quote, quote_plus, unquote
 
-from pydantic import TypeAdapter, ValidationError
+from pydantic import ValidationError
 
 from loom.errors import Invalid
 from loom.ids import DecimalString
@@ -21,6 +21,7 @@ from loom.kernel.raw_json import Encoder, Encoders, Members, RawJson, encode
 from loom.wire.members import NAMES, carried_in, fields_of, parts_of
 from loom.wire.paths import Path
 from loom.wire.scanner import carry_payloads, scan
+from loom.wire.shapes import parse_request, parser_of
 
 KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
@@ -132,13 +133,13 @@ def decode_answer(kind: type[_Answer], body: bytes) -> _Answer:
     carried = carried_in(kind)
     try:
         text = _carry(body, carried) if carried else body
-        answer: _Answer = _parser_of(kind)(text, strict=True, extra="ignore")
+        answer: _Answer = parser_of(kind)(text, strict=True, extra="ignore")
         return answer
     except ValidationError as error:
         raise _invalid(error) from None
 
 
-_ANSWERS = Limits(depth_carried=1 << 20)  # the store has accepted these payloads, so a client must not reject them
+_ANSWERS = Limits(depth_carried=1 << 20, append_bytes=1 << 40)  # a client must not reject what the store has accepted
 
 
 def _carry(body: bytes, carried: frozenset[str]) -> str:
@@ -186,15 +187,16 @@ def read_call(
         pairs += f'"credential":{scan(credential.encode("latin-1"), limits)},'
         taken |= {"credential"}
     if path.has_bytes:
-        return replace(_validate(path, pairs, '{"data":""}'), data=body)
-    return _validate(path, pairs, scan(body, limits, taken, layout.carried) if body and layout.takes_body else "{}")
+        return replace(_validate(path, pairs, '{"data":""}', limits), data=body)
+    text = scan(body, limits, taken, layout.carried) if body and layout.takes_body else "{}"
+    return _validate(path, pairs, text, limits)
 
 
-def _validate(path: Path, pairs: str, text: str) -> Any:
+def _validate(path: Path, pairs: str, text: str, limits: Limits) -> Any:
     """Return the call with the fields of the JSON object in `text`, and with `pairs`, which each end in a comma."""
     rest = text.lstrip()[1:].lstrip()
     try:
-        return _parser_of(path.call)(f"{{{pairs[:-1] if rest[0] == '}' else pairs}{rest}", strict=True)
+        return parse_request(path.call, f"{{{pairs[:-1] if rest[0] == '}' else pairs}{rest}", limits)
     except ValidationError as error:
         raise _invalid(error) from None
 
@@ -268,8 +270,6 @@ def takes_body(path: Path) -> bool:
     """Return whether this call can have a JSON body."""
     return path.has_body or ("credential" in fields_of(path.call) and not path.credential_header)
 
-
-_parser_of: Callable[[Any], Callable[..., Any]] = cache(lambda kind: TypeAdapter(kind).validator.validate_json)
 
 _MESSAGES = {
     "missing": "is missing",

@@ -13,13 +13,16 @@ from __future__ import annotations
 import json
 import re
 from functools import cache
-from itertools import accumulate
+from itertools import accumulate, chain
 from json.decoder import JSONDecodeError, scanstring  # type: ignore[attr-defined]
 from typing import Any, NoReturn
 
 from loom.errors import Invalid, TooLarge
 from loom.kernel.limits import Limits
 from loom.wire.members import CARRIED
+
+VALUE_BYTES = 12
+"""A body may have one value that Loom reads for this many bytes of its limit. Parsed, a value takes far more."""
 
 _SPACE = re.compile(r"[ \t\n\r]*")
 _NEVER = "(?!)"
@@ -28,6 +31,7 @@ _NEXT = re.compile(r"[ \t\n\r]*([,}\]])[ \t\n\r]*")
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+]?[0-9]+)?")
 _WORD = re.compile(r"true|false|null")
 _NO_BRACKET = re.compile(r'(?:"(?:[^"\\]++|\\.)*+"?|[^"\[\]{}]++)++', re.DOTALL)
+_STRETCH = re.compile(r'(?:"(?:[^"\\]++|\\.)*+"?|[^"]{1,256}){1,256}', re.DOTALL)  # never ends inside a string
 _STEPS = {"[": 1, "{": 1, "]": -1, "}": -1}
 _LONE = re.compile("[\ud800-\udfff]")
 _GREATEST = 2**63 - 1
@@ -37,14 +41,16 @@ _quote = json.encoder.encode_basestring
 def scan(body: bytes, limits: Limits, taken: frozenset[str] = frozenset(), carried: frozenset[str] = CARRIED) -> str:
     """Return the JSON object in `body`, with the value of each `carried` field replaced by a string of its source.
 
-    Raises TooLarge if it is nested too deeply, before anything is parsed, and Invalid with the field's name for
-    anything else. Fields in `taken` are rejected in the outermost object, because they are elsewhere in the request.
+    Raises TooLarge if it is nested too deeply or has too many values, before anything is parsed, and Invalid with the
+    field's name for anything else. Fields in `taken` are rejected in the outermost object, because they are elsewhere
+    in the request.
     """
     try:
         text = body.decode("utf-8")
     except UnicodeDecodeError as error:
         raise Invalid(f"the body is not UTF-8: byte {error.start}") from None
-    if not _is_deeper(text, min(limits.depth_read, limits.depth_carried)):
+    values_max = limits.json_bytes // VALUE_BYTES
+    if text.count(",") < values_max and not _is_deeper(text, min(limits.depth_read, limits.depth_carried)):
         plain = carry_payloads(text, carried)
         if plain is not None and _is_plainly_valid(plain, taken):
             return plain
@@ -92,7 +98,8 @@ def _is_plainly_valid(text: str, taken: frozenset[str]) -> bool:
 
 def depth_of(text: str) -> int:
     """Return how deep brackets nest in JSON text. Takes linear time and doesn't parse it."""
-    return max(accumulate(map(_STEPS.__getitem__, _NO_BRACKET.sub("", text)), initial=0))
+    brackets = (_NO_BRACKET.sub("", stretch[0]) for stretch in _STRETCH.finditer(text))  # `sub` keeps all its pieces
+    return max(accumulate(map(_STEPS.__getitem__, chain.from_iterable(brackets)), initial=0))
 
 
 def _is_deeper(text: str, limit: int) -> bool:
@@ -115,6 +122,7 @@ class _Scan:
         self.path: list[str] = []
         self.parts: list[str] = []
         self.copied = 0
+        self.values_left = limits.json_bytes // VALUE_BYTES
 
     def run(self) -> str:
         start = self.skip_space(0)
@@ -176,6 +184,7 @@ class _Scan:
 
     def read_next(self, at: int, end: str) -> tuple[int, bool]:
         """Read the comma or the `end` after a value. Return what follows, and whether it was the end."""
+        self.count_value()
         mark = _NEXT.match(self.text, at)
         if mark is None or mark[1] not in (",", end):
             self.refuse(self.skip_space(at), "',' is missing")
@@ -221,6 +230,11 @@ class _Scan:
         if end is None:
             raise Invalid(f"{self.here} is not JSON")
         return end
+
+    def count_value(self) -> None:
+        self.values_left -= 1
+        if self.values_left < 0:
+            raise TooLarge(f"the body has too many values, the last of them in {self.here}: send less at a time")
 
     def check_depth(self, depth: int) -> None:
         if depth > self.limits.depth_read:

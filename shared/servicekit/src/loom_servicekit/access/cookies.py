@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from loom_servicekit.http.headers import HEADERS
-
 
 class PlainCookies:
     """Pure ASGI middleware that drops Cookie headers with a backslash. Loom's own cookies have none.
@@ -19,7 +17,6 @@ class PlainCookies:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http" and any(map(_is_slow, scope["headers"])):
             scope["headers"] = [header for header in scope["headers"] if not _is_slow(header)]
-            scope.pop(HEADERS, None)
         await self._app(scope, receive, send)
 
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
-from functools import lru_cache
 from http.cookies import CookieError, SimpleCookie
 from typing import Any, TypeVar
 
@@ -18,14 +17,14 @@ from starlette.types import Scope as ASGIScope
 
 from loom import acting, metrics
 from loom.errors import LoomError, RateLimited, Unauthenticated
-from loom.kernel.forms import NEW_ID
 from loom.wire.scopes import Scope
 from loom_servicekit.access.cookies import read_plain_cookies
-from loom_servicekit.access.judge import EVERYWHERE, Caller, is_judged_by_path, judge, judge_call
+from loom_servicekit.access.judge import EVERYWHERE, Caller, judge, judge_call
 from loom_servicekit.access.keys import PREFIX, KeyFile
 from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.access.tokens import Tokens
-from loom_servicekit.http.headers import read_headers
+from loom_servicekit.http.headers import read_header
+from loom_servicekit.http.problems import format_path
 from loom_servicekit.settings import SettingsError
 
 audit = logging.getLogger("loom.audit")
@@ -55,21 +54,25 @@ class Undeclared(Exception):
 class Need:
     """The access that a route requires: any one of `scope`, or None if it is open to everybody.
 
-    `anywhere`: the scope in any one namespace is enough. `on_error` makes the response to an error; None: a problem.
+    If the route's path names no namespace, callers need the scope in all of them. With `anywhere`, any one is enough:
+    set it only if the response contains nothing about executions. `on_error` makes a page's response to an error.
     """
 
     scope: Scope | None
-    anywhere: bool
-    on_error: OnError | None
+    anywhere: bool = False
+    on_error: OnError | None = None
+
+    def describe(self) -> dict[str, Any]:
+        """Return the members that this adds to an operation in OpenAPI."""
+        if self.scope is None:
+            return {}
+        return {"security": [{"key": []}], SCOPES: str(self.scope).split(","), ANYWHERE: self.anywhere}
 
 
 def needs(
     scope: Scope | None, *, anywhere: bool = False, on_error: OnError | None = None
 ) -> Callable[[Endpoint], Endpoint]:
-    """Declare the `Need` of an endpoint. If its path names no namespace, callers need the scope in all of them.
-
-    Set `anywhere` only if the response contains nothing about executions.
-    """
+    """Declare the `Need` of one of FastAPI's endpoints, such as a page."""
 
     def declare(endpoint: Endpoint) -> Endpoint:
         endpoint.need = Need(scope, anywhere, on_error)  # type: ignore[attr-defined]
@@ -84,10 +87,7 @@ def document_needs(routers: Iterable[APIRouter]) -> None:
         for route in router.routes:
             if not isinstance(route, APIRoute) or not hasattr(route.endpoint, "need"):
                 raise Undeclared(f"{getattr(route, 'path', route)}: declare its scope with `needs`")
-            need: Need = route.endpoint.need
-            if need.scope is not None:
-                access = {"security": [{"key": []}], SCOPES: str(need.scope).split(","), ANYWHERE: need.anywhere}
-                route.openapi_extra = {**(route.openapi_extra or {}), **access}
+            route.openapi_extra = {**(route.openapi_extra or {}), **route.endpoint.need.describe()}
 
 
 class Gate:
@@ -102,40 +102,39 @@ class Gate:
         self._clock = clock
         self._left: dict[str, tuple[float, float]] = {}  # by caller: requests left, and when that was counted
 
-    async def admit(self, request: Request) -> None:
-        """Check the request before its body is read; `admit_call` checks the rest."""
-        need: Need = request.scope["endpoint"].need
+    async def identify(self, scope: ASGIScope) -> Caller | None:
+        """Return the caller that the headers of a request name, or None if it is unknown."""
+        if _CALLER not in scope:
+            presented, scope[_CALLER] = _presented_in(scope), None
+            if presented.startswith(PREFIX):
+                scope[_CALLER] = None if self._keys is None else self._keys.caller_of(presented)
+            elif presented and self._tokens is not None:
+                scope[_CALLER] = await self._tokens.caller_of(presented)
+        caller: Caller | None = scope[_CALLER]
+        return caller
+
+    def admit(self, caller: Caller | None, need: Need, method: str, path: str, names: Mapping[str, str]) -> None:
+        """Check a request before its body is decoded; `admit_call` checks the rest. `names`: the values in the path."""
         if need.scope is None:
             return
         try:
-            if _CALLER not in request.scope:
-                await self.knows(request.scope)
-            self._admit(request, need)
+            if caller is None:
+                raise Unauthenticated(_UNKNOWN)
+            self._count(caller)
+            granted = judge(caller, need.scope, None if need.anywhere else names.get("namespace", EVERYWHERE))
         except LoomError as error:
             metrics.ACCESS_DENIED.add(code=error.code)
             raise
-
-    async def knows(self, scope: ASGIScope) -> bool:
-        """Identify the caller by the headers alone, and return whether it is known."""
-        presented, caller = _presented_in(scope), None
-        if presented.startswith(PREFIX):
-            caller = None if self._keys is None else self._keys.caller_of(presented)
-        elif presented and self._tokens is not None:
-            caller = await self._tokens.caller_of(presented)
-        scope[_CALLER] = caller
-        return caller is not None
-
-    def _admit(self, request: Request, need: Need) -> None:
-        caller: Caller | None = request.scope[_CALLER]
-        if caller is None:
-            raise Unauthenticated(_UNKNOWN)
-        self._count(caller)
-        namespace = None if need.anywhere else request.scope["path_params"].get("namespace", EVERYWHERE)
-        is_name = namespace is None or len(namespace) <= NEW_ID.longest  # others would fill the cache
-        by_hand = (_is_by_hand if is_name else _is_by_hand.__wrapped__)(caller, need, namespace)
+        by_hand = granted & _BY_HAND
         acting.set_operator(caller.name if by_hand else None)
         if by_hand:
-            audit.info("%s %s by %s", request.method, request.url.path, caller.name)
+            audit.info("%s %s by %s", method, format_path(path), caller.name)
+
+    async def admit_page(self, request: Request) -> None:
+        """Check a request to one of FastAPI's endpoints."""
+        need: Need = request.scope["endpoint"].need
+        if need.scope is not None:
+            self.admit(await self.identify(request.scope), need, request.method, request.url.path, request.path_params)
 
     def _count(self, caller: Caller) -> None:
         """Take one request from the caller's bucket, which holds those of `_BURST_S` seconds."""
@@ -149,17 +148,9 @@ class Gate:
         self._left[caller.id] = (left - 1, now)
 
 
-@lru_cache(maxsize=4096)
-def _is_by_hand(caller: Caller, need: Need, namespace: str | None) -> bool:
-    """Return whether the caller acts as an operator. Raises the errors of `judge`."""
-    assert need.scope is not None
-    return bool(judge(caller, need.scope, namespace) & _BY_HAND)
-
-
-def admit_call(request: Request, call: Any) -> None:
-    """Check a call that was read from the request. Does nothing if access control is off."""
-    caller: Caller | None = request.scope.get(_CALLER)
-    if caller is None or is_judged_by_path(call):
+def admit_call(caller: Caller | None, call: Any) -> None:
+    """Check a call that was read from an admitted request. Without access control, there is no caller to check."""
+    if caller is None:
         return
     try:
         judge_call(caller, call)
@@ -194,11 +185,11 @@ def open_gate(settings: AccessSettings) -> Gate | None:
 
 
 def _presented_in(scope: ASGIScope) -> str:
-    headers = read_headers(scope)
-    scheme, _, presented = headers.get(b"authorization", b"").decode("latin-1").partition(" ")
+    authorization = read_header(scope["headers"], b"authorization") or b""
+    scheme, _, presented = authorization.decode("latin-1").partition(" ")
     if scheme.lower() == "bearer":
         return presented.strip()
-    if scope["method"] == "GET" and b"cookie" in headers:
+    if scope["method"] == "GET":
         try:
             kept = SimpleCookie(read_plain_cookies(scope)).get(COOKIE)
         except CookieError:

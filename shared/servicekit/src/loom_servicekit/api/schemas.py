@@ -46,6 +46,8 @@ PROBLEM = {
 def operation(path: Path, limits: Limits = LIMITS) -> dict[str, Any]:
     """Return the OpenAPI operation of one path."""
     described: dict[str, Any] = {
+        "summary": path.summary,
+        "operationId": path.name,
         "description": path.summary if _is_generated(path.call) else inspect.getdoc(path.call),
         "parameters": list(_parameters(path, limits)),
         "responses": responses_of({"$ref": _REF.format(model=path.answer.__name__)}, path.status),

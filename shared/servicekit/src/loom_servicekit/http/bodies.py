@@ -1,18 +1,17 @@
-"""Request bodies: limits for the size of each and of all together, and the check that they are JSON."""
+"""Request bodies: limits for the size of each and of all together."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
-from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom.errors import Invalid, LoomError, RequestTimeout, TooLarge, Unauthenticated
 from loom_servicekit.http.body_deadlines import Arrivals
-from loom_servicekit.http.headers import read_headers
+from loom_servicekit.http.headers import Headers, read_header
 from loom_servicekit.http.memory_budget import Room
 from loom_servicekit.http.problems import problem_response
 
@@ -25,26 +24,16 @@ PATIENCE_S = 1.0
 ARRIVAL_S = 10.0
 LINGER_BYTES = 64 << 20
 LINGER_S = 2.0
-JSON = b"application/json"
 BODY = "loom.body"  # the key of the whole body in the scope of a request
 _COUNTED = "loom.counted"
 
-Knows = Callable[[Scope], Awaitable[bool]]
-"""Returns whether a request has a valid key in its headers."""
+Knows = Callable[[Scope], Awaitable[object]]
+"""Returns something true if a request has a valid key in its headers."""
 
 
-def read_json(request: Request) -> bytes:
-    """Return the body. Its media type must be JSON, which browsers send to other origins only with permission."""
-    body: bytes = request.scope[BODY]
-    kind = read_headers(request.scope).get(b"content-type", b"")
-    if body and kind != JSON and kind.partition(b";")[0].strip().lower() != JSON:
-        raise Invalid("the body should be sent with the header Content-Type: application/json")
-    return body
-
-
-def may_wait(request: Request) -> bool:
+def may_wait(scope: Scope) -> bool:
     """Return whether there is room for the request to wait. If so, its body no longer takes room from others."""
-    body: _Body = request.scope[_COUNTED]
+    body: _Body = scope[_COUNTED]
     return body.set_aside()
 
 
@@ -78,15 +67,12 @@ class BodyLimit:
         self._patience_s = patience_s
         self._arrivals = Arrivals(arrival_s)
 
-    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Awaitable[None]:
-        if scope["type"] != "http" or _COUNTED in scope:  # a call in a batch, whose bodies are already counted
-            return self._app(scope, receive, send)
-        return self._pass_on(scope, receive, send)
-
-    async def _pass_on(self, scope: Scope, receive: Receive, send: Send) -> None:
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http":
+            return await self._app(scope, receive, send)
         body = scope[_COUNTED] = _Body(receive, self._waiting)
         try:
-            size = self._read_length(read_headers(scope))
+            size = self._read_length(scope["headers"])
             if size and self._knows is not None and not await self._knows(scope):
                 size = _admit_stranger(size)
             room = self._small if size <= SMALL_BYTES else self._large
@@ -95,7 +81,7 @@ class BodyLimit:
             body.room, body.size = room, size
             data = scope[BODY] = await self._read(body)
             if data is not None:
-                await self._app(scope, replay(data, receive), send)
+                await self._app(scope, _replay(data, receive), send)
         except LoomError as error:  # raised above: the application turns its own errors into responses
             body.free()
             await _refuse(error, scope, body, send)
@@ -104,14 +90,15 @@ class BodyLimit:
             scope.pop(BODY, None)  # the server keeps the scope while the connection is idle
             del scope[_COUNTED]
 
-    def _read_length(self, headers: Mapping[bytes, bytes]) -> int:
+    def _read_length(self, headers: Headers) -> int:
         """Return the length of the body, or the maximum if the headers don't contain it.
 
         Reject a body with two lengths, because a proxy may have used the other one.
         """
-        if b"transfer-encoding" not in headers:
-            return self._check(int(headers.get(b"content-length", 0)))
-        if b"content-length" in headers:
+        length = read_header(headers, b"content-length")
+        if read_header(headers, b"transfer-encoding") is None:
+            return self._check(int(length or 0))
+        if length is not None:
             raise Invalid("the request has the headers Content-Length and Transfer-Encoding: send only one of them")
         return self._body_bytes
 
@@ -178,7 +165,7 @@ async def _refuse(error: LoomError, scope: Scope, body: _Body, send: Send) -> No
     await send({"type": "http.response.body", "body": b""})
 
 
-def replay(body: bytes, receive: Receive) -> Receive:
+def _replay(body: bytes, receive: Receive) -> Receive:
     """Return a `receive` that has the whole body at first, and then what the other one has."""
     first: list[Message] = [{"type": "http.request", "body": body, "more_body": False}]
 

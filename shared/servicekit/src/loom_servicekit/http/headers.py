@@ -1,32 +1,29 @@
-"""The headers of a request, read once for all middleware and its route."""
+"""The headers of a request."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
-from starlette.types import Scope
+from collections.abc import Sequence
 
 from loom.errors import Invalid
 
-HEADERS = "loom.headers"  # their key in the scope of a request
+JSON = b"application/json"
+
+Headers = Sequence[tuple[bytes, bytes]]
+"""Names in lower case with their values, as ASGI has them."""
 
 
-def read_headers(scope: Scope) -> Mapping[bytes, bytes]:
-    """Return the headers by their names in lower case. Of several with the same name, the first one counts."""
-    if HEADERS not in scope:
-        scope[HEADERS] = dict(reversed(scope["headers"]))
-    headers: Mapping[bytes, bytes] = scope[HEADERS]
-    return headers
+def read_header(headers: Headers, name: bytes) -> bytes | None:
+    """Return the value of the first header with this name, or None if it is missing."""
+    for each, value in headers:
+        if each == name:
+            return value
+    return None
 
 
-def count_headers(scope: Scope, name: bytes) -> int:
-    """Return how often the request has this header."""
-    return [each for each, _ in scope["headers"]].count(name)
-
-
-def read_single_header(scope: Scope, name: str) -> str | None:
+def read_single_header(headers: Headers, name: str) -> str | None:
     """Return the value of a header, or None if it is missing. Raises Invalid if the request has it several times."""
-    headers, key = read_headers(scope), name.lower().encode()
-    if len(headers) < len(scope["headers"]) and (count := count_headers(scope, key)) > 1:
-        raise Invalid(f"the request has {count} {name} headers: send one")
-    return headers[key].decode("latin-1") if key in headers else None
+    key = name.lower().encode()
+    values = [value for each, value in headers if each == key]
+    if len(values) > 1:
+        raise Invalid(f"the request has {len(values)} {name} headers: send one")
+    return values[0].decode("latin-1") if values else None

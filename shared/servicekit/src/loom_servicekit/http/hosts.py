@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Awaitable
 from functools import lru_cache
 from urllib.parse import urlsplit
 
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom.errors import Forbidden
-from loom_servicekit.http.headers import count_headers, read_headers
+from loom_servicekit.http.headers import Headers
 from loom_servicekit.http.problems import problem_response
 
 
@@ -24,11 +23,11 @@ class LoopbackHosts:
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
-    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Awaitable[None]:
-        if scope["type"] == "http" and not _is_ours(scope):
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] == "http" and not _is_ours(scope["headers"]):
             detail = "this service only accepts requests for localhost or 127.0.0.1: use one of them in the URL"
-            return problem_response(Forbidden(detail), scope["path"])(scope, receive, send)
-        return self._app(scope, receive, send)
+            return await problem_response(Forbidden(detail), scope["path"])(scope, receive, send)
+        await self._app(scope, receive, send)
 
 
 def is_loopback(host: str) -> bool:
@@ -41,10 +40,9 @@ def is_loopback(host: str) -> bool:
         return False
 
 
-def _is_ours(scope: Scope) -> bool:
-    headers = read_headers(scope)
-    has_several = len(headers) < len(scope["headers"]) and count_headers(scope, b"host") > 1
-    return not has_several and _names_loopback(headers.get(b"host", b""))
+def _is_ours(headers: Headers) -> bool:
+    hosts = [value for name, value in headers if name == b"host"]
+    return len(hosts) == 1 and _names_loopback(hosts[0])
 
 
 @lru_cache(maxsize=8)

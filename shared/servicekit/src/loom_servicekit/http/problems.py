@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import logging
 import math
+from collections.abc import Mapping
 
 from fastapi import FastAPI
+from starlette.datastructures import URL
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.responses import Response
@@ -33,52 +35,50 @@ def problem_of(error: LoomError, instance: str, status: int | None = None) -> Ra
     return encode({**error.extensions, **problem})
 
 
-def problem_response(error: LoomError, instance: str, status: int | None = None) -> Response:
+def problem_response(error: LoomError, path: str, status: int | None = None) -> Response:
     """Return the response for an error, with a Retry-After in whole seconds if a retry may help."""
     headers = {}
     if error.retry_after_ms is not None:
         headers["Retry-After"] = str(math.ceil(error.retry_after_ms / 1000))
     if isinstance(error, Unauthenticated):
         headers["WWW-Authenticate"] = "Bearer"
-    body = problem_of(error, instance, status).encode("utf-8", "replace")
+    body = problem_of(error, format_path(path), status).encode("utf-8", "replace")
     return Response(body, status or error.status, headers, MEDIA_TYPE)
 
 
-def respond_to_error(request: Request, error: LoomError) -> Response:
-    """Return the response of the request's route to an error: a problem, unless its `Need` has another form."""
-    tracing.record_refusal(error)
-    need = getattr(request.scope.get("endpoint"), "need", None)
-    if need is not None and need.on_error is not None:
-        response: Response = need.on_error(error, request)
-        return response
-    return problem_response(error, request.url.path)
+def format_path(path: str) -> str:
+    """Return a decoded path as problems and logs show it. It has no line breaks, which could forge a line of a log."""
+    return URL(scope={"path": path, "headers": ()}).path
+
+
+def respond_to_unrouted(method: str, path: str, status: int, headers: Mapping[str, str] | None = None) -> Response:
+    """Return the problem for an unknown path (404), or for a method that the path doesn't have (405)."""
+    problem: LoomError = Invalid(f"the method {method} isn't supported here")
+    if status == 404:
+        problem = NotFound("there is no such resource: see /docs")
+    response = problem_response(problem, path, status)
+    response.headers.update(headers or {})
+    return response
+
+
+def respond_to_fault(method: str, path: str, error: Exception) -> Response:
+    """Log an unexpected error, and return a response without its details."""
+    log.error("%s %s failed", method, format_path(path), exc_info=error)
+    return Response(_FAULT, 500, media_type=MEDIA_TYPE)
 
 
 def add_problem_handlers(app: FastAPI) -> None:
-    """Turn every error into a problem. An unexpected one is logged here, and its details are not sent."""
+    """Turn the errors of pages and health checks into problems, unless their `Need` has another form."""
 
     @app.exception_handler(LoomError)
     async def _(request: Request, error: LoomError) -> Response:
-        return respond_to_error(request, error)
+        tracing.record_refusal(error)
+        on_error = request.scope["endpoint"].need.on_error
+        return on_error(error, request) if on_error else problem_response(error, request.scope["path"])
 
     @app.exception_handler(HTTPException)
     async def _(request: Request, error: HTTPException) -> Response:
-        problem: LoomError = Invalid(f"the method {request.method} isn't supported here")
-        if error.status_code == 404:
-            problem = NotFound("there is no such resource: see /docs")
-        response = problem_response(problem, request.url.path, error.status_code)
-        response.headers.update(error.headers or {})
-        return response
-
-    @app.exception_handler(Exception)
-    async def _(request: Request, error: Exception) -> Response:
-        return respond_to_fault(request, error)
-
-
-def respond_to_fault(request: Request, error: Exception) -> Response:
-    """Log an unexpected error, and return a response without its details."""
-    log.error("%s %s failed", request.method, request.url.path, exc_info=error)
-    return Response(_FAULT, 500, media_type=MEDIA_TYPE)
+        return respond_to_unrouted(request.method, request.scope["path"], error.status_code, error.headers)
 
 
 _FAULT = encode(

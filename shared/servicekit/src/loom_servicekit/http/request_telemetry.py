@@ -3,30 +3,48 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field
 
-from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom import tracing
 from loom.metrics import HTTP_REQUESTS
-from loom_servicekit.http.headers import read_headers
+from loom_servicekit.http.headers import Headers, read_header
 from loom_servicekit.http.problems import respond_to_fault
 
-_HANDLER = "loom.handler"
-_CLASSES = [f"{digit}xx" for digit in range(10)]
+MEASUREMENT = "loom.measurement"  # its key in the scope of a request
 
 
-def handler_of(request: Request) -> ASGIApp:
-    """Return the application that handled this request, from its measurement on. It can handle the calls of a batch."""
-    handler: ASGIApp = request.scope[_HANDLER]
-    return handler
+@dataclass(slots=True)
+class Measurement:
+    """The labels of a request, set while it is handled: its route, the values in its path, its response's status."""
+
+    template: str = "*"
+    names: Mapping[str, str] = field(default_factory=dict)
+    status: int | None = None
+
+
+@contextmanager
+def measure(method: str, path: str, headers: Headers) -> Iterator[Measurement]:
+    """Open the span of a request, or of a call in a batch, and record its duration at the end."""
+    began_at, measurement = time.perf_counter(), Measurement()
+    parent, state = read_header(headers, b"traceparent"), read_header(headers, b"tracestate")
+    with tracing.server_request(method, path, parent, state) as span:
+        try:
+            yield measurement
+        finally:
+            template, status = measurement.template, measurement.status or 500
+            HTTP_REQUESTS.series_of(method, template, f"{status // 100}xx")(time.perf_counter() - began_at)
+            if span is not None and span.is_recording():
+                tracing.annotate_response(span, method, template, status, measurement.names)
 
 
 class RequestTelemetry:
     """Pure ASGI middleware around most others, so that it also measures the requests that they reject.
 
-    It responds to unexpected errors, because FastAPI never sees those of middleware and shortcuts.
+    It responds to unexpected errors, so that they are logged within the span of their request.
     """
 
     def __init__(self, app: ASGIApp) -> None:
@@ -35,27 +53,21 @@ class RequestTelemetry:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             return await self._app(scope, receive, send)
-        scope[_HANDLER] = self
-        began_at, status = time.perf_counter(), 0
 
         def watch(message: Message) -> Awaitable[None]:
-            nonlocal status
             if message["type"] == "http.response.start":
-                status = message["status"]
+                measurement.status = message["status"]
             return send(message)
 
-        method, headers = scope["method"], read_headers(scope)
-        parent, state = headers.get(b"traceparent"), headers.get(b"tracestate")
-        with tracing.server_request(method, scope["path"], parent, state) as span:
+        with measure(scope["method"], scope["path"], scope["headers"]) as measurement:
+            scope[MEASUREMENT] = measurement
             try:
                 await self._app(scope, receive, watch)
             except Exception as error:
-                if not status:
-                    await respond_to_fault(Request(scope), error)(scope, receive, watch)
+                response = respond_to_fault(scope["method"], scope["path"], error)
+                if measurement.status is None:
+                    await response(scope, receive, watch)
                 raise
             finally:
-                status = status or 500
-                template = getattr(scope.get("route"), "path", "*").replace(":text}", "}")  # as in the path table
-                HTTP_REQUESTS.series_of(method, template, _CLASSES[status // 100])(time.perf_counter() - began_at)
-                if span is not None and span.is_recording():
-                    tracing.annotate_response(span, method, template, status, scope.get("path_params", {}))
+                if "route" in scope:  # one of FastAPI's
+                    measurement.template, measurement.names = scope["route"].path, scope["path_params"]

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from functools import cached_property
 from importlib.metadata import version
 from typing import TYPE_CHECKING, Any
 
 from fastapi import APIRouter, Depends, FastAPI
-from fastapi.routing import APIRoute
 from starlette.responses import JSONResponse
-from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom_servicekit.access.cookies import PlainCookies
 from loom_servicekit.access.gate import SCHEME, Gate, document_needs, needs
 from loom_servicekit.api import batches
+from loom_servicekit.api.dispatcher import ApiRequests, Dispatcher
+from loom_servicekit.api.routes import Route
 from loom_servicekit.api.schemas import PROBLEM, PROBLEMS
-from loom_servicekit.api.shortcuts import Shortcuts
 from loom_servicekit.http.bodies import BODIES_BYTES, BodyLimit
 from loom_servicekit.http.problems import add_problem_handlers
 from loom_servicekit.http.request_telemetry import RequestTelemetry
@@ -31,39 +29,24 @@ _SPANS_ARE_OURS: TelemetryConfig = {"tracing": False, "metrics": False, "logs": 
 """Off, because FastAPI would make a span for every poll and log exceptions, which may quote a payload."""
 
 
-class _Application(FastAPI):
-    """An application whose middleware comes before all of FastAPI's own, so that shortcuts skip that, too."""
-
-    @cached_property
-    def _front(self) -> ASGIApp:
-        app: ASGIApp = super().__call__
-        while self.user_middleware:
-            make, args, options = self.user_middleware.pop()
-            app = make(app, *args, **options)
-        return app
-
-    def __call__(self, scope: Scope, receive: Receive, send: Send) -> Any:
-        """Return the coroutine instead of awaiting it, which saves a frame each time that a request continues."""
-        scope["app"] = self
-        return self._front(scope, receive, send)
-
-
 def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate | None = None) -> FastAPI:
     """Return an ASGI application with these services. Its lifespan starts and stops their backgrounds.
 
-    Without a `gate`, no key is needed. Raises Undeclared for a route that doesn't declare its scope.
+    Without a `gate`, no key is needed. Raises Undeclared for a page that doesn't declare its scope.
     """
     life = Lifecycle(services)
-    own = (_health(life), batches.router, assets.router, reference.router, login.router)
+    own = (_health(life), assets.router, reference.router, login.router)
     routers = [*own, *(router for service in services for router in service.routers)]
     document_needs(routers)
-    app = _Application(
+    routes = [route for service in services for route in service.routes]
+    routes.insert(0, batches.batch_route(Dispatcher(routes, gate)))
+    app = FastAPI(
         title=title,
         version=version("loom-durable"),
         docs_url=None,
         redoc_url=None,
         lifespan=_lifespan(life),
-        dependencies=[] if gate is None else [Depends(gate.admit)],
+        dependencies=[] if gate is None else [Depends(gate.admit_page)],
         telemetry=_SPANS_ARE_OURS,
     )
     app.state.life = life
@@ -72,18 +55,14 @@ def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate |
     add_problem_handlers(app)
     for router in routers:
         app.include_router(router)
-    _add_schemas(app, services)
-    app.add_middleware(PlainCookies)
-    app.add_middleware(
-        Shortcuts,
-        routes=[route for router in routers for route in router.routes if isinstance(route, APIRoute)],
-        admit=None if gate is None else gate.admit,
-    )
+    _describe_api(app, routes, services)
+    app.add_middleware(PlainCookies)  # a request passes these from the last to the first
+    app.add_middleware(ApiRequests, dispatcher=Dispatcher(routes, gate), gate=gate)
     app.add_middleware(
         BodyLimit,
         body_bytes=max((service.body_bytes for service in services), default=1 << 20),
         bodies_bytes=max((service.bodies_bytes for service in services), default=BODIES_BYTES),
-        knows=None if gate is None else gate.knows,
+        knows=None if gate is None else gate.identify,
     )
     app.add_middleware(RequestTelemetry)
     return app
@@ -131,11 +110,16 @@ def _json(**members: Any) -> dict[str, Any]:
     return {"description": "Done", "content": {"application/json": {"schema": schema}}}
 
 
-def _add_schemas(app: FastAPI, services: Sequence[Service]) -> None:
+def _describe_api(app: FastAPI, routes: Sequence[Route], services: Sequence[Service]) -> None:
+    """Add the dispatcher's routes to the OpenAPI document of FastAPI's own."""
     generate = app.openapi
 
     def openapi() -> dict[str, Any]:
         document = generate()
+        for route in routes:
+            if route.operation is not None:
+                methods = document["paths"].setdefault(route.template, {})
+                methods[route.method.lower()] = {**route.operation, **route.need.describe()}
         components = document.setdefault("components", {})
         components["securitySchemes"] = SCHEME
         components["responses"] = PROBLEMS

@@ -31,7 +31,6 @@ def server(app: FastAPI, *, host: str, port: int, log_level: str = "warning") ->
         app,
         host=host,
         port=port,
-        interface="asgi3",  # uvicorn only detects this if `__call__` is async
         http=JoiningProtocol,
         log_level=log_level,
         log_config=None,  # use the log of this process
@@ -40,7 +39,7 @@ def server(app: FastAPI, *, host: str, port: int, log_level: str = "warning") ->
         timeout_graceful_shutdown=DRAIN_S,
         date_header=False,
         server_header=False,
-        proxy_headers=False,  # only pages need them, so they are read behind the shortcuts
+        proxy_headers=False,  # only pages need them, so they are read behind the dispatcher
     )
     app.user_middleware.append(Middleware(cast(Any, ProxyHeadersMiddleware), config.forwarded_allow_ips))
     return Server(config)

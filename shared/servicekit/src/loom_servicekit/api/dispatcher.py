@@ -1,0 +1,130 @@
+"""The one path of every call to the API, in every service, alone or in a batch. Begin with `Dispatcher.dispatch`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from functools import partial
+from typing import Any
+
+from starlette.responses import RedirectResponse, Response
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+from loom import tracing
+from loom.errors import LoomError
+from loom.kernel.calls import StoredBytes
+from loom.kernel.raw_json import encode
+from loom.wire.codec import BYTES_TYPE
+from loom_servicekit.access.gate import Gate, admit_call
+from loom_servicekit.api.routes import Request, Route
+from loom_servicekit.http.bodies import BODY, may_wait
+from loom_servicekit.http.headers import JSON
+from loom_servicekit.http.long_responses import PiecewiseResponse
+from loom_servicekit.http.problems import problem_response, respond_to_unrouted
+from loom_servicekit.http.request_telemetry import MEASUREMENT, Measurement
+
+PREFIX = "/v1/"
+
+_FREE_TEXTS = frozenset({"owner", "name", "ref"})
+"""The values in a path that may contain slashes and line breaks."""
+
+_AS_JSON = [(b"content-type", JSON)]
+_AS_FILE = [
+    (b"content-type", BYTES_TYPE.encode()),
+    (b"content-disposition", b"attachment"),
+    (b"x-content-type-options", b"nosniff"),
+]
+"""Transcripts have the console's origin, so a browser must not run one as a page."""
+
+
+class Dispatcher:
+    """Responds to requests with these routes. Of two that fit, the first one counts. Without a `gate`, all may call."""
+
+    def __init__(self, routes: Iterable[Route], gate: Gate | None) -> None:
+        self._gate = gate
+        self._routes: dict[str, list[tuple[re.Pattern[str], Route]]] = {}  # by method
+        for route in routes:
+            assert route.template.startswith(PREFIX), f"no request would reach {route.template}"
+            self._routes.setdefault(route.method, []).append((_compile(route.template), route))
+
+    async def dispatch(self, request: Request, measurement: Measurement) -> Response:
+        """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error."""
+        route, request.names = self._find_route(request.method, request.path)
+        if route is None:
+            return self._refuse(request, measurement)
+        measurement.template, measurement.names = route.template, request.names
+        try:
+            if self._gate is not None:
+                self._gate.admit(request.caller, route.need, request.method, request.path, request.names)
+            call = route.read(request)
+            if call is not None and route.need.scope is not None:
+                admit_call(request.caller, call)
+            tracing.annotate_call(call)
+            return _respond_with(await route.act(call, request), route.status)
+        except LoomError as error:
+            tracing.record_refusal(error)
+            return problem_response(error, request.path)
+
+    def _find_route(self, method: str, path: str) -> tuple[Route | None, dict[str, str]]:
+        """Return the route, if there is one, and the values in the path."""
+        for pattern, route in self._routes.get(method, ()):
+            if found := pattern.fullmatch(path):
+                return route, found.groupdict()
+        return None, {}
+
+    def _find_routes(self, path: str) -> list[Route]:
+        return [route for method in self._routes if (route := self._find_route(method, path)[0])]
+
+    def _refuse(self, request: Request, measurement: Measurement) -> Response:
+        """Respond to a request without a route: its method is wrong, it has a slash too many, or it is unknown."""
+        if others := self._find_routes(request.path):
+            measurement.template = others[0].template
+            allowed = ", ".join(sorted(route.method for route in others))
+            return respond_to_unrouted(request.method, request.path, 405, {"Allow": allowed})
+        if request.raw_path.endswith(b"/") and self._find_routes(request.path.rstrip("/")):
+            address = request.raw_path.rstrip(b"/") + (request.query and b"?" + request.query)
+            return RedirectResponse(address.decode("latin-1"))
+        return respond_to_unrouted(request.method, request.path, 404)
+
+
+class ApiRequests:
+    """Pure ASGI middleware that passes all requests below `PREFIX` to the dispatcher. It needs their whole bodies."""
+
+    def __init__(self, app: ASGIApp, dispatcher: Dispatcher, gate: Gate | None) -> None:
+        self._app = app
+        self._dispatcher = dispatcher
+        self._gate = gate
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http" or not scope["path"].startswith(PREFIX):
+            return await self._app(scope, receive, send)
+        request = Request(
+            method=scope["method"],
+            path=scope["path"],
+            raw_path=scope["raw_path"],
+            query=scope["query_string"],
+            headers=scope["headers"],
+            body=scope[BODY],
+            caller=None if self._gate is None else await self._gate.identify(scope),
+            receive=receive,
+            may_wait=partial(may_wait, scope),
+        )
+        response = await self._dispatcher.dispatch(request, scope[MEASUREMENT])
+        await response(scope, receive, send)
+
+
+def _respond_with(answer: Any, status: int) -> Response:
+    if isinstance(answer, Response):
+        return answer
+    if isinstance(answer, StoredBytes):
+        return PiecewiseResponse(answer.data, status, _AS_FILE)
+    return PiecewiseResponse(encode(answer).encode(), status, _AS_JSON)
+
+
+def _compile(template: str) -> re.Pattern[str]:
+    """Return the pattern of a template. It is for decoded paths, in which %2F has become a slash."""
+
+    def compile_value(name: re.Match[str]) -> str:
+        return f"(?P<{name[1]}>{'.*' if name[1] in _FREE_TEXTS else '[^/]+'})"
+
+    return re.compile(re.sub(r"\\\{(\w+)\\\}", compile_value, re.escape(template)), re.DOTALL)
