@@ -24,6 +24,7 @@ root_doc = "docs/index"
 include_patterns = ["*.md", "docs/**", "charts/**", "examples/**", "services/**", "shared/**", "tools/**"]
 myst_heading_anchors = 4
 highlight_language = "text"
+smartquotes = False  # they would turn the hyphens of a flag into a dash
 
 html_theme = "furo"
 html_title = "Loom"
