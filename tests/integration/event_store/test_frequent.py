@@ -231,7 +231,7 @@ async def test_calls_of_a_batch_that_got_no_connection_do_not_ask_for_one_each(s
 async def test_waiting_for_locks_would_delay_all(store: PostgresEventStore, database: EventStoreDatabase) -> None:
     """Negative control: if the function waits for the locked head, nobody gets a response."""
     owners = await own(store)
-    text = read_scripts("loom_event_store.postgres", "functions")["free_v1"]
+    text = read_scripts("loom_event_store.postgres", "functions")["locks"]
     connection = await asyncpg.connect(database.owner)
     await connection.execute(text.replace("FOR NO KEY UPDATE SKIP LOCKED", "FOR NO KEY UPDATE"))
     await connection.close()

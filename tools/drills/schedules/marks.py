@@ -41,7 +41,7 @@ _SQL_BODY = re.compile(r"(LANGUAGE sql.*?AS \$\$)(.*?)(\$\$;?)", re.DOTALL)
 _STATEMENT = re.compile(
     r"(?:^|(?<=;)|(?<=\bTHEN)|(?<=\bELSE)|(?<=\bLOOP)|(?<=\bBEGIN))(\s*)"
     r"(?=(UPDATE|INSERT|DELETE|SELECT|PERFORM|WITH|RETURN QUERY|FOR \w+ IN"
-    r"|\w+ := (?:lock_free|ARRAY)|IF\b[^;]*?\bEXISTS)\b)"
+    r"|\w+ := (?:lock_free|ARRAY|CASE WHEN first)|IF\b[^;]*?\bEXISTS)\b)"
 )
 
 
@@ -76,7 +76,7 @@ def _is_case(text: str, at: re.Match[str]) -> bool:
 
 
 def _is_plain(text: str, at: re.Match[str]) -> bool:
-    return text[at.end() :].startswith(("PERFORM check_isolation()", "PERFORM limit_waits("))
+    return text[at.end() :].startswith(("PERFORM check_isolation()", "PERFORM limit_waits(", "PERFORM epoch()"))
 
 
 def _mark_sql(match: re.Match[str]) -> str:

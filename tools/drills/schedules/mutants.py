@@ -14,7 +14,7 @@ from tests.fixtures.postgres import Postgres
 from tools.drills.schedules import scenarios
 from tools.drills.schedules.offers import calls_of_port
 from tools.drills.schedules.oracle import Meeting, Move, meetings_of
-from tools.drills.schedules.plays import explore, run_server, share_statements
+from tools.drills.schedules.plays import explore, run_server
 from tools.drills.schedules.sessions import Gated, StatementHook
 from tools.drills.schedules.sets import beside, children_end
 
@@ -107,19 +107,22 @@ def _single_lock_round() -> Iterator[None]:
         kernel_decisions.LOCK_ROUNDS_MAX = rounds
 
 
+def _without_head_lock(text: str) -> str:
+    return _replace_in(text, "FOR NO KEY UPDATE SKIP LOCKED", "", of="lock_free")
+
+
 def _check_log_in_update(text: str) -> str:
-    """Make the acquirer's guard read the log in the statement that changes the head."""
+    """Make the acquirer's guard read the log in the statement that waits for the head and changes it."""
     return _replace_in(
-        text,
-        "AND status = 'parked' AND park_seq = p_park_seq AND token = p_token AND NOT unknown_tail",
-        "AND token = p_token AND NOT EXISTS (SELECT 1 FROM events"
-        " WHERE events.head = heads.head AND events.answers_park = p_park_seq)",
-        of="acquire_if_parked_v1",
+        _without_head_lock(text),
+        "AND status = 'parked' AND h.park_seq = given.park_seq AND NOT unknown_tail",
+        "AND NOT EXISTS (SELECT 1 FROM events WHERE events.head = h.head AND events.answers_park = given.park_seq)",
+        of="acquire_if_parked_v2",
     )
 
 
 def _accept_older_token(text: str) -> str:
-    return _replace_in(text, "AND token = p_token", "AND p_token <= token", of="acquire_if_parked_v1")
+    return _replace_in(text, "h.token = given.token", "given.token <= h.token", of="acquire_if_parked_v2")
 
 
 def _end_edge_by_parent_and_key(text: str) -> str:
@@ -133,18 +136,15 @@ def _end_edge_by_parent_and_key(text: str) -> str:
 
 
 def _start_children_without_lock(text: str) -> str:
-    return _replace_in(text, "FOR UPDATE;", ";", of="start_children_v1")
+    unlocked = """ARRAY(SELECT (SELECT head FROM heads WHERE namespace = given.namespace
+        AND execution_id = given.execution_id) FROM unnest(p_calls) AS given)"""
+    return _replace_in(text, "lock_free(p_calls)", unlocked, of="start_children_v2")
 
 
 def _drop_grant(text: str, of: str) -> str:
     """Compare only the token, which a release leaves as it is."""
-    text = _replace_in(text, " AND h.grant_hash = given.grant_hash", "", of=of)
-    return _replace_in(text, "AND lease_until > now", "", of=of)
-
-
-def _share_without_locks(text: str) -> str:
-    """Neither the shared statement nor the function that it calls locks the parent."""
-    return _start_children_without_lock(_replace_in(text, "FOR NO KEY UPDATE SKIP LOCKED", "", of="free_v1"))
+    fence = "holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)"
+    return _replace_in(text, fence, "h.token = given.token", of=of)
 
 
 def _number_responses_in_order(text: str, of: str) -> str:
@@ -251,7 +251,7 @@ MUTANTS = (
     Mutant(
         "shared resumes without the lock of the head",
         (_make_meeting(scenarios.parked_with_live_lease, ("resume", 0), ("terminate", 0)),),
-        functions=partial(_replace_in, what="FOR NO KEY UPDATE SKIP LOCKED", by="", of="lock_free"),
+        functions=_without_head_lock,
     ),
     Mutant(
         "candidates claimed together without their locks",
@@ -260,9 +260,8 @@ MUTANTS = (
     ),
     Mutant(
         "shared statement without locks",
-        (_make_meeting(scenarios.two_running_executions, ("start_children", 0), ("release", 0)),),
-        functions=_share_without_locks,
-        around=share_statements,
+        (beside(scenarios.two_running_executions, "start_children", "release"),),
+        functions=_without_head_lock,
     ),
     Mutant(
         "a locked head shifts the other heads of its set",
@@ -288,6 +287,16 @@ MUTANTS = (
         "a resume gets the response of another one",
         (beside(scenarios.two_parked_executions, "resume", "terminate"),),
         functions=partial(_number_responses_in_order, of="resume_v2"),
+    ),
+    Mutant(
+        "a release gets the response of another one",
+        (beside(scenarios.two_running_executions, "release", "terminate"),),
+        functions=partial(_number_responses_in_order, of="release_v2"),
+    ),
+    Mutant(
+        "a claim gets the response of another one",
+        (beside(scenarios.two_pending_executions, "claim", "terminate"),),
+        functions=partial(_number_responses_in_order, of="claim_v2"),
     ),
     Mutant(
         "only the last child of a set reaches its parent",

@@ -5,18 +5,16 @@ from __future__ import annotations
 import heapq
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from contextlib import AbstractContextManager, asynccontextmanager
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import count
 from math import factorial, prod
 from typing import Any
-from unittest.mock import patch
 
 import asyncpg
 
 from loom.errors import LoomError
-from loom_event_store.postgres import frequent
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.writes import encode_writes
 from tests.fixtures.event_stores import migrated_database
@@ -130,11 +128,6 @@ async def run_server(
                 await session.close()
             await watcher.close()
             await owner.close()
-
-
-def share_statements() -> AbstractContextManager[object]:
-    """Make each call with the statement that calls share, as if others were waiting, too."""
-    return patch.object(frequent, "SHARED_FROM", 1)
 
 
 _ANY_ISOLATION = """

@@ -18,7 +18,7 @@ from threading import Thread
 from tests.fixtures.postgres import Postgres, running_postgres
 from tools.drills.schedules.mutants import MUTANTS
 from tools.drills.schedules.oracle import meetings_of, pairs_of_port
-from tools.drills.schedules.plays import MERGES, SWITCHES, Found, Server, explore, run_server, share_statements
+from tools.drills.schedules.plays import MERGES, SWITCHES, Found, Server, explore, run_server
 from tools.drills.schedules.reasons import READS, why_never_blocked, why_one_outcome
 from tools.drills.schedules.sets import SETS
 from tools.drills.schedules.triples import triples
@@ -28,8 +28,6 @@ MEETINGS = 3
 OF_READS = 100
 """Schedules of a race with a read. A read takes one snapshot, so these place it before and after each step."""
 TRIPLE_SWITCHES = 2
-SHARING = frozenset({"start_child", "start_children", "claim", "release", "acquire_if_parked"})
-"""Calls that use another statement if they wait together. Their first race also runs with that one."""
 
 Pair = tuple[str, str]
 
@@ -74,9 +72,6 @@ async def report_pair(server: Server, pair: Pair, *, most: int = MERGES, meeting
     if READS & set(pair):
         most, meetings = min(most, OF_READS), 1
     found = [await explore(server, meeting, most=most) for meeting in meetings_of(*pair, meetings)]
-    if SHARING & set(pair) and not READS & set(pair):
-        with share_statements():
-            found += [await explore(server, meeting, most=most) for meeting in meetings_of(*pair, 1)]
     report = Report(pair, found, time.monotonic() - began)
     if not found:
         report.faults.append(f"{' x '.join(pair)}: there is no scenario in which these calls race")

@@ -73,6 +73,8 @@ SETS = (
     crosswise(scenarios.two_running_executions, "start", "start"),
     beside(scenarios.two_running_executions, "start_children", "release"),
     crosswise(scenarios.two_pending_executions, "claim", "claim"),
+    beside(scenarios.two_pending_executions, "claim", "terminate"),
+    beside(scenarios.two_running_executions, "release", "terminate"),
     beside(scenarios.two_running_executions, "append", "release"),
     crosswise(scenarios.two_running_executions, "append", "append"),
     beside(scenarios.two_unfenced_executions, "append_to_any_run", "claim"),

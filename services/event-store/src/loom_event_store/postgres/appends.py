@@ -28,9 +28,9 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
     if not _has_only_events(call) or len(call.events) > limits.append_events:
         return None
     if call.events[0].message_id is None:
-        function, parameters = "append_v3", _describe_work(call.events, limits)
+        statement, parameters = "make_appends", _describe_work(call.events, limits)
     else:
-        function, parameters = "consume_v1", _describe_message(*call.events)
+        statement, parameters = "make_consumptions", _describe_message(*call.events)
     if parameters is None:
         return None
     parameters.update(
@@ -43,7 +43,7 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
         room=limits.log_events - limits.log_reserved,
         traceparent=current(),
     )
-    return FunctionCall(function, parameters, _appended_from, True, (), parameters.get("bytes", 0))
+    return FunctionCall(statement, parameters, _appended_from, True, (), parameters.get("bytes", 0))
 
 
 def _has_only_events(call: c.Append) -> bool:

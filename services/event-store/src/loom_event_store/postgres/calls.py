@@ -38,9 +38,9 @@ _Parameters = dict[str, Any]
 
 @dataclass(slots=True)
 class FunctionCall(Generic[A]):
-    """A call as its SQL function takes it. `read` makes the response from the function's row."""
+    """A call as its SQL function takes it. `statement` is in `calls.sql`. `read` makes the response from the row."""
 
-    function: str
+    statement: str
     parameters: _Parameters
     read: Callable[[Row], A]
     is_recognised: bool
@@ -79,16 +79,15 @@ def _is_batch(call: c.RenewBatch) -> bool:
 
 
 def _make(
-    function: str,
+    statement: str,
     call: Any,
     read: Callable[[Row], A],
     incarnations: tuple[Incarnation, ...] = (),
+    size: int = 0,
     **parameters: Any,
 ) -> FunctionCall[A]:
     address = {"namespace": call.namespace, "execution_id": call.execution_id}
-    payload: str | list[str] = parameters.get("payload") or parameters.get("waits") or ""
-    size = len(payload) if isinstance(payload, str) else sum(map(len, payload))
-    return FunctionCall(function, {**address, **parameters}, read, is_recognised(call), incarnations, size)
+    return FunctionCall(statement, {**address, **parameters}, read, is_recognised(call), incarnations, size)
 
 
 def identify_writer(call: c.Append | c.Park) -> _Parameters:
@@ -124,10 +123,11 @@ def prepare_start(
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
     return _make(
-        "start_v2",
+        "make_starts",
         call,
         lambda row: _build_started(call, incarnation),
         (incarnation,),
+        size=len(call.input),
         incarnation=incarnation,
         **described,
         payload=encode(
@@ -187,18 +187,13 @@ def _start_all(
         return answer(tuple(started))
 
     return _make(
-        "start_children_v1",
+        "make_children",
         call,
         read,
         taken,
+        size=sum(len(child.input) for child in children),
         **_grant(own),
-        id=[ref.execution_id for ref in refs],
-        child_incarnation=list(taken),
-        **_list_columns(children, own.execution),
-        started=[
-            encode_child_started(child.child_key, ref, child.workflow, attached=False)
-            for child, ref in zip(children, refs, strict=True)
-        ],
+        children=[_describe_child(child, ref, own.execution) for child, ref in zip(children, refs, strict=True)],
         room=limits.log_events - limits.log_reserved,
         open_max=limits.children_open,
         traceparent=current(),
@@ -216,35 +211,25 @@ def _are_startable(children: list[c.StartChild], limits: Limits) -> bool:
     )
 
 
-def _list_columns(children: list[c.StartChild], parent: ExecutionRef) -> _Parameters:
-    """Return the parameters that have an element for each child."""
-    trace = encode_trace_length(current_length())
+def _describe_child(child: c.StartChild, ref: ExecutionRef, parent: ExecutionRef) -> _Parameters:
+    described = {"workflow": child.workflow, "code_version": child.code_version}
+    given = {"input": child.input, "parent": describe_parent(parent, child.child_key), "cancel": False}
     return {
-        "key": [child.child_key for child in children],
-        "workflow": [child.workflow for child in children],
-        "code_version": [child.code_version for child in children],
-        "queue": [child.queue or None for child in children],
-        "delay_ms": [child.delay_ms for child in children],
-        "timeout_ms": [child.timeout_ms for child in children],
-        "on_parent_close": [child.on_parent_close for child in children],
-        "scope": [child.scope for child in children],
-        "input_digest": [digest_of_text(child.input) for child in children],
-        "batch_id": [child.batch_id for child in children],
-        "digest": [digest_of(child) for child in children],
-        "described": [
-            encode({"workflow": child.workflow, "code_version": child.code_version})[:-1] for child in children
-        ],
-        "payload": [
-            encode(
-                {
-                    "input": child.input,
-                    "parent": describe_parent(parent, child.child_key),
-                    "cancel": False,
-                    **trace,
-                }
-            )[1:]
-            for child in children
-        ],
+        "id": ref.execution_id,
+        "incarnation": ref.incarnation,
+        "key": child.child_key,
+        **described,
+        "queue": child.queue or None,
+        "delay_ms": child.delay_ms,
+        "timeout_ms": child.timeout_ms,
+        "on_parent_close": child.on_parent_close,
+        "scope": child.scope,
+        "input_digest": digest_of_text(child.input),
+        "batch_id": child.batch_id,
+        "digest": digest_of(child),
+        "started": encode_child_started(child.child_key, ref, child.workflow, attached=False),
+        "described": encode(described)[:-1],
+        "payload": encode({**given, **encode_trace_length(current_length())})[1:],
     }
 
 
@@ -252,12 +237,14 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
     if (call.credential is None and call.incarnation is None) or not _is_parkable(call.waits) or call.set_meta:
         return None
     messages = [wait.message for wait in call.waits if isinstance(wait, MessageWait)]
+    waits = [encode(wait) for wait in call.waits]
     return _make(
-        "park_v2",
+        "make_parks",
         call,
         lambda row: c.Parked(park_seq=row["park_seq"], token=Token(row["token"])),
+        size=sum(map(len, waits)),
         **identify_writer(call),
-        waits=[encode(wait) for wait in call.waits],
+        waits=waits,
         delays=[wait.timer.delay_ms if isinstance(wait, TimerWait) else None for wait in call.waits],
         kinds=sorted({_WAIT_KINDS[type(wait).__name__] for wait in call.waits}),
         keys=list({key for wait in call.waits for key in children_of(wait)}),
@@ -286,7 +273,7 @@ def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> Funct
         return None  # the function doesn't record the actor
     unowned = {"incarnation": _number_or_none(call.incarnation), "token": None, "grant_hash": None}
     return _make(
-        "resume_v2",
+        "make_resumes",
         call,
         lambda row: c.Resumed(resumed_seq=row["resumed_seq"], token=Token(row["token"])),
         **(unowned if shown is None else _grant(shown)),
@@ -313,17 +300,17 @@ def _acquire_parameters(call: c.Claim | c.AcquireIfParked) -> _Parameters:
 def _claim(call: c.Claim, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Claimed] | None:
     if call.token is None or call.incarnation is None or call.start is not None:
         return None
-    return _make("claim_v1", call, lambda row: build_claimed(rows.head_from(row), call), **_acquire_parameters(call))
+    return _make("make_claims", call, lambda row: build_claimed(rows.head_from(row), call), **_acquire_parameters(call))
 
 
 def _acquire(call: c.AcquireIfParked, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Claimed] | None:
     parameters = {**_acquire_parameters(call), "park_seq": call.park_seq}
-    return _make("acquire_if_parked_v1", call, lambda row: build_claimed(rows.head_from(row), call), **parameters)
+    return _make("make_acquisitions", call, lambda row: build_claimed(rows.head_from(row), call), **parameters)
 
 
 def _renew(call: c.Renew, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Renewed] | None:
     parameters = {**_grant(call.credential), "ttl_ms": call.ttl_ms}
-    return _make("renew_v2", call, lambda row: _read_renewal(row, call.ttl_ms), **parameters)
+    return _make("make_renewals", call, lambda row: _read_renewal(row, call.ttl_ms), **parameters)
 
 
 async def renew_batch(connection: Connection, call: c.RenewBatch) -> c.BatchRenewed | None:
@@ -334,9 +321,8 @@ async def renew_batch(connection: Connection, call: c.RenewBatch) -> c.BatchRene
         {"namespace": own.namespace, "execution_id": own.execution_id, **_grant(own), "ttl_ms": call.ttl_ms}
         for own in call.credentials
     ]
-    found = await Statements(connection).call_each("renew_v2", renewals)
-    renewed = {number: _read_renewal(row, call.ttl_ms) for number, row in found.items()}
-    return c.BatchRenewed(items=tuple(map(renewed.get, range(len(renewals)))))
+    made = await Statements(connection).make("make_renewals", renewals)
+    return c.BatchRenewed(items=tuple(None if row is None else _read_renewal(row, call.ttl_ms) for row in made))
 
 
 def read_pending_work(row: Row) -> c.PendingWork:
@@ -355,16 +341,17 @@ def _release(call: c.Release, limits: Limits, incarnations: Incarnations) -> Fun
     if call.failure is not None:
         return None
     given = {**_grant(call.credential), "delay_ms": call.delay_ms, "traceparent": current()}
-    return _make("release_v1", call, lambda row: c.Released(token=Token(row["token"])), **given)
+    return _make("make_releases", call, lambda row: c.Released(token=Token(row["token"])), **given)
 
 
 def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Sent] | None:
     if size_of(call.payload) > limits.event_bytes or has_references(call.payload):
         return None
     return _make(
-        "send_v1",
+        "make_sends",
         call,
         lambda row: c.Sent(inbox_seq=row["inbox_seq"], resumed=row["resumed"]),
+        size=len(call.payload),
         chain=_number_or_none(call.chain),
         message_id=call.message_id,
         name=call.name,

@@ -26,8 +26,8 @@ FREED_MAX = 500
 async def claim_runnable(connection: Connection, call: c.ClaimRunnable) -> c.Claims:
     """Claim up to `max` executions. If the same poll was sent before, return what it still owns instead."""
     statements = Statements(connection)
-    found = await statements.call(
-        "claims_v1",
+    found = await statements.all(
+        "claim_runnable",
         rows.head_from,
         namespace=call.namespace,
         queue=call.queue,
@@ -48,7 +48,7 @@ async def read_logs(statements: Statements, heads: tuple[Head, ...]) -> dict[int
     """Return the logs of claimed heads by `row_id`, without those that others have claimed since."""
     seen = {"heads": [head.row_id for head in heads], "tokens": [int(head.token) for head in heads]}
     logs: defaultdict[int, list[Event]] = defaultdict(list)
-    for row in await statements.call("logs_v1", return_row, **seen):
+    for row in await statements.all("claimed_logs", return_row, **seen):
         logs[row["head"]].append(rows.event_from(row))
     return logs
 

@@ -16,15 +16,10 @@ from loom.kernel.limits import Limits
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.calls import FunctionCall, prepare, prepare_start
-from loom_event_store.postgres.statements import Statements, return_row, takes_sets
+from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import Row
 from loom_servicekit.database.postgres import Connection, Database
-
-SHARED_FROM = 2
-"""The least number of calls that share a statement, if their function takes one at a time. A lone call waits."""
-_SEND = "send_v1"
-"""Many messages may go to one execution. They wait for its lock outside the lanes, where they delay nobody else."""
 
 
 class FrequentCalls:
@@ -34,7 +29,7 @@ class FrequentCalls:
         self._database = database
         self._limits = limits
         self._incarnations = incarnations
-        self._batches_of = cache(lambda function: Batches(partial(self._call_all, function)))
+        self._batches_of = cache(lambda statement: Batches(partial(self._make_all, statement)))
 
     async def make(self, call: Any) -> Any:
         """Make the call and return its response, or None if the kernel must decide."""
@@ -49,10 +44,11 @@ class FrequentCalls:
             return None
         row = None
         if getattr(call, "sender", None) is None:  # otherwise it locks a second execution
-            batches = self._batches_of(prepared.function)
+            batches = self._batches_of(prepared.statement)
             row = await batches.add((call.namespace, call.execution_id), prepared, prepared.size)
-        if row is None and prepared.function == _SEND:
-            (row,) = await self._call_all(prepared.function, [prepared], waits=True)
+        if row is None and isinstance(call, c.Send):  # it waits for its locks outside the lanes, and delays nobody
+            prepared.parameters["waits"] = True
+            (row,) = await self._make_all(prepared.statement, [prepared])
         return None if row is None else prepared.read(row)
 
     async def _choose_version(self, call: c.Start) -> str:
@@ -66,20 +62,13 @@ class FrequentCalls:
 
         return await self._database.run(work)
 
-    async def _call_all(
-        self, function: str, calls: Sequence[FunctionCall[Any]], *, waits: bool = False
-    ) -> Sequence[Row | None]:
-        waits = waits or (len(calls) < SHARED_FROM and function != _SEND and not takes_sets(function))
+    async def _make_all(self, statement: str, calls: Sequence[FunctionCall[Any]]) -> Sequence[Row | None]:
         runs = 0
 
         async def work(connection: Connection) -> list[Row | None]:
             nonlocal runs
             runs += 1
-            at = Statements(connection)
-            if waits:
-                return [*await at.call(function, return_row, **calls[0].parameters)] or [None]
-            made = await at.call_each(function, [call.parameters for call in calls])
-            return [made.get(number) for number in range(len(calls))]
+            return await Statements(connection).make(statement, [call.parameters for call in calls])
 
         try:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))

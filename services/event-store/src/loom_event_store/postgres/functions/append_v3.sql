@@ -32,7 +32,7 @@ DECLARE
     with_edges bigint[];
     busy bigint[] := '{}';
     ended bigint[];
-    least_token bigint := epoch() << 32;
+    generation bigint := epoch();
     now bigint;
     done record;
 BEGIN
@@ -76,8 +76,7 @@ BEGIN
              WHERE h.head = given.head AND h.head <> ALL (busy)
                AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
                AND CASE WHEN given.token IS NULL THEN unfenced ELSE
-                       h.token = given.token AND h.grant_hash = given.grant_hash AND h.token >= least_token
-                       AND lease_until > now
+                       holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)
                    END
                AND (status = 'running' OR given.token IS NULL AND status = 'pending'
                     OR status = 'parked' AND given.final_status IS NULL AND (given.token IS NULL OR owner IS NULL))

@@ -26,9 +26,9 @@ BEGIN
     PERFORM check_isolation();
     PERFORM pg_advisory_xact_lock(hashtextextended(p_grant_hash, 0));
     now := instant();
-    RETURN QUERY SELECT * FROM heads
+    RETURN QUERY SELECT * FROM heads AS h
      WHERE grant_hash = p_grant_hash AND namespace = p_namespace AND queue = p_queue AND status = 'running'
-       AND lease_until > now AND token >= generation << 32
+       AND holds_grant(h, incarnation, token, p_grant_hash, generation, now)
      ORDER BY head;
     IF FOUND THEN
         RETURN;
@@ -87,9 +87,10 @@ BEGIN
     ELSIF pg_try_advisory_xact_lock(missed.head) THEN
         BEGIN
             PERFORM set_config('lock_timeout', '1s', true);
-            RETURN QUERY SELECT * FROM claim_v1(
+            PERFORM 1 FROM heads WHERE head = missed.head FOR NO KEY UPDATE;
+            RETURN QUERY SELECT (made.claimed).* FROM claim_v2(ARRAY[(
                 p_namespace, missed.execution_id, missed.incarnation, missed.token, p_grant_hash, p_owner, p_ttl_ms
-            );
+            )::claim_call_v2]) AS made;
         EXCEPTION WHEN lock_not_available THEN
             NULL; -- the next poll tries again
         END;

@@ -16,8 +16,8 @@ END
 $$;
 
 -- Return the epoch, or null if the server's history doesn't continue that of the row.
--- A promotion needs no write, because it raises the timeline. A standby that missed an update of the row has also missed
--- every later grant. If a server hides its timeline, the epoch is unknown after each start.
+-- A promotion needs no write, because it raises the timeline. A standby that missed an update of the row has also
+-- missed every later grant. If a server hides its timeline, the epoch is unknown after each start.
 CREATE OR REPLACE FUNCTION event_store.known_epoch() RETURNS bigint
 LANGUAGE plpgsql VOLATILE AS $$
 DECLARE

@@ -10,11 +10,6 @@ LANGUAGE sql IMMUTABLE AS $$
     SELECT (greatest(epoch, token >> 32) << 32) | ((token & 4294967295) + 1)
 $$;
 
-CREATE OR REPLACE FUNCTION event_store.next_token(token bigint) RETURNS bigint
-LANGUAGE sql VOLATILE AS $$
-    SELECT event_store.next_token(token, event_store.epoch())
-$$;
-
 -- Return the set of replay rules for a new log.
 CREATE OR REPLACE FUNCTION event_store.replay_rules() RETURNS integer
 LANGUAGE plpgsql VOLATILE AS $$

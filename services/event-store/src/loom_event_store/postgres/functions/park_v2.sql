@@ -55,8 +55,7 @@ BEGIN
          WHERE h.head = given.head
            AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
            AND CASE WHEN given.token IS NULL THEN unfenced ELSE
-                   h.token = given.token AND h.grant_hash = given.grant_hash AND h.token >= generation << 32
-                   AND lease_until > now
+                   holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)
                END
            AND (status = 'running' OR given.token IS NULL AND status = 'pending')
            AND (cancel_seq IS NULL OR cancel_seq = seen_cancel_seq)

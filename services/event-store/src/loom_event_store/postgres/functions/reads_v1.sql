@@ -1,4 +1,4 @@
--- Frequent reads. They are functions so that Postgres plans them once: planning takes five times as long as reading.
+-- Frequent reads. They are functions so that Postgres plans them once: planning costs more than reading.
 -- All are STABLE, so those in one statement see one snapshot. Each row is found by a lookup in a unique index, whatever
 -- the tables held when the plan was made (H56).
 

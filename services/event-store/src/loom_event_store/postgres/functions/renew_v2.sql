@@ -26,9 +26,7 @@ BEGIN
     RETURN QUERY WITH renewed AS (
         UPDATE heads AS h SET lease_until = now + ttl_ms, lease_ms = ttl_ms
           FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
-         WHERE h.head = given.head -- IS TRUE keeps Postgres from using the indexes of the next columns (H56)
-           AND (h.incarnation = given.incarnation AND h.token = given.token AND h.grant_hash = given.grant_hash) IS TRUE
-           AND h.token >= generation << 32 AND lease_until > now
+         WHERE h.head = given.head AND holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)
            AND (status = 'running' OR status = 'parked' AND owner IS NOT NULL)
         RETURNING ordinality, h.head, h.incarnation, lease_until, cancel_seq
     )

@@ -39,8 +39,8 @@ BEGIN
           LEFT JOIN jsonb_array_elements(CASE WHEN wait IS NOT NULL THEN waits END) AS w (form) ON form->>'id' = wait
          WHERE (given.incarnation IS NULL OR h.incarnation = given.incarnation)
            AND status = 'parked' AND h.park_seq = given.park_seq AND NOT unknown_tail
-           AND (given.token IS NULL OR h.token = given.token AND h.grant_hash = given.grant_hash
-                AND h.token >= generation << 32 AND lease_until > now AND owner IS NOT NULL)
+           AND (given.token IS NULL OR owner IS NOT NULL
+                AND holds_grant(h::heads, given.incarnation, given.token, given.grant_hash, generation, now))
            AND (wait IS NULL OR NOT form ? 'message' AND coalesce((form->'timer'->>'wake_at')::bigint, now) <= now)
     ), answered AS MATERIALIZED (
         SELECT parked.*, copied.*, hint_unparked(before, wait, now, traceparent),

@@ -35,6 +35,12 @@ SELECT nextval(pg_get_serial_sequence('own.heads', 'head')) AS id FROM generate_
 -- name: apply_change
 SELECT own.apply_change_v1(:rows::jsonb, :now);
 
+-- name: claim_runnable
+SELECT * FROM own.claims_v1(:namespace, :queue, :workflows, :max, :grant_hash, :owner, :ttl_ms, :replay, :quarantined);
+
+-- name: claimed_logs
+SELECT * FROM own.logs_v1(:heads, :tokens);
+
 -- name: lock_poll
 -- waits for the same poll if it was sent twice
 SELECT pg_advisory_xact_lock(hashtextextended(:grant_hash, 0));

@@ -1,0 +1,98 @@
+-- The functions that only services of release e5541ca call, so that those keep working during an upgrade. Their names
+-- and parameters must not change. Such a service lets its kernel decide if it gets no row.
+
+DROP FUNCTION IF EXISTS event_store.append_v1, event_store.next_token(bigint); -- no release calls these
+
+-- Lock the heads of calls that share a statement, and return the calls whose head was free or doesn't exist yet.
+CREATE OR REPLACE FUNCTION event_store.free_v1(p_namespace text[], p_execution_id text[])
+RETURNS TABLE (item integer, namespace text, execution_id text)
+LANGUAGE plpgsql VOLATILE SECURITY DEFINER
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+#variable_conflict use_column
+BEGIN
+    PERFORM check_isolation();
+    PERFORM limit_waits(cardinality(p_execution_id));
+    FOR number IN 1 .. cardinality(p_execution_id) LOOP
+        item := number;
+        namespace := p_namespace[item];
+        execution_id := p_execution_id[item];
+        PERFORM 1 FROM heads AS h WHERE h.namespace = p_namespace[item] AND h.execution_id = p_execution_id[item]
+            FOR NO KEY UPDATE SKIP LOCKED;
+        IF FOUND OR NOT EXISTS (
+            SELECT 1 FROM heads AS h WHERE h.namespace = p_namespace[item] AND h.execution_id = p_execution_id[item]
+        ) THEN
+            RETURN NEXT;
+        END IF;
+    END LOOP;
+END
+$$;
+
+CREATE OR REPLACE FUNCTION event_store.claim_v1(
+    p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_owner text,
+    p_ttl_ms bigint
+) RETURNS SETOF event_store.heads
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
+BEGIN
+    RETURN QUERY SELECT (claimed).* FROM claim_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, p_owner, p_ttl_ms
+    )::claim_call_v2]);
+END
+$$;
+
+CREATE OR REPLACE FUNCTION event_store.acquire_if_parked_v1(
+    p_namespace text, p_execution_id text, p_incarnation bigint, p_park_seq bigint, p_token bigint, p_grant_hash text,
+    p_owner text, p_ttl_ms bigint
+) RETURNS SETOF event_store.heads
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
+BEGIN
+    RETURN QUERY SELECT (claimed).* FROM acquire_if_parked_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_park_seq, p_token, p_grant_hash, p_owner, p_ttl_ms
+    )::acquire_call_v2]);
+END
+$$;
+
+CREATE OR REPLACE FUNCTION event_store.release_v1(
+    p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_delay_ms bigint,
+    p_traceparent text DEFAULT NULL
+) RETURNS TABLE (token bigint)
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
+BEGIN
+    RETURN QUERY SELECT made.token FROM release_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, p_delay_ms, p_traceparent
+    )::release_call_v2]) AS made;
+END
+$$;
+
+CREATE OR REPLACE FUNCTION event_store.send_v1(
+    p_namespace text, p_execution_id text, p_chain bigint, p_message_id text, p_name text, p_key text, p_payload text,
+    p_sender_namespace text, p_sender_id text, p_sender_incarnation bigint, p_sender_token bigint, p_sender_hash text,
+    p_waiting_max bigint, p_traceparent text DEFAULT NULL
+) RETURNS TABLE (inbox_seq bigint, resumed boolean)
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
+BEGIN
+    RETURN QUERY SELECT made.inbox_seq, made.resumed FROM send_v2(ARRAY[(
+        p_namespace, p_execution_id, p_chain, p_message_id, p_name, p_key, p_payload, p_sender_namespace, p_sender_id,
+        p_sender_incarnation, p_sender_token, p_sender_hash, p_waiting_max, p_traceparent, true
+    )::send_call_v2]) AS made;
+END
+$$;
+
+CREATE OR REPLACE FUNCTION event_store.start_children_v1(
+    p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text,
+    p_id text[], p_child_incarnation bigint[], p_key text[], p_workflow text[], p_code_version text[], p_queue text[],
+    p_delay_ms bigint[], p_timeout_ms bigint[], p_on_parent_close text[], p_scope text[], p_input_digest text[],
+    p_batch_id text[], p_digest text[], p_started text[], p_described text[], p_payload text[],
+    p_room bigint, p_open_max bigint, p_traceparent text
+) RETURNS TABLE (first_seq bigint)
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
+BEGIN
+    RETURN QUERY SELECT made.first_seq FROM start_children_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, ARRAY(
+            SELECT ROW(child.*)::new_child_v2 FROM unnest(
+                p_id, p_child_incarnation, p_key, p_workflow, p_code_version, p_queue, p_delay_ms, p_timeout_ms,
+                p_on_parent_close, p_scope, p_input_digest, p_batch_id, p_digest, p_started, p_described, p_payload
+            ) AS child
+        ), p_room, p_open_max, p_traceparent
+    )::start_children_call_v2]) AS made;
+END
+$$;

@@ -1,0 +1,110 @@
+-- Start new children of different parents. Returns a row for each parent whose children were started, with its number
+-- from 1. The kernel decides about the others: if the caller doesn't own the parent, or a child or key exists already.
+-- Locking: leaves out the calls whose parent is locked. Nobody else inserts these children, because their ids follow
+-- from the parent.
+
+DO $$ BEGIN
+    CREATE TYPE event_store.new_child_v2 AS (
+        id text, incarnation bigint, key text, workflow text, code_version text,
+        queue text, -- null for the parent's queue
+        delay_ms bigint, timeout_ms bigint, on_parent_close text, scope text, input_digest text,
+        batch_id text, digest text, started text, -- of CHILD_STARTED in the parent's log, with its payload
+        described text, payload text -- the first event of the child's log, before and after the name of its queue
+    );
+    CREATE TYPE event_store.start_children_call_v2 AS (
+        namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text,
+        children event_store.new_child_v2[],
+        room bigint, -- how many events the parent's log may have
+        open_max bigint, -- how many of its children may be open
+        traceparent text
+    );
+EXCEPTION WHEN duplicate_object THEN NULL;
+END $$;
+
+CREATE OR REPLACE FUNCTION event_store.start_children_v2(p_calls event_store.start_children_call_v2[])
+RETURNS TABLE (item integer, first_seq bigint)
+LANGUAGE plpgsql VOLATILE SECURITY DEFINER
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+DECLARE
+    free_heads bigint[];
+    generation bigint := epoch();
+BEGIN
+    PERFORM check_isolation();
+    PERFORM limit_waits(cardinality(p_calls));
+    free_heads := lock_free(p_calls);
+    RETURN QUERY SELECT number, added.first_seq
+      FROM generate_subscripts(p_calls, 1) AS number,
+           add_children(free_heads[number], p_calls[number], generation) AS added;
+END
+$$;
+
+-- Start the children of one call, whose parent is locked. Returns the sequence of the first, or no row.
+CREATE OR REPLACE FUNCTION event_store.add_children(
+    p_head bigint, given event_store.start_children_call_v2, generation bigint
+) RETURNS TABLE (first_seq bigint)
+LANGUAGE plpgsql VOLATILE AS $$
+DECLARE
+    parent event_store.heads;
+    now bigint := instant();
+    rules integer;
+    n integer := cardinality(given.children);
+BEGIN
+    SELECT * INTO parent FROM heads AS h
+     WHERE head = p_head AND holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now);
+    IF NOT FOUND OR parent.status <> 'running' OR parent.unknown_tail OR parent.last_seq + n > given.room OR EXISTS (
+        SELECT 1 FROM unnest(given.children) AS new -- not with EXISTS inside, which might read whole tables (H56)
+         WHERE num_nonnulls(
+            (SELECT head FROM heads WHERE namespace = parent.namespace AND execution_id = new.id),
+            (SELECT seq FROM events WHERE head = parent.head AND batch_id = new.batch_id),
+            (SELECT edge FROM edge_named(parent.head, parent.incarnation, new.key))
+         ) > 0
+    ) OR given.open_max < n + (
+        SELECT count(*) FROM edges
+         WHERE parent_head = parent.head AND parent_incarnation = parent.incarnation AND status = 'open'
+    ) THEN
+        RETURN;
+    END IF;
+    rules := replay_rules();
+    WITH children AS (
+        SELECT new.*, own_queue,
+               described || ',"queue":' || coalesce(to_json(own_queue)::text, 'null') || ',' || payload AS first_event
+          FROM unnest(given.children) WITH ORDINALITY AS new, coalesce(new.queue, parent.queue) AS own_queue
+    ), inserted AS (
+        INSERT INTO heads AS h (
+            namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
+            workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
+            claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms
+        ) SELECT
+            parent.namespace, id, incarnation, incarnation, 1, own_queue IS NULL, 0, 'pending', 1, false,
+            workflow, code_version, own_queue, now + delay_ms, now + timeout_ms, parent.head, parent.incarnation, key,
+            parent.root, 0, octet_length(first_event), now, now, given.traceparent, rules, delay_ms
+          FROM children
+        RETURNING h, head, incarnation
+    ), logged AS (
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
+        SELECT head, 1, 'EXECUTION_STARTED', first_event, 0, true, NULL, NULL, given.traceparent, now
+          FROM inserted JOIN children USING (incarnation)
+         UNION ALL
+        SELECT parent.head, parent.last_seq + ordinality, 'CHILD_STARTED', started, parent.token, true, batch_id,
+               digest, given.traceparent, now
+          FROM children
+    ), linked AS (
+        INSERT INTO edges (
+            parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
+            on_parent_close, scope, ignored, workflow, input_digest
+        ) SELECT
+            parent.head, parent.incarnation, key, parent.namespace, id, incarnation, 'open',
+            on_parent_close, scope, false, workflow || '@' || code_version, input_digest
+          FROM children
+    )
+    INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+    SELECT hint.*, given.traceparent, now FROM inserted, runnable_hint(h, 'started') AS hint;
+    UPDATE heads SET
+        last_seq = last_seq + n, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+        log_bytes = log_bytes + (SELECT sum(octet_length(started)) FROM unnest(given.children))
+     WHERE head = parent.head;
+    first_seq := parent.last_seq + 1;
+    RETURN NEXT;
+END
+$$;
