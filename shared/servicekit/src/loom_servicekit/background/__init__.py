@@ -1,1 +1,1 @@
-"""The building blocks of work beside the routes: loops, and the pauses between their rounds."""
+"""The building blocks of work beside the routes: loops, pauses and retries."""

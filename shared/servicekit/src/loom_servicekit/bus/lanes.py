@@ -12,7 +12,7 @@ from random import Random
 from typing import Protocol
 from zlib import crc32
 
-from tenacity import AsyncRetrying, RetryCallState, retry_if_exception, stop_after_attempt
+from tenacity import retry_if_exception, retry_if_exception_type, stop_after_attempt
 
 from loom import metrics, tracing
 from loom.clock import Clock, SystemClock
@@ -26,9 +26,9 @@ from loom.errors import (
     RateLimited,
     StoreUnavailable,
 )
-from loom.kernel.backoff import full_jitter_ms
 from loom.kernel.hints import Envelope, Hint
 from loom_servicekit.background.pauses import Waiter, pause
+from loom_servicekit.background.retries import Stopped, back_off
 from loom_servicekit.bus.port import Handler
 
 log = logging.getLogger(__name__)
@@ -156,8 +156,6 @@ class Lanes:
             return await self._dead_letter(delivery, content, attempts=0)
         try:
             return await self._persist(delivery, partial(self._try, delivery, content))
-        except _Draining:
-            return False
         except NOTHING_TO_DO:
             return True
         except Exception as bug:
@@ -183,35 +181,27 @@ class Lanes:
 
     async def _try(self, delivery: Delivery, envelope: Envelope) -> None:
         """Handle the envelope, with up to ATTEMPTS_MAX attempts if it fails with a bug. Raises other errors at once."""
-
-        def wait_s(state: RetryCallState) -> float:
-            return full_jitter_ms(state.attempt_number, self._rng) / 1000
-
-        async def rest(seconds: float) -> None:
-            if not delivery.draining.is_set():
-                await self._pause(delivery.draining, round(seconds * 1000))
-            if delivery.draining.is_set():
-                raise _Draining
-
-        stop = stop_after_attempt(ATTEMPTS_MAX)
-        retrying = AsyncRetrying(retry=retry_if_exception(_is_bug), stop=stop, wait=wait_s, sleep=rest, reraise=True)
-        await retrying(self._handle, delivery, envelope)
+        retry, stop = retry_if_exception(_is_bug), stop_after_attempt(ATTEMPTS_MAX)
+        attempts = back_off(delivery.draining, self._rng, pause=self._pause, retry=retry, stop=stop)
+        await attempts(self._handle, delivery, envelope)
 
     async def _persist(self, delivery: Delivery, act: Callable[[], Awaitable[None]]) -> bool:
         """Retry `act` without limit while it raises Contended. Return False if the delivery is draining or lost."""
+
+        async def act_or_note() -> None:
+            try:
+                await act()
+            except Contended as error:
+                self._note_trouble(delivery, error)
+                raise
+
+        retry = retry_if_exception_type(Contended)
+        attempts = back_off(delivery.draining, self._rng, pause=self._pause, is_over=lambda: delivery.lost, retry=retry)
         try:
-            for attempt in count(1):
-                try:
-                    await act()
-                    return True
-                except Contended as error:
-                    self._note_trouble(delivery, error)
-                if delivery.draining.is_set():
-                    return False
-                await self._pause(delivery.draining, full_jitter_ms(attempt, self._rng))
-                if delivery.lost:
-                    return False
-            raise AssertionError("count() never ends")
+            await attempts(act_or_note)
+            return True
+        except Stopped:
+            return False
         finally:
             self._troubles.pop(delivery, None)
 
@@ -235,10 +225,6 @@ async def _keep(delivery: Delivery, error: Exception, attempts: int) -> None:
         raise
     except Exception as fault:
         raise StoreUnavailable(f"can't write the dead letter: {fault!r}") from fault
-
-
-class _Draining(Exception):
-    """Ends the attempts at a delivery, because its consumer stops or gives up the partition."""
 
 
 def _is_bug(error: BaseException) -> bool:

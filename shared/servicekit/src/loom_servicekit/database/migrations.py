@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import asyncio
 import hashlib
-import time
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 from importlib.resources import files
 from typing import TYPE_CHECKING, ClassVar
 
+from loom_servicekit.background.retries import poll
 from loom_servicekit.database.tables import read_scripts, read_statements
 
 if TYPE_CHECKING:
@@ -139,11 +139,8 @@ async def migrate(
 
 
 async def _take_lock(connection: Connection, wait_s: float) -> None:
-    deadline = time.monotonic() + wait_s
-    while not await connection.fetchval(SQL["take_lock"].text):
-        if time.monotonic() > deadline:
-            raise LockNotTaken(f"another `loom migrate` held the lock for {wait_s:g} s")
-        await asyncio.sleep(POLL_S)
+    if not await poll(partial(connection.fetchval, SQL["take_lock"].text), every_s=POLL_S, within_s=wait_s):
+        raise LockNotTaken(f"another `loom migrate` held the lock for {wait_s:g} s")
 
 
 async def _migrate(connection: Connection, schemas: Sequence[Schema], application: str | None) -> tuple[str, ...]:

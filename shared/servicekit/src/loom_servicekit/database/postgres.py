@@ -17,6 +17,7 @@ import asyncpg
 
 from loom import metrics
 from loom.errors import Busy, LoomError, StoreUnavailable
+from loom_servicekit.background.retries import poll
 from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_statements
 from loom_servicekit.settings import Pooler
 
@@ -131,11 +132,8 @@ async def hold_database(url: str, *, wait_s: float = HOLD_S) -> AsyncIterator[No
     except FAULTS as error:
         raise _translate(error, began=False) from error
     try:
-        deadline = time.monotonic() + wait_s
-        while not await connection.fetchval(_HOLD):
-            if time.monotonic() > deadline:
-                raise DatabaseHeld("another process serves this database")
-            await asyncio.sleep(0.05)
+        if not await poll(partial(connection.fetchval, _HOLD), every_s=0.05, within_s=wait_s):
+            raise DatabaseHeld("another process serves this database")
         yield
     finally:
         connection.terminate()

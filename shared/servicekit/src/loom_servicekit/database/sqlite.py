@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import random
 import sqlite3
 import time
 from collections import deque
@@ -20,6 +19,8 @@ from importlib.resources import files
 from pathlib import Path
 from queue import SimpleQueue
 from typing import Any, Generic, TypeVar, cast
+
+from tenacity import Retrying, retry_if_exception, stop_after_delay, wait_random
 
 from loom.clock import Clock, SystemClock
 from loom.errors import Busy, StoreUnavailable
@@ -420,18 +421,14 @@ def _code_of(error: sqlite3.DatabaseError) -> int:
 
 def _retry_while_busy(attempt: Callable[[], _T]) -> _T:
     """Repeat `attempt` while the file is busy. The driver's own timeout doesn't cover the switch to WAL (I55)."""
-    deadline = time.monotonic() + BOOTSTRAP_MS / 1000
-    while True:
-        try:
-            return attempt()
-        except sqlite3.DatabaseError as error:
-            if not _is_busy(error):
-                raise StoreUnavailable(f"the SQLite file can't be opened: {error}") from error
-            if time.monotonic() > deadline:
-                raise Busy(
-                    f"the SQLite file can't be opened: other processes have locked it for {BOOTSTRAP_MS} ms"
-                ) from error
-        time.sleep(random.uniform(0.001, 0.03))
+    retry = retry_if_exception(lambda error: isinstance(error, sqlite3.DatabaseError) and _is_busy(error))
+    stop = stop_after_delay(BOOTSTRAP_MS / 1000)
+    try:
+        return Retrying(retry=retry, wait=wait_random(0.001, 0.03), stop=stop, reraise=True)(attempt)
+    except sqlite3.DatabaseError as error:
+        if not _is_busy(error):
+            raise StoreUnavailable(f"the SQLite file can't be opened: {error}") from error
+        raise Busy(f"the SQLite file can't be opened: other processes have locked it for {BOOTSTRAP_MS} ms") from error
 
 
 def _bootstrap(path: Path | str, migrations: Sequence[str], features: str) -> sqlite3.Connection:

@@ -6,16 +6,18 @@ import asyncio
 import logging
 import time
 from collections.abc import Callable, Collection
+from contextlib import suppress
 from dataclasses import replace
 from random import Random
 from typing import NoReturn
 
 from aiokafka.errors import KafkaError
+from tenacity import RetryCallState
 
 from loom import metrics
 from loom.errors import StoreUnavailable
-from loom.kernel.backoff import full_jitter_ms
 from loom_servicekit.background.pauses import pause
+from loom_servicekit.background.retries import Stopped, back_off
 from loom_servicekit.bus.kafka.dead_letters import DeadLetters
 from loom_servicekit.bus.kafka.groups import count_free
 from loom_servicekit.bus.kafka.member import Member
@@ -93,20 +95,25 @@ class GroupSubscription:
         return self._lanes.why_unready()
 
     async def _run(self) -> None:
-        failures = 0
-        while not self._stopping.is_set():
-            member: Member | None = None
-            try:
-                member = self._new_member()
-                await self._join(member)
-                failures = 0
-                await self._live(member)
-            except Exception as error:  # of any kind: without a consumer nothing is read
-                failures += 1
-                self._note(failures, error)
-                if member is not None:
-                    await member.close(drain=False)
-                await pause(self._stopping, full_jitter_ms(failures, self._rng, cap_ms=START_CAP_MS))
+        with suppress(Stopped):
+            while not self._stopping.is_set():
+                async for attempt in back_off(self._stopping, self._rng, cap_ms=START_CAP_MS):
+                    with attempt:  # an error of any kind is retried: without a consumer nothing is read
+                        await self._run_member(attempt.retry_state)
+
+    async def _run_member(self, state: RetryCallState) -> None:
+        """Run one member until it must be replaced or the subscription stops. Closes it before raising its error."""
+        member: Member | None = None
+        try:
+            member = self._new_member()
+            await self._join(member)
+            state.attempt_number = 1  # the next failure is the first of its outage
+            await self._live(member)
+        except Exception as error:
+            self._note(state.attempt_number, error)
+            if member is not None:
+                await member.close(drain=False)
+            raise
 
     async def _join(self, member: Member) -> None:
         """Start the member, unless the subscription stops.

@@ -7,16 +7,17 @@ import logging
 import math
 import time
 from collections.abc import AsyncIterator, Collection, Iterable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from random import Random
 
 from aiokafka import AIOKafkaConsumer
 from aiokafka.structs import ConsumerRecord, TopicPartition
+from tenacity import RetryCallState
 
 from loom.errors import StoreUnavailable
-from loom.kernel.backoff import full_jitter_ms
 from loom.kernel.hints import Hint
 from loom_servicekit.background.pauses import pause
+from loom_servicekit.background.retries import Stopped, back_off
 from loom_servicekit.bus.kafka.member import POLL_MS, close_consumer, consumer_of
 from loom_servicekit.bus.kafka.records import envelope_of
 from loom_servicekit.bus.kafka.topics import TopicsCheck
@@ -90,17 +91,18 @@ class Tail:
             await self._handle(hint)
 
     async def _run(self) -> None:
-        failures = 0
-        while not self._stopping.is_set():
-            try:
-                async with self._open_consumer() as consumer:
-                    failures = 0
-                    await self._poll(consumer)
-            except Exception as error:
-                failures += 1
-                if failures == 1:
-                    log.warning("can't read %s, retrying: %r", ", ".join(sorted(self._names)), error)
-                await pause(self._stopping, full_jitter_ms(failures, self._rng, cap_ms=RETRY_CAP_MS))
+        if self._stopping.is_set():
+            return
+        with suppress(Stopped):
+            async for attempt in back_off(self._stopping, self._rng, cap_ms=RETRY_CAP_MS, after=self._note):
+                with attempt:
+                    async with self._open_consumer() as consumer:
+                        attempt.retry_state.attempt_number = 1  # the next failure is the first of its outage
+                        await self._poll(consumer)
+
+    def _note(self, state: RetryCallState) -> None:
+        if state.attempt_number == 1 and state.outcome is not None:
+            log.warning("can't read %s, retrying: %r", ", ".join(sorted(self._names)), state.outcome.exception())
 
     @asynccontextmanager
     async def _open_consumer(self) -> AsyncIterator[AIOKafkaConsumer]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import math
 from collections.abc import AsyncIterator, Collection, Iterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from typing import Any
@@ -14,6 +15,7 @@ from aiokafka.errors import KafkaError, NoError, TopicAlreadyExistsError, Unknow
 
 from loom.errors import Invalid, StoreUnavailable
 from loom_servicekit.background.loops import Loop
+from loom_servicekit.background.retries import poll
 from loom_servicekit.bus.kafka.security import connection_of
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import TOPICS, ServiceName, Topic
@@ -159,9 +161,11 @@ async def read_partitions(
 
 
 async def _await_leaders(admin: AIOKafkaAdminClient, names: Sequence[str]) -> None:
+    async def are_led() -> bool:
+        return all(map(_is_led, await admin.describe_topics(list(names))))
+
     async with asyncio.timeout(LEADERS_S):  # TimeoutError is an OSError, so `admin_of` handles it
-        while not all(map(_is_led, await admin.describe_topics(list(names)))):  # noqa: ASYNC110 - the brokers decide
-            await asyncio.sleep(LEADERS_EVERY_S)
+        await poll(are_led, every_s=LEADERS_EVERY_S, within_s=math.inf)
 
 
 def _is_led(topic: Mapping[str, Any]) -> bool:
