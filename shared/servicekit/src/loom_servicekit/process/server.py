@@ -41,7 +41,7 @@ def server(app: FastAPI, *, host: str, port: int, log_level: str = "warning") ->
         server_header=False,
         proxy_headers=False,  # only pages need them, so they are read behind the dispatcher
     )
-    app.user_middleware.append(Middleware(cast(Any, ProxyHeadersMiddleware), config.forwarded_allow_ips))
+    app.user_middleware.append(Middleware(cast(Any, ProxyHeadersMiddleware), trusted_hosts=config.forwarded_allow_ips))
     return Server(config)
 
 
