@@ -19,12 +19,12 @@ _SECTION = re.compile(r"(<!-- generated: (\w+) -->\n).*?(<!-- end -->)", re.DOTA
 
 
 def write_sections(texts: Mapping[str, str], document: Path = DOCUMENT) -> None:
-    """Replace the sections that have these names, and leave the others."""
+    """Replace the sections that have these names, and leave the others. Raises ValueError if one is missing."""
+    text = document.read_text()
+    if missing := texts.keys() - {part[2] for part in _SECTION.finditer(text)}:
+        raise ValueError(f"{document.name} has no place for a result: add <!-- generated: {min(missing)} -->")
     document.write_text(
-        _SECTION.sub(
-            lambda part: f"{part[1]}\n{texts[part[2]]}\n\n{part[3]}" if part[2] in texts else part[0],
-            document.read_text(),
-        )
+        _SECTION.sub(lambda part: f"{part[1]}\n{texts[part[2]]}\n\n{part[3]}" if part[2] in texts else part[0], text)
     )
 
 

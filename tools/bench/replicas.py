@@ -1,7 +1,7 @@
 """`make bench-replicas`: workflows of three steps with 1, 2 and 4 processes of the event store on this machine.
 
 Each event store has a worker and a client of its own. All share one Postgres and one Kafka broker. The run writes its
-tables into docs/operating.md, with the size of a cluster that follows from them.
+tables into docs/sizing.md, with the size of a cluster that follows from them.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from tools.bench.peers.systems import running_event_stores
 from tools.bench.peers.turn import Turn
 from tools.bench.sizes import Messages, Row, format_rows, format_sizes
 
-DOCUMENT = ROOT / "docs" / "operating.md"
+DOCUMENT = ROOT / "docs" / "sizing.md"
 NUMBERS = (1, 2, 4)  # of event stores
 MESSAGES = 30_000
 WRITE_MESSAGES = """

@@ -73,13 +73,14 @@ def format_sizes(row: Row, messages: Messages) -> str:
 
 
 def format_rows(rows: Sequence[Row]) -> str:
-    """Return the table of results."""
-    heads = ("event stores", "workflows/s", *(f"{group}, ms" for group in GROUPS), "busiest")
-    return format_table(heads, map(_format_row, rows))
+    """Return the table of results, as multiples of the first row. docs/benchmarks.md has the absolute figures."""
+    heads = ("event stores", "rate", "CPU time of the services", "CPU time of all processes", "busiest")
+    return format_table(heads, (_format_row(row, rows[0]) for row in rows))
 
 
-def _format_row(row: Row) -> Iterator[str]:
+def _format_row(row: Row, first: Row) -> Iterator[str]:
     part, share = row.find_busiest()
-    yield from (str(row.event_stores), f"{median(row.rates):.0f}")
-    yield from (f"{row.cpu_of(group):.1f}" for group in GROUPS)
+    yield from (str(row.event_stores), f"{median(row.rates) / median(first.rates):.2f}")
+    for groups in (("services",), GROUPS):
+        yield f"{sum(map(row.cpu_of, groups)) / sum(map(first.cpu_of, groups)):.1f}"
     yield f"{part}, {share:.0%}"

@@ -1,4 +1,4 @@
-"""Floors that the measurements of `make bench` have to reach."""
+"""Floors that the measurements of `make bench` have to reach. None is a time, which would depend on the machine."""
 
 from __future__ import annotations
 
@@ -11,12 +11,11 @@ from tools.bench.targets.measurements import Series
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Target:
-    """A floor for a measurement, or for its ratio to another one of the same round.
+    """A floor for the ratio of two measurements of the same round. Without `beside`, for one that has no unit.
 
     `is_ceiling`: the measurement must not be greater than the floor. `in_short`: the short form checks it, too.
     """
 
-    id: str
     measured: str
     beside: str = ""
     floor: float
@@ -36,25 +35,21 @@ class Target:
 
 
 TARGETS = (
-    Target(id="T1", measured="append over REST", beside="pgbench, 64 at a time", floor=0.3, in_short=True),
-    Target(id="T1", measured="append in batches over REST", beside="pgbench, 64 at a time", floor=0.3, in_short=True),
-    Target(id="T1", measured="µs of the service per append", floor=150, is_ceiling=True),
-    Target(id="T1", measured="µs of Postgres per append", floor=75, is_ceiling=True),
-    Target(
-        id="T2", measured="shared append, 64 at a time", beside="single append, 64 at a time", floor=4, in_short=True
-    ),
-    Target(id="T2", measured="shared append, 256 at a time", beside="single append, 256 at a time", floor=6),
-    Target(id="T3", measured="shared append, 64 at a time", beside="pgbench, 64 at a time", floor=1.3),
-    Target(id="T3", measured="shared append, 256 at a time", beside="pgbench, 256 at a time", floor=1.3),
-    Target(id="T4", measured="append in batches over REST", beside="pgbench, 64 at a time", floor=2.5),
-    Target(id="T5", measured="shared append, 1 at a time", beside="single append, 1 at a time", floor=0.9),
-    Target(id="T6", measured="resume", beside="resume without guards", floor=0.93, in_short=True),
-    Target(id="T7", measured="resume", beside="acquire, then resume", floor=1.2),
-    Target(id="T8", measured="execution", beside="execution without guards", floor=0.9),
-    Target(id="T9", measured="overload, p99 / p50 of one caller", floor=15, is_ceiling=True),
-    Target(id="T9", measured="overload, appends waiting at the end", floor=0, is_ceiling=True),
-    Target(id="T10", measured="flushes per append", floor=0.03, is_ceiling=True),
-    Target(id="T11", measured="append to a long log", beside="append to a short log", floor=0.8),
-    Target(id="T11", measured="read the end of a long log", beside="read the end of a short log", floor=0.8),
-    Target(id="T13", measured="append, last seconds", beside="append, first seconds", floor=0.8),
+    Target(measured="append over REST", beside="pgbench, 64 at a time", floor=0.3, in_short=True),
+    Target(measured="append in batches over REST", beside="pgbench, 64 at a time", floor=0.3, in_short=True),
+    Target(measured="shared append, 64 at a time", beside="single append, 64 at a time", floor=4, in_short=True),
+    Target(measured="shared append, 256 at a time", beside="single append, 256 at a time", floor=6),
+    Target(measured="shared append, 64 at a time", beside="pgbench, 64 at a time", floor=1.3),
+    Target(measured="shared append, 256 at a time", beside="pgbench, 256 at a time", floor=1.3),
+    Target(measured="append in batches over REST", beside="pgbench, 64 at a time", floor=2.5),
+    Target(measured="shared append, 1 at a time", beside="single append, 1 at a time", floor=0.9),
+    Target(measured="resume", beside="resume without guards", floor=0.93, in_short=True),
+    Target(measured="resume", beside="acquire, then resume", floor=1.2),
+    Target(measured="execution", beside="execution without guards", floor=0.9),
+    Target(measured="overload, p99 / p50 of one caller", floor=15, is_ceiling=True),
+    Target(measured="overload, appends waiting at the end", floor=0, is_ceiling=True),
+    Target(measured="flushes per append", floor=0.03, is_ceiling=True),
+    Target(measured="append to a long log", beside="append to a short log", floor=0.8),
+    Target(measured="read the end of a long log", beside="read the end of a short log", floor=0.8),
+    Target(measured="append, last seconds", beside="append, first seconds", floor=0.8),
 )

@@ -57,11 +57,11 @@ QUERIES: dict[str, c.Query[Any]] = {
 
 TARGETS = (
     *(
-        Target(id="T12", measured=f"append to {name}, large", beside=f"append to {name}, small", floor=floor)
+        Target(measured=f"append to {name}, large", beside=f"append to {name}, small", floor=floor)
         for name, floor in APPENDS.items()
     ),
     *(
-        Target(id="T14", measured=f"ms to {name}, large", beside=f"ms to {name}, small", floor=1.5, is_ceiling=True)
+        Target(measured=f"ms to {name}, large", beside=f"ms to {name}, small", floor=1.5, is_ceiling=True)
         for name in QUERIES
     ),
 )
@@ -115,7 +115,7 @@ def main(options: argparse.Namespace) -> None:
     with running_postgres(SETTINGS) as server, Runner(loop_factory=uvloop.new_event_loop) as runner:
         bench = Bench(server=server, seconds=options.seconds)
         runner.run(measure(bench, options.executions, options.rounds))
-    table = format_targets(TARGETS, bench.series)
+    table = format_targets(TARGETS, bench.series, with_values=True)
     print(table)
     if len(sys.argv) == 1:
         write_sections({"growth": f"{ABOUT}\n\n{table}\n\n{run}"})

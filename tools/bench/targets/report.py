@@ -23,21 +23,21 @@ def _format_call(name: str, each: Series) -> Iterator[str]:
         yield f"{statistics.median(costs):.{digits}f}" if costs else ""
 
 
-def format_targets(targets: Sequence[Target], series: Mapping[str, Series]) -> str:
-    """Return the table of floors, and how many of them are reached."""
-    heads = ("target", "median", "least to most", "ratio", "floor", "result")
+def format_targets(targets: Sequence[Target], series: Mapping[str, Series], *, with_values: bool = False) -> str:
+    """Return the table of floors, and how many of them are reached. `with_values`: no other table shows them."""
     ratios = [target.compute_ratio(series) for target in targets]
+    rows = []
+    for target, ratio in zip(targets, ratios, strict=True):
+        values = series[target.measured].values
+        shown = [format_number(statistics.median(values)), format_spread(values)] * with_values
+        rows.append([" / ".join(filter(None, (target.measured, target.beside))), *shown, *_judge(target, ratio)])
+    heads = ["target", *["median", "least to most"] * with_values, "ratio", "floor", "result"]
     reached = sum(map(Target.is_reached, targets, ratios))
-    rows = (
-        _format_target(target, series[target.measured].values, ratio)
-        for target, ratio in zip(targets, ratios, strict=True)
-    )
     return f"{format_table(heads, rows)}\n\n{reached} of {len(targets)} floors reached."
 
 
-def _format_target(target: Target, values: Sequence[float], ratio: float) -> Iterator[str]:
-    yield " / ".join(filter(None, (f"{target.id} {target.measured}", target.beside)))
-    yield from (format_number(statistics.median(values)), format_spread(values), format_number(ratio))
+def _judge(target: Target, ratio: float) -> Iterator[str]:
+    yield format_number(ratio)
     yield f"{'at most ' * target.is_ceiling}{target.floor:g}"
     missed_by = format_number(abs(target.floor - ratio))
     yield "reached" if target.is_reached(ratio) else f"{'over' if target.is_ceiling else 'short'} by {missed_by}"

@@ -94,9 +94,6 @@ async def call_over_rest(bench: Bench) -> AsyncIterator[Round]:
             async def run_round() -> None:
                 owners = await client.start_owned()
                 await client.append(owners)
-                costs = bench.series["append over REST"]
-                bench.add("µs of the service per append", costs.service_us[-1])
-                bench.add("µs of Postgres per append", costs.postgres_us[-1])
                 await client.append_in_batches(owners)
                 await client.send("renew", map(calls.renew, owners))
                 await client.send("read", map(calls.read, owners))

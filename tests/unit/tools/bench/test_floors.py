@@ -8,8 +8,8 @@ from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Series
 
 SERIES = {"append": Series([30, 90, 40]), "pgbench": Series([100, 100, 200])}
-RATIO = Target(id="T", measured="append", beside="pgbench", floor=0.4)
-CEILING = Target(id="T", measured="append", floor=30, is_ceiling=True)
+RATIO = Target(measured="append", beside="pgbench", floor=0.4)
+CEILING = Target(measured="append", floor=30, is_ceiling=True)
 
 
 def test_ratio_is_the_median_of_the_rounds() -> None:

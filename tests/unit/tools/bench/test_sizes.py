@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tools.bench.sizes import Messages, Row, compute_size
+from tools.bench.sizes import Messages, Row, compute_size, format_rows
 
 MESSAGES = Messages(publisher_ms=0.2, reader_ms=0.1)
 
@@ -35,3 +35,13 @@ def test_the_busiest_part_is_the_one_with_the_least_room(row: Row) -> None:
 
     assert row.find_busiest() == ("machine", 0.9)
     assert full.find_busiest() == ("event stores", 1.0)
+
+
+def test_more_event_stores_are_compared_with_one(row: Row) -> None:
+    """The table has no absolute figure, which would compete with that of the benchmarks."""
+    two = Row(event_stores=2)
+    two.add(150, {"services": 14, "workers": 4.9, "Postgres": 2.1, "Kafka": 1.4, "clients": 1}, busy=0.9)
+
+    cells = [cell.strip() for cell in format_rows([row, two]).splitlines()[-1].split("|")]
+
+    assert cells[1:5] == ["2", "1.50", "2.0", "1.4"]
