@@ -58,8 +58,8 @@ ARGS         ?=
 pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
-LONG := chart test-brokers test-dumps agents laws conformance access boot-storm failover frozen killpoints neighbours \
-        upgrade fuzz soak storm
+LONG := chart test-brokers test-dumps test-versions agents laws conformance access boot-storm failover frozen killpoints \
+        neighbours upgrade fuzz soak storm
 
 # The stack of the demo: one process on sqlite or postgres, or full, which has all services as in `make up`.
 STACK         ?= sqlite
@@ -67,10 +67,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-brokers test-dumps laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-brokers test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test test-dumps test-system up upgrade \
+bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test test-dumps test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -148,6 +148,9 @@ test-brokers: $(STAMP) ## Run the tests that need three Kafka brokers
 
 test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
 	LOOM_TEST_ALL_DUMPS=1 $(call pytest,tests/compatibility/test_upgraded.py)
+
+test-versions: $(STAMP) ## Run Loom with the oldest and newest Python and libraries; ARGS=--short leaves out the SDK's tests
+	@$(BIN)/python -m tools.drills.versions $(ARGS)
 
 laws: $(STAMP) ## Crash and replay 500 random workflows; ARGS="-k crash" checks one of the laws
 	LOOM_TEST_PROGRAMS=500 $(call pytest,tests/system/sdk/test_replay_laws.py) -p no:logging --timeout 7200
@@ -239,7 +242,7 @@ bench-peers: $(STAMP) ## Compare Loom with other durable-execution systems; ARGS
 	$(NPM)
 	@$(BIN)/python -m tools.bench.peers $(ARGS)
 
-bench-replicas: $(STAMP) ## Measure Loom with 1, 2 and 4 event stores, and write the size of a cluster to docs/operating.md
+bench-replicas: $(STAMP) ## Measure Loom with 1, 2 and 4 event stores, and write the size of a cluster to docs/sizing.md
 	$(KAFKA)
 	@$(BIN)/python -m tools.bench.replicas $(ARGS)
 

@@ -5,6 +5,7 @@ Every end must be recorded. An end that can't be written would have its effects 
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+import inspect
 import sys
 from collections.abc import Callable
 from functools import partial
@@ -123,7 +124,7 @@ def test_a_step_fails_once_whatever_it_raises(function: Callable[[], Any], expec
     """The failure holds type name, message and details, and the workflow can catch it."""
     runs: list[None] = []
 
-    if asyncio.iscoroutinefunction(function):
+    if inspect.iscoroutinefunction(function):
 
         async def count_run() -> Any:
             runs.append(None)

@@ -35,7 +35,7 @@ def run_quick_start(folder: Path, environ: Mapping[str, str], port: int) -> str:
             if words[1] == "dev":
                 words += ["--port", str(port)]
             if words[1] in SERVING:
-                terminals.enter_context(_serving(words, folder, environ))
+                terminals.enter_context(serving(words, folder, environ))
             else:
                 output = run(words, folder, environ)
     return output
@@ -52,7 +52,7 @@ def run(words: list[str], folder: Path, environ: Mapping[str, str], code: int = 
 
 
 @contextmanager
-def _serving(words: list[str], folder: Path, environ: Mapping[str, str]) -> Iterator[None]:
+def serving(words: list[str], folder: Path, environ: Mapping[str, str]) -> Iterator[None]:
     """Run a command in the background. It prints its first line when it is ready."""
     with subprocess.Popen(
         words, cwd=folder, env=environ, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True

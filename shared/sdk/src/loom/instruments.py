@@ -142,7 +142,10 @@ class Histogram(Metric):
     ) -> None:
         super().__init__(name, help, fed_by=fed_by, unit="s", labels=labels)
         self.buckets = buckets
-        histogram = _meter.create_histogram(self.dotted, "s", help, explicit_bucket_boundaries_advisory=buckets)
+        try:
+            histogram = _meter.create_histogram(self.dotted, "s", help, explicit_bucket_boundaries_advisory=buckets)
+        except TypeError:  # before opentelemetry-api 1.30, only the provider's views can choose the buckets
+            histogram = _meter.create_histogram(self.dotted, "s", help)
         self.feed(lambda values: partial(histogram.record, attributes=dict(zip(self.labels, values, strict=True))))
 
     def feed(self, open_series: Callable[[tuple[str, ...]], Recorder]) -> None:

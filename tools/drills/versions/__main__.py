@@ -1,0 +1,58 @@
+"""`make test-versions`: Loom works with the oldest and the newest Python and libraries that pyproject.toml allows.
+
+`make test` covers the locked versions. These environments are resolved anew each time, as a user's would be.
+"""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import tempfile
+from argparse import ArgumentParser
+from pathlib import Path
+
+from tests.fixtures.paths import ROOT
+from tests.fixtures.postgres import running_postgres
+from tools.drills.release.quick_start import Broken
+from tools.drills.versions.environments import ENVIRONMENTS, Environment, install
+from tools.drills.versions.first_workflow import check_commands, check_program
+
+SDK_TESTS = ("tests/unit/sdk", "tests/integration/sdk", "tests/system/sdk/test_agents.py")
+
+
+def main() -> int:
+    """Return 1 if Loom doesn't work in one of the environments."""
+    parser = ArgumentParser(description="Run Loom with the oldest and the newest versions that it allows.")
+    parser.add_argument("--only", choices=[*ENVIRONMENTS], help="one environment")
+    parser.add_argument("--short", action="store_true", help="leave out the SDK's tests")
+    options = parser.parse_args()
+    broken = []
+    for name in [options.only] if options.only else ENVIRONMENTS:
+        print(f"{name}:", flush=True)
+        try:
+            check(ENVIRONMENTS[name], with_tests=not options.short)
+        except (Broken, OSError, subprocess.SubprocessError) as why:
+            print(f"BROKEN: {why}", flush=True)
+            broken.append(name)
+    print(f"broken environments: {', '.join(broken) or 'none'}")
+    return 1 if broken else 0
+
+
+def check(environment: Environment, *, with_tests: bool) -> None:
+    """Install Loom in a new environment and use it there. Raises Broken, OSError or SubprocessError."""
+    with tempfile.TemporaryDirectory(prefix="loom-versions-") as name:
+        folder = Path(name)
+        python = install(environment, folder / "venv")
+        print(f"ok: {check_program(python, folder / 'program')}", flush=True)
+        if "server" not in environment.extras:
+            return
+        print(f"ok: on SQLite, {check_commands(python, folder / 'sqlite')}", flush=True)
+        with running_postgres() as server:
+            database = server.database_url("postgres")
+            print(f"ok: on Postgres, {check_commands(python, folder / 'postgres', '--postgres', database)}", flush=True)
+        if with_tests:
+            subprocess.run([python, "-m", "pytest", "-q", "-n2", *SDK_TESTS], cwd=ROOT, check=True)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

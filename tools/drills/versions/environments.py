@@ -1,0 +1,90 @@
+"""The versions of Python and of the libraries to try, and their installation with uv."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+import tomllib
+from dataclasses import dataclass
+from importlib.metadata import version
+from pathlib import Path
+from typing import Literal
+
+from packaging.requirements import Requirement
+
+from tests.fixtures.caches import cache_folder, lock_folder
+from tests.fixtures.paths import ROOT
+from tools.drills.release.quick_start import Broken
+
+PYPROJECT = ROOT / "pyproject.toml"
+PROJECT = tomllib.loads(PYPROJECT.read_text("utf-8"))["project"]
+OLDEST = PROJECT["requires-python"].removeprefix(">=")
+NEWEST = "3.14"
+UV = Path(sys.executable).with_name("uv")
+TEST_TOOLS = ("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "hypothesis", "httpx", "sniffio")
+
+
+@dataclass(frozen=True, slots=True)
+class Environment:
+    """A version of Python, uv's strategy for choosing the versions of libraries, and the extras of Loom."""
+
+    python: str
+    resolution: Literal["lowest-direct", "highest"]
+    extras: tuple[str, ...]
+
+
+ENVIRONMENTS = {
+    "oldest-sdk": Environment(OLDEST, "lowest-direct", ()),  # extras would raise the lowest versions of the SDK
+    "oldest": Environment(OLDEST, "lowest-direct", tuple(PROJECT["optional-dependencies"])),
+    "newest": Environment(NEWEST, "highest", tuple(PROJECT["optional-dependencies"])),
+}
+
+
+def install(environment: Environment, folder: Path) -> Path:
+    """Create the environment in `folder`, print the versions of Loom's requirements, and return its interpreter."""
+    python = create_venv(environment.python, folder)
+    extras = [f"--extra={extra}" for extra in environment.extras]
+    _pip(python, "install", "--resolution", environment.resolution, "--requirements", PYPROJECT, *extras)
+    chosen = folder / "chosen.txt"  # as constraints, so that the tools of the tests upgrade nothing
+    chosen.write_text(_pip(python, "freeze"))
+    tools = [f"{name}=={version(name)}" for name in TEST_TOOLS]
+    _pip(python, "install", "--constraints", chosen, "opentelemetry-sdk", *tools, "--editable", ROOT)
+    direct = {Requirement(text).name for text in _list_requirements(environment)}
+    pins = [pin for pin in chosen.read_text().split() if Requirement(pin).name in direct]
+    print(f"Python {environment.python} with {', '.join(pins)}", flush=True)
+    return python
+
+
+def create_venv(python: str, folder: Path) -> Path:
+    """Create an empty environment with this version of Python. Raises Broken if it can't be had.
+
+    If it isn't installed, it comes from conda-forge if there is micromamba. Otherwise uv downloads it.
+    """
+    found = subprocess.run([UV, "python", "find", "--no-project", python], capture_output=True)
+    wanted = _install_from_conda_forge(python) if found.returncode and shutil.which("micromamba") else python
+    if subprocess.run([UV, "venv", "--quiet", "--no-project", "--python", wanted, folder]).returncode:
+        raise Broken(f"Python {python} is missing and can't be downloaded: install it as python{python} on your PATH")
+    return folder / "bin" / "python"
+
+
+def _install_from_conda_forge(python: str) -> str:
+    folder = cache_folder("python", python.encode())
+    with lock_folder(folder):
+        if not (folder / "installed").exists():
+            print(f"installing Python {python}, once", flush=True)
+            creating = ["micromamba", "create", "--quiet", "--yes", "--channel", "conda-forge", f"python={python}"]
+            subprocess.run([*creating, "--prefix", folder / "prefix"], check=True)
+            (folder / "installed").touch()
+    return os.fspath(folder / "prefix" / "bin" / "python")
+
+
+def _list_requirements(environment: Environment) -> list[str]:
+    extras = [text for extra in environment.extras for text in PROJECT["optional-dependencies"][extra]]
+    return [*PROJECT["dependencies"], *extras]
+
+
+def _pip(python: Path, *words: str | Path) -> str:
+    command = [UV, "pip", *words, "--quiet", "--python", python]
+    return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True).stdout

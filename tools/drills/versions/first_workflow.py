@@ -1,0 +1,58 @@
+"""A first workflow with metrics and traces: from the command line, and in a program with providers of its own."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from urllib.request import ProxyHandler, build_opener
+
+from loom import metrics
+from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
+from tests.fixtures.collector import running_collector
+from tests.fixtures.ports import keepable_ports
+from tests.fixtures.scrapes import Scrape
+from tools.drills.release.quick_start import Broken, run, serving
+
+PROGRAM = Path(__file__).with_name("program.py")
+PAGES = ("/openapi.json", "/docs", "/console")
+SCRAPED = (metrics.WORKER_STEPS, metrics.APPEND)
+EXPORTED = (b"step greet", b"resume", metrics.WORKER_STEPS.dotted.encode(), metrics.APPEND.dotted.encode())
+"""A span and a metric of the worker, and of the services."""
+
+
+def check_program(python: Path, folder: Path) -> str:
+    """Run a client and a worker in one program, beside this repository's own server. Raises Broken."""
+    folder.mkdir()
+    with loom_dev(folder) as (_, announced):
+        output = run([str(python), str(PROGRAM), announced["url"]], folder, environ())
+    found = json.loads(output.splitlines()[-1])
+    if found["result"] != "Hello, world!" or "step greet" not in found["spans"]:
+        raise Broken(f"the program's result or its step's span is missing: {output}")
+    if not {metrics.WORKER_STEPS.dotted, metrics.RESUME_LATENCY.dotted} <= set(found["metrics"]):
+        raise Broken(f"the program's counter or histogram is missing: {output}")
+    return "a program ran a workflow, and its own providers got spans and metrics"
+
+
+def check_commands(python: Path, folder: Path, *options: str) -> str:
+    """Run server, worker and client as commands. `options`: those of `loom dev`. Raises Broken or OSError."""
+    folder.mkdir()
+    loom = str(python.with_name("loom"))
+    port, *metrics_ports = keepable_ports(3)
+    url = f"http://127.0.0.1:{port}"
+    with running_collector() as collector:
+        exporting = {"OTEL_EXPORTER_OTLP_ENDPOINT": collector.url, "OTEL_METRICS_EXPORTER": "otlp"}
+        variables = environ(LOOM_URL=url, **exporting)
+        server, worker = ({**variables, "LOOM_METRICS_PORT": str(each)} for each in metrics_ports)
+        run([loom, "new", "hello"], folder, variables)
+        with (
+            serving([loom, "dev", "--port", str(port), *options], folder, server),
+            serving([loom, "run", "hello.py"], folder, worker),
+        ):
+            result = run([loom, "start", "hello", "--wait"], folder, variables)
+            unscraped = Scrape.of(metrics_ports).missing(SCRAPED)
+            for page in PAGES:
+                build_opener(ProxyHandler({})).open(url + page, timeout=PATIENCE_S).close()
+    unexported = [name for name in EXPORTED if not any(name in export for export in collector.received)]
+    if "Hello, world!" not in result or unscraped or unexported:
+        raise Broken(f"the workflow printed {result!r}; not scraped: {unscraped}; not exported: {unexported}")
+    return "the commands ran a workflow, and served pages, metrics and spans"
