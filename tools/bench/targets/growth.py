@@ -32,7 +32,7 @@ ABOUT = """### With 10 million events
 
 `make bench-growth` compares a store with 500,000 executions and one with 5,000. Each execution has 20 events."""
 
-SETTINGS = {**DURABLE, "wal_compression": "lz4", "max_wal_size": "8GB"}  # as docs/operating.md recommends
+SETTINGS = {**DURABLE, "wal_compression": "lz4", "max_wal_size": "8GB"}  # as docs/postgres.md recommends
 SHARE = 100
 FEW = 2_000
 RARE = 4  # the small store has enough rare executions for such a page, so both stores return as many rows
