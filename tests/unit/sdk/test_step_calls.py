@@ -139,17 +139,14 @@ def test_each_owner_uses_its_own_instance():
 
 
 def test_a_step_is_not_passed_to_ctx_step():
-    """There is one way to run a step, and the error shows it."""
+    """There is one way to run a step, and the warning shows it."""
 
     @loom.workflow
     async def pay(ctx: loom.Context) -> str:
-        try:
-            await ctx.step("pay", Till("till").charge, 5)
-        except TypeError as error:
-            return str(error)
-        return ""
+        return await ctx.step("pay", Till("till").charge, 5)
 
-    assert "`await charge(..)`" in play(pay)[0]
+    with pytest.warns(DeprecationWarning, match=r"write step\(\.\.\.\)"):
+        assert "till" in play(pay)[0]
 
 
 def test_this_step_is_refused_in_a_workflow_function():

@@ -15,6 +15,7 @@ from io import TextIOWrapper
 from typing import TextIO
 
 from loom.errors import LoomError
+from loom.old_spellings import show_warnings
 from loom_cli import (
     conformance,
     database,
@@ -70,6 +71,7 @@ which wastes CPU time in services and workers."""
 def main(argv: Sequence[str] | None = None) -> int:
     """Run one command and return the exit code."""
     gc.set_threshold(*GC_THRESHOLDS)
+    show_warnings()
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
             stream.reconfigure(encoding="utf-8", errors="backslashreplace")

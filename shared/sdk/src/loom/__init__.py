@@ -1,5 +1,6 @@
 """Durable execution for Python: decorate async functions with `@loom.workflow` and `@loom.step`."""
 
+from loom import old_spellings
 from loom.client.background import wait
 from loom.client.executions import Client
 from loom.client.values import Codec
@@ -43,3 +44,5 @@ __all__ = [
     "workflow",
     "workflow_ref",
 ]
+
+old_spellings.install(globals())

@@ -13,6 +13,8 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, Field, TypeAdapter, ValidationError
 
+from loom.old_spellings import respell_settings
+
 Settings = TypeVar("Settings")
 
 Pooler = Literal["session", "transaction"]
@@ -49,7 +51,7 @@ def read_settings(cls: type[Settings], environ: Mapping[str, str], prefix: str =
     missing. Any value may be in a file, see `Variables`. Raises SettingsError, which lists all invalid settings but
     never their values, as these may be secrets.
     """
-    variables = Variables(environ)
+    variables = Variables(respell_settings(environ, SettingsError))
     found = _read(cls, variables, prefix)
     faults = dict.fromkeys(variables.unreadable)
     while True:

@@ -81,11 +81,9 @@ class Context:
     def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> asyncio.Future[Any]:
         """Run a function without @loom.step as a step of this name: `await ctx.step("pack", lambda: pack(parcel))`.
 
-        A function with @loom.step is called directly: `await charge(order)`. Raises TypeError if it is passed here, or
-        if an argument can't be serialized to JSON.
+        A function with @loom.step is called directly: `await charge(order)`. Raises TypeError if an argument can't be
+        serialized to JSON.
         """
-        if isinstance(function, Step):
-            raise TypeError(f"{function.name} is a step already: call it, as in `await {function.name}(..)`")
         return self._commands.call_step(Step(function, name), args, kwargs)
 
     # Waits.

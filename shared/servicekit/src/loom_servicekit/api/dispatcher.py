@@ -14,6 +14,7 @@ from loom import tracing
 from loom.errors import LoomError
 from loom.kernel.calls import StoredBytes
 from loom.kernel.raw_json import encode
+from loom.old_spellings import respell_route
 from loom.wire.codec import BYTES_TYPE
 from loom_servicekit.access.gate import Gate, admit_call
 from loom_servicekit.api.routes import Request, Route
@@ -98,6 +99,7 @@ class ApiRequests:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http" or not scope["path"].startswith(PREFIX):
             return await self._app(scope, receive, send)
+        respell_route(scope)
         request = Request(
             method=scope["method"],
             path=scope["path"],

@@ -16,7 +16,8 @@ from starlette.types import Receive
 from loom.errors import Invalid, TooLarge
 from loom.kernel.limits import Limits
 from loom.kernel.wellformed import check_wellformed
-from loom.wire.codec import CREDENTIAL_HEADER, KEY_HEADER, read_call
+from loom.old_spellings import read_call
+from loom.wire.codec import CREDENTIAL_HEADER, KEY_HEADER
 from loom.wire.paths import Path
 from loom_servicekit.access.gate import Need
 from loom_servicekit.access.judge import Caller
