@@ -8,7 +8,7 @@ import pytest
 
 from loom.errors import StoreUnavailable
 from loom_cli.database import SCHEMAS
-from loom_servicekit.database.migrations import APPLICATION, migrate
+from loom_servicekit.database.migrations import APPLICATION, migrate, migrations_of
 from loom_servicekit.database.postgres import DatabaseHeld, hold_database, open_pool
 from loom_servicekit.database.schema_check import SchemaCheck, migrated_database
 from tests.fixtures.postgres import Postgres
@@ -23,7 +23,7 @@ async def name(postgres: Postgres) -> AsyncIterator[str]:
 
 
 async def test_a_service_is_unready_until_the_database_is_migrated(postgres: Postgres, name: str) -> None:
-    """Services only read the version. They may start before the migration, and become ready by themselves."""
+    """Services only read the checksums. They may start before the migration, and become ready by themselves."""
     async with migrated_database(postgres.database_url(name, APPLICATION), SCHEMAS) as (database, service):
         (given,) = service.background
         assert given.why_unready()
@@ -39,6 +39,11 @@ async def test_a_service_is_unready_until_the_database_is_migrated(postgres: Pos
         assert check.why_unready() == "run `loom migrate`: retention is at 0 of 1"
 
         await postgres.execute("INSERT INTO loom.migrations VALUES ('retention', 1, 'x', 'c')", name)
+        await check.wait_for_new_check()
+        assert "was applied with a different text" in str(check.why_unready())
+
+        (first, *_) = migrations_of(SCHEMAS[-1])
+        await postgres.execute(f"UPDATE loom.migrations SET checksum = '{first.checksum}' WHERE name = 'x'", name)
         await check.wait_for_new_check()
         assert check.why_unready() is None
         await check.stop()

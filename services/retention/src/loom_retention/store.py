@@ -6,6 +6,7 @@ from pydantic import TypeAdapter
 
 from loom.ids import ExecutionId, Namespace
 from loom.kernel.raw_json import encode
+from loom.old_spellings import respell_record
 from loom_retention.archive import Manifest
 from loom_retention.policy import Policies, RetentionPolicy
 from loom_retention.reports import Report
@@ -41,7 +42,7 @@ class SqlCatalogue:
 
     async def read_sweeps(self, limit: int) -> tuple[Report, ...]:
         rows = await self._tables.read("read_sweeps", limit=limit)
-        return tuple(_report.validate_json(row["report"]) for row in rows)
+        return tuple(_report.validate_json(respell_record(row["report"])) for row in rows)
 
     async def write_archive(self, manifest: Manifest) -> None:
         row = {
@@ -56,4 +57,4 @@ class SqlCatalogue:
 
     async def read_archives(self, namespace: Namespace, execution_id: ExecutionId) -> tuple[Manifest, ...]:
         rows = await self._tables.read("read_archives", namespace=namespace, execution_id=execution_id)
-        return tuple(_manifest.validate_json(row["manifest"]) for row in rows)
+        return tuple(_manifest.validate_json(respell_record(row["manifest"])) for row in rows)

@@ -65,7 +65,7 @@ async def _dev(args: Namespace, session: Session) -> Exit:
     """Serve until SIGTERM or SIGINT. After a SIGKILL, a restart on the same folder has every acknowledged write."""
     from loom_servicekit.access.gate import open_gate
     from loom_servicekit.access.settings import AccessSettings, why_closed
-    from loom_servicekit.database.sqlite import NewerFile
+    from loom_servicekit.database.sqlite import UnknownFile
     from loom_servicekit.observing.logs import log_settings, log_to_stderr
     from loom_servicekit.settings import SettingsError, read_settings
 
@@ -95,7 +95,7 @@ async def _dev(args: Namespace, session: Session) -> Exit:
             return _refuse(
                 output, Exit.FAILED, "data-held", f"{args.data} is in use by {held}: use that, or pass --data"
             )
-        except (OSError, NewerFile, Contended) as error:
+        except (OSError, UnknownFile, Contended) as error:
             return _refuse(output, Exit.FAILED, "data-unusable", f"{args.data}: {error}")
         except SettingsError as error:
             return _refuse(output, Exit.USAGE, "settings", str(error))

@@ -28,6 +28,7 @@ from loom_event_store.sql_store import SqlEventStore
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
 from loom_event_store.sqlite.writes import apply
+from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, open_file, read_features, read_migrations
 
 A = TypeVar("A")
@@ -64,7 +65,9 @@ class SqliteEventStore(SqlEventStore):
         incarnations. Pass one with a seed for reproducible runs.
         """
         migrations, features = read_migrations(__package__), read_features(__package__)
-        file = open_file(path, migrations, features=features, clock=clock, busy_ms=busy_ms)
+        file = open_file(
+            path, migrations, features=features, bridge=read_bridge(__package__), clock=clock, busy_ms=busy_ms
+        )
         return cls(file, limits=limits, rng=rng)
 
     def close(self) -> None:

@@ -9,7 +9,7 @@ from loom_cli.checks.findings import Finding, ok, skip, wrong
 from loom_cli.checks.settings import DoctorSettings
 from loom_cli.database import SCHEMAS
 from loom_servicekit.database.inspection import ROLE_SETTINGS, Inspection, inspect_database
-from loom_servicekit.database.migrations import migrations_of
+from loom_servicekit.database.migrations import migrations_of, why_different
 from loom_servicekit.settings import Pooler
 
 
@@ -45,11 +45,14 @@ def _check_pooler(inspection: Inspection, pooler: Pooler) -> Finding:
 
 def _check_schemas(inspection: Inspection) -> Iterator[Finding]:
     for schema in SCHEMAS:
-        check, needed, found = f"schema {schema.name}", len(migrations_of(schema)), inspection.versions.get(schema.name)
-        if found == needed:
+        check, needed = f"schema {schema.name}", len(migrations_of(schema))
+        found = max(inspection.record.get(schema.name, ()), default=0)
+        if reason := why_different(schema, inspection.record):
+            yield wrong(check, reason, "see docs/upgrading.md")
+        elif found == needed:
             yield ok(check, f"at migration {found}")
-        elif found is None or found < needed:
-            yield wrong(check, f"at migration {found or 0} of {needed}", "run `loom migrate`")
+        elif found < needed:
+            yield wrong(check, f"at migration {found} of {needed}", "run `loom migrate`")
         else:
             yield wrong(
                 check, f"at migration {found}, but this version only knows {needed}", "use the newer version of Loom"

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 import asyncpg
 
 from loom.errors import StoreUnavailable
-from loom_servicekit.database.migrations import SQL
+from loom_servicekit.database.migrations import SQL, Record, read_record
 from loom_servicekit.database.postgres import CONNECT_S, FAULTS
 
 ROLE_SETTINGS: Mapping[str, str] = {
@@ -24,14 +24,14 @@ ROLE_SETTINGS: Mapping[str, str] = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Inspection:
-    """`settings`: those of ROLE_SETTINGS as the role has them. `versions`: by schema, the newest migration applied.
+    """`settings`: those of ROLE_SETTINGS as the role has them. `record`: the applied migrations.
 
     `keeps_statements` is false behind a pooler that gives each transaction another server connection, on which a
     prepared statement isn't known.
     """
 
     settings: Mapping[str, str]
-    versions: Mapping[str, int]
+    record: Record
     keeps_statements: bool
 
 
@@ -44,7 +44,7 @@ async def inspect_database(url: str) -> Inspection:
             try:
                 return Inspection(
                     settings=await _read_settings(first),
-                    versions=await _read_versions(first),
+                    record=await _read_record(first),
                     keeps_statements=await _keeps_statements(first, second),
                 )
             finally:
@@ -62,10 +62,10 @@ async def _read_settings(connection: asyncpg.Connection[asyncpg.Record]) -> dict
     return {row["name"]: row["value"] for row in rows}
 
 
-async def _read_versions(connection: asyncpg.Connection[asyncpg.Record]) -> dict[str, int]:
-    """Return the versions by schema; empty before the first `loom migrate`, which grants the right to read them."""
+async def _read_record(connection: asyncpg.Connection[asyncpg.Record]) -> Record:
+    """Return the record; empty before the first `loom migrate`, which grants the right to read it."""
     try:
-        return {row["schema"]: row["number"] for row in await connection.fetch(SQL["read_versions"].text)}
+        return await read_record(connection)
     except (asyncpg.UndefinedTableError, asyncpg.InvalidSchemaNameError, asyncpg.InsufficientPrivilegeError):
         return {}
 

@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass
-from functools import partial
+from functools import cache, partial
 from importlib.resources import files
 from typing import TYPE_CHECKING, ClassVar
 
 from loom_servicekit.background.retries import poll
+from loom_servicekit.database.bridges import LEADS_TO, Bridge, read_bridge
 from loom_servicekit.database.tables import read_scripts, read_statements
 
 if TYPE_CHECKING:
     from asyncpg import Connection
+    from asyncpg.pool import PoolConnectionProxy
 
 WAIT_S = 60.0
 POLL_S = 0.1
@@ -63,7 +66,8 @@ class Schema:
     """A service's part of the database: the Postgres schema `name`, made by the SQL files of `package`.
 
     `migrations/` and `grants.sql` are required, `functions/` and `features.sql` optional. `features.sql` turns features
-    on, and runs in an empty database only. Migrations may name their tables without the schema.
+    on, and runs in an empty database only. Migrations may name their tables without the schema. The package may also
+    have a `Bridge`.
 
     `is_derived`: sweeps restore its rows from the event store, so a file needn't flush them to survive a power failure.
     """
@@ -96,6 +100,7 @@ class Migration:
         return hashlib.sha256(self.text.encode()).hexdigest()
 
 
+@cache
 def migrations_of(schema: Schema) -> tuple[Migration, ...]:
     """Return the migrations of a schema, numbered 1, 2, 3 and so on without a gap."""
     found = [
@@ -104,6 +109,35 @@ def migrations_of(schema: Schema) -> tuple[Migration, ...]:
     ]
     assert [migration.number for migration in found] == list(range(1, len(found) + 1)), f"a gap in {schema.name}"
     return tuple(found)
+
+
+Record = Mapping[str, Mapping[int, str]]
+"""The checksums of the applied migrations, by schema and number."""
+
+
+async def read_record(connection: Connection | PoolConnectionProxy) -> Record:
+    """Return the record of a database in which `loom migrate` has run."""
+    record: dict[str, dict[int, str]] = {}
+    for row in await connection.fetch(SQL["read_record"].text):
+        record.setdefault(row["schema"], {})[row["number"]] = row["checksum"]
+    return record
+
+
+def why_different(schema: Schema, record: Record) -> str | None:
+    """Return why the applied migrations aren't this version's, and what to do. Missing and newer ones don't count."""
+    applied = record.get(schema.name, {})
+    changed = [each for each in migrations_of(schema) if applied.get(each.number, each.checksum) != each.checksum]
+    if not changed:
+        return None
+    if bridge := _locate_bridge(schema, record):
+        return f"{schema.name} has the schema of {bridge.release}: stop that release's services, and run `loom migrate`"
+    return f"{schema.name}/{changed[0].name} was applied with a different text: migrations must never change"
+
+
+def _locate_bridge(schema: Schema, record: Record) -> Bridge | None:
+    """Return the bridge that the schema needs, if any."""
+    bridge = read_bridge(schema.package)
+    return bridge if bridge and bridge.checksums == list(record.get(schema.name, {}).values()) else None
 
 
 async def migrate(
@@ -147,37 +181,45 @@ async def _migrate(connection: Connection, schemas: Sequence[Schema], applicatio
     await connection.execute("SELECT set_config('lock_timeout', $1, false)", LOCK_TIMEOUT)
     await connection.execute("SELECT set_config('loom.application', coalesce($1, current_user), false)", application)
     await connection.execute(SQL["record"].text)
-    applied = await _read_record(connection)
+    record = await read_record(connection)
+    bridges = {schema: bridge for schema in schemas if (bridge := _locate_bridge(schema, record))}
+    # Neither release can use a database that is half way, so this upgrade is a single transaction.
+    async with connection.transaction() if bridges else nullcontext():
+        crossed = [await _cross(connection, schema, bridge) for schema, bridge in bridges.items()]
+        return *crossed, *await _apply_missing(connection, schemas)
+
+
+async def _cross(connection: Connection, schema: Schema, bridge: Bridge) -> str:
+    """Run the bridge, and record the migration that it stands for instead of the old ones. Return its name."""
+    await connection.execute(SQL["delete_record"].text, schema.name)
+    await _apply(connection, schema, migrations_of(schema)[LEADS_TO - 1], bridge.script)
+    return f"{schema.name}/bridge from {bridge.release}"
+
+
+async def _apply_missing(connection: Connection, schemas: Sequence[Schema]) -> tuple[str, ...]:
+    record = await read_record(connection)
+    for schema in schemas:
+        _check(schema, record)
     planned = [(schema, migration) for schema in schemas for migration in migrations_of(schema)]
-    _check(applied, planned)
-    new = [(schema, migration) for schema, migration in planned if (schema.name, migration.number) not in applied]
+    new = [(schema, migration) for schema, migration in planned if migration.number not in record.get(schema.name, {})]
     for schema, migration in new:
-        await _apply(connection, schema, migration)
-    await _finish(connection, schemas, empty=not applied)
+        await _apply(connection, schema, migration, migration.text)
+    await _finish(connection, schemas, empty=not record)
     return tuple(f"{schema.name}/{migration.name}" for schema, migration in new)
 
 
-async def _read_record(connection: Connection) -> dict[tuple[str, int], str]:
-    return {(row["schema"], row["number"]): row["checksum"] for row in await connection.fetch(SQL["read_record"].text)}
+def _check(schema: Schema, record: Record) -> None:
+    if reason := why_different(schema, record):
+        raise FileChanged(reason)
+    if unknown := [number for number in record.get(schema.name, {}) if number > len(migrations_of(schema))]:
+        raise NewerDatabase(f"{schema.name} has migration {unknown[0]}, which this version doesn't know: upgrade Loom")
 
 
-def _check(applied: dict[tuple[str, int], str], planned: Sequence[tuple[Schema, Migration]]) -> None:
-    known = {(schema.name, migration.number): migration for schema, migration in planned}
-    ours = {schema.name for schema, _ in planned}
-    for key, checksum in applied.items():
-        if key[0] in ours and key not in known:
-            raise NewerDatabase(f"{key[0]} has migration {key[1]}, which this version doesn't know: upgrade Loom")
-        if key in known and known[key].checksum != checksum:
-            raise FileChanged(
-                f"{key[0]}/{known[key].name} was applied with a different text: migrations must never change"
-            )
-
-
-async def _apply(connection: Connection, schema: Schema, migration: Migration) -> None:
+async def _apply(connection: Connection, schema: Schema, migration: Migration, script: str) -> None:
     async with connection.transaction():
         await connection.execute(f"CREATE SCHEMA IF NOT EXISTS {schema.name}")
         await connection.execute("SELECT set_config('search_path', $1, true)", schema.name)
-        await connection.execute(migration.text)
+        await connection.execute(script)
         record = (schema.name, migration.number, migration.name, migration.checksum)
         await connection.execute(SQL["write_record"].text, *record)
 

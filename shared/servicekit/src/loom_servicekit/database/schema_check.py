@@ -8,8 +8,8 @@ from contextlib import asynccontextmanager
 from loom import metrics
 from loom.errors import StoreUnavailable
 from loom_servicekit.background.loops import Loop
-from loom_servicekit.database.migrations import SQL, Schema, migrations_of
-from loom_servicekit.database.postgres import Connection, Database, open_pool
+from loom_servicekit.database.migrations import Schema, migrations_of, read_record, why_different
+from loom_servicekit.database.postgres import Database, open_pool
 from loom_servicekit.service import Service
 from loom_servicekit.settings import Pooler
 
@@ -30,10 +30,14 @@ async def migrated_database(
 
 
 class SchemaCheck:
-    """A background that is unready until the database has all migrations of this version. It may have newer ones."""
+    """A background that is unready until the database has the checksums of all migrations of this version.
+
+    The database may have newer migrations, too.
+    """
 
     def __init__(self, database: Database, schemas: Sequence[Schema], *, every_ms: int = EVERY_MS) -> None:
         self._database = database
+        self._schemas = schemas
         self._needed = {schema.name: len(migrations_of(schema)) for schema in schemas}
         self._problem: str | None = "not checked yet"
         self._loop = Loop("schema", self._check, every_ms=every_ms)
@@ -57,10 +61,11 @@ class SchemaCheck:
 
     async def _check(self) -> int | None:
         try:
-            found = await self._database.run(self._read_versions)
+            record = await self._database.run(read_record)
         except StoreUnavailable as error:
             self._problem = self._problem and str(error)
             raise
+        found = {name: max(checksums) for name, checksums in record.items()}
         behind = [
             f"{name} is at {found.get(name, 0)} of {n}" for name, n in self._needed.items() if found.get(name, 0) < n
         ]
@@ -69,10 +74,9 @@ class SchemaCheck:
             metrics.SCHEMA_REQUIRED.set(needed, schema=name)
             for state, count in self._database.count_connections().items():
                 metrics.DB_CONNECTIONS.set(count, schema=name, state=state)
-        if self._problem and not behind:
+        different = "; ".join(reason for schema in self._schemas if (reason := why_different(schema, record)))
+        problem = different or (f"run `loom migrate`: {', '.join(behind)}" if behind else None)
+        if self._problem and not problem:
             await self._database.renew()  # older connections don't have the role's new settings
-        self._problem = f"run `loom migrate`: {', '.join(behind)}" if behind else None
+        self._problem = problem
         return None
-
-    async def _read_versions(self, connection: Connection) -> dict[str, int]:
-        return {row["schema"]: row["number"] for row in await connection.fetch(SQL["read_versions"].text)}

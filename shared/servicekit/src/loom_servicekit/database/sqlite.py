@@ -13,8 +13,9 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
+from functools import cache
 from importlib.resources import files
 from pathlib import Path
 from queue import SimpleQueue
@@ -25,11 +26,13 @@ from tenacity import Retrying, retry_if_exception, stop_after_delay, wait_random
 from loom.clock import Clock, SystemClock
 from loom.errors import Busy, StoreUnavailable
 from loom.ids import Instant
+from loom_servicekit.database.bridges import LEADS_TO, Bridge
 from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_scripts
 
 BUSY_MS = 5_000
 BOOTSTRAP_MS = 5_000
 READERS = 2
+APPLICATION_ID = 0x4C6F6F6D  # "Loom"; marks the files that this version or a later one has migrated
 GROUP_MAX = 64  # writes of one transaction; with more, the first one would wait long for the others
 
 _T = TypeVar("_T")
@@ -51,8 +54,18 @@ CREATE TABLE IF NOT EXISTS clock (only INTEGER PRIMARY KEY CHECK (only = 1), see
 INSERT OR IGNORE INTO clock (only, seen_at) VALUES (1, 0);
 """
 
+_COLUMNS = """
+SELECT tables.name, group_concat(columns.name, ' ')
+  FROM sqlite_master AS tables, pragma_table_info(tables.name) AS columns
+ WHERE tables.type = 'table' AND tables.name NOT GLOB 'sqlite_*' GROUP BY tables.name
+"""
 
-class NewerFile(Exception):
+
+class UnknownFile(Exception):
+    """The file has a schema that this version of Loom can neither use nor upgrade."""
+
+
+class NewerFile(UnknownFile):
     """The file was written by a newer version of Loom, whose rules this one doesn't know."""
 
 
@@ -61,19 +74,21 @@ def open_file(
     migrations: Sequence[str],
     *,
     features: str = "",
+    bridge: Bridge | None = None,
     clock: Clock | None = None,
     busy_ms: int = BUSY_MS,
     readers: int = READERS,
 ) -> SqliteFile:
     """Open or create the file. Any number of processes may do so at the same time (I55).
 
-    Its version is the number of `migrations` that it has had; the rest are run in one transaction. `features` is a
-    script for new files only: it turns on features that an upgrade leaves off. `busy_ms` limits later waits for a lock.
+    Its version is the number of `migrations` that it has had; the rest are run in one transaction, after the `bridge`
+    if the file has that old schema. `features` is a script for new files only: it turns on features that an upgrade
+    leaves off. `busy_ms` limits later waits for a lock.
 
     Blocks for at most BOOTSTRAP_MS, then raises Busy. Raises NewerFile if the file has had more migrations than there
-    are.
+    are, and UnknownFile if its columns aren't those of its version.
     """
-    writer = _retry_while_busy(lambda: _bootstrap(path, migrations, features))
+    writer = _retry_while_busy(lambda: _bootstrap(path, tuple(migrations), features, bridge))
     pool = [_retry_while_busy(lambda: _connect(path)) for _ in range(readers)]
     seen_at = _retry_while_busy(lambda: _read_seen_at(writer))
     return SqliteFile(writer, pool, FileClock(clock or SystemClock(), seen_at), busy_ms, FileIdentity(path))
@@ -431,12 +446,19 @@ def _retry_while_busy(attempt: Callable[[], _T]) -> _T:
         raise Busy(f"the SQLite file can't be opened: other processes have locked it for {BOOTSTRAP_MS} ms") from error
 
 
-def _bootstrap(path: Path | str, migrations: Sequence[str], features: str) -> sqlite3.Connection:
+def _bootstrap(
+    path: Path | str, migrations: tuple[str, ...], features: str, bridge: Bridge | None
+) -> sqlite3.Connection:
     connection = _connect(path)
     try:
-        if _version(connection) != len(migrations):
-            connection.execute("BEGIN IMMEDIATE")
-            _migrate(connection, migrations, features)
+        connection.execute("BEGIN")  # version and columns must be those of one moment
+        is_current = not _list_missing(connection, migrations, features, bridge)
+        connection.execute("COMMIT")
+        if not is_current:
+            connection.execute("BEGIN IMMEDIATE")  # then look again, because another process may have migrated
+            _run_scripts(connection, (_CLOCK_SCHEMA, *_list_missing(connection, migrations, features, bridge)))
+            connection.execute(f"PRAGMA user_version = {len(migrations)}")
+            connection.execute(f"PRAGMA application_id = {APPLICATION_ID}")
             connection.execute("COMMIT")
         return connection
     except BaseException:
@@ -444,20 +466,55 @@ def _bootstrap(path: Path | str, migrations: Sequence[str], features: str) -> sq
         raise
 
 
-def _migrate(connection: sqlite3.Connection, migrations: Sequence[str], features: str) -> None:
-    """Run the missing migrations. Read the version under the lock, because another process may have run some."""
-    found, known = _version(connection), len(migrations)
-    if found > known:
-        raise NewerFile(f"the file has version {found}, this program only knows {known}: upgrade Loom")
-    for script in (_CLOCK_SCHEMA, *migrations[found:], "" if found else features):
+def _list_missing(
+    connection: sqlite3.Connection, migrations: tuple[str, ...], features: str, bridge: Bridge | None
+) -> tuple[str, ...]:
+    """Return the scripts that the file still needs. Raises UnknownFile or NewerFile if none can help."""
+    found, columns = _read_pragma(connection, "user_version"), _read_columns(connection)
+    # A later version may reach the bridge's number with the same columns, for example by adding an index.
+    is_marked = _read_pragma(connection, "application_id") == APPLICATION_ID
+    if bridge and not is_marked and found == bridge.user_version and not _why_different(columns, bridge.columns):
+        return bridge.script, *migrations[LEADS_TO:]
+    if found > len(migrations):
+        raise NewerFile(f"the file has version {found}, this program only knows {len(migrations)}: upgrade Loom")
+    if reason := _why_different(columns, _list_columns_after(migrations[:found])):
+        raise UnknownFile(
+            f"the file has version {found}, but not its schema ({reason}): use the program that wrote the file"
+        )
+    return migrations[found:] if found else (*migrations, features)
+
+
+def _why_different(found: Mapping[str, str], expected: Mapping[str, str]) -> str | None:
+    """Name a table without the expected columns. Further tables don't count, because backup tools add their own."""
+    for table, columns in expected.items():
+        if table not in found:
+            return f"the table {table} is missing"
+        if differing := set(columns.split()) ^ set(found[table].split()):
+            return f"the table {table} differs in the columns {', '.join(sorted(differing))}"
+    return None
+
+
+@cache
+def _list_columns_after(migrations: tuple[str, ...]) -> Mapping[str, str]:
+    with closing(sqlite3.connect(":memory:")) as connection:
+        _run_scripts(connection, migrations)
+        return _read_columns(connection)
+
+
+def _read_columns(connection: sqlite3.Connection) -> dict[str, str]:
+    """Return the names of the columns by table, separated by spaces."""
+    return dict(connection.execute(_COLUMNS).fetchall())
+
+
+def _read_pragma(connection: sqlite3.Connection, name: str) -> int:
+    (number,) = connection.execute(f"PRAGMA {name}").fetchone()
+    return int(number)
+
+
+def _run_scripts(connection: sqlite3.Connection, scripts: Sequence[str]) -> None:
+    for script in scripts:
         for statement in _statements(script):
             connection.execute(statement)
-    connection.execute(f"PRAGMA user_version = {known}")
-
-
-def _version(connection: sqlite3.Connection) -> int:
-    (version,) = connection.execute("PRAGMA user_version").fetchone()
-    return int(version)
 
 
 def _statements(script: str) -> Iterator[str]:

@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager, closing
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
+from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.migrations import Schema
 from loom_servicekit.database.sqlite import SqliteFile, SqliteTables, open_file, read_features, read_migrations
 from loom_servicekit.database.tables import Tables, read_statements
@@ -43,7 +44,8 @@ async def open_storage(
         settings.data.mkdir(parents=True, exist_ok=True)
         path = settings.data / f"{schema.name.replace('_', '-')}.db"
         package = sqlite or schema.package
-        with closing(open_file(path, read_migrations(package), features=read_features(package))) as file:
+        file = open_file(path, read_migrations(package), features=read_features(package), bridge=read_bridge(package))
+        with closing(file):
             yield file, ()
         return
     from loom_servicekit.database.schema_check import migrated_database

@@ -22,8 +22,8 @@ CREATE TABLE IF NOT EXISTS loom.migrations (
 -- name: read_record
 SELECT schema, number, name, checksum FROM loom.migrations ORDER BY schema, number;
 
--- name: read_versions
-SELECT schema, max(number) AS number FROM loom.migrations GROUP BY schema;
+-- name: delete_record
+DELETE FROM loom.migrations WHERE schema = :schema;
 
 -- name: write_record
 INSERT INTO loom.migrations (schema, number, name, checksum) VALUES (:schema, :number, :name, :checksum);
