@@ -4,7 +4,7 @@ from tests.fixtures.paths import ROOT
 from tests.repo.tree import read_texts
 
 TARGET = re.compile(r"^([a-z][a-z0-9-]*):(?!=)(.*)$", re.MULTILINE)
-TARGET_AT_START = re.compile(r"^(?:\| `make )?([a-z][a-z0-9-]*)[:` ]")
+TARGET_AT_START = re.compile(r"^([a-z][a-z0-9-]*):")
 RECIPE = re.compile(r"^([a-z][a-z0-9-]*):(?!=).*\n((?:\t.*\n)+)", re.MULTILINE)
 MENTION = re.compile(r"`make ([a-z][a-z0-9 -]*[a-z])\b")
 
@@ -56,6 +56,7 @@ def list_targets_ignoring_arguments(document: str, makefile: str) -> list[str]:
     """Return the targets that are documented with ARGS, one per line, and whose recipe doesn't use them."""
     documented = {name for line in document.splitlines() if "ARGS=" in line for name in TARGET_AT_START.findall(line)}
     recipes = dict(RECIPE.findall(makefile))
+    documented |= set(re.findall(r"`make ([a-z][a-z0-9-]*) ARGS=", document))
     return sorted(name for name in documented if not re.search(r"\$\((ARGS|call pytest)\b", recipes[name]))
 
 

@@ -12,6 +12,7 @@ from typing import Any
 import asyncpg
 import pytest
 
+from loom.clock import ManualClock
 from loom.errors import LoomError
 from loom_conformance import Subject
 from loom_conformance.checks import Broken
@@ -112,7 +113,8 @@ async def test_a_stalled_write_on_sqlite_never_meets_a_successor(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, surface: str
 ) -> None:
     """I23: a file has one writer at a time, from its check to its change."""
-    first, second = [SqliteEventStore.open(tmp_path / "gap.db") for _ in range(2)]
+    clock = ManualClock()
+    first, second = [SqliteEventStore.open(tmp_path / "gap.db", clock=clock) for _ in range(2)]
     try:
         execution = await own(first, surface)
         was = execution.held_credential
@@ -128,7 +130,7 @@ async def test_a_stalled_write_on_sqlite_never_meets_a_successor(
         monkeypatch.setattr(sqlite_store, "apply", stall)
         late = asyncio.ensure_future(WRITES[surface][0](execution, was))
         await begun.wait()
-        await asyncio.sleep(1.1 * OWNED_MS / 1000)
+        clock.advance(OWNED_MS + 1)
         successor = asyncio.ensure_future(second.ask(execution.claim_call(LEASE_MS, token=was.token)))
         await asyncio.sleep(0.05)
         go_on.set()

@@ -36,7 +36,7 @@ async def run_worker(*workflows: Any) -> AsyncIterator[loom.Client]:
     service = build_service(EventStoreSettings(dev=True), store=LongLeases(), bus=InProcessBus())
     with serve_app(create_app([service])) as url:
         async with loom.Client(url) as client, asyncio.timeout(30):
-            worker = loom.Worker(url, workflows, ttl_ms=HOUR_MS, poll_wait_ms=100)
+            worker = loom.Worker(url, workflows, ttl_ms=HOUR_MS, poll_wait_ms=100, drain_ms=100)
             running = asyncio.create_task(worker.run())
             try:
                 yield client
