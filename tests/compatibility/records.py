@@ -1,0 +1,17 @@
+"""The records of releases, which `make record-release` writes. Each is a folder named by a date and a commit.
+
+A record has the release's public surface, and the data of a scene as the release left it when it was killed.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+FOLDER = Path(__file__).with_name("releases")
+RECORDS = sorted(path for path in FOLDER.iterdir() if path.is_dir())
+"""Oldest first."""
+
+
+def commit_of(record: Path) -> str:
+    """Return the commit of a record."""
+    return record.name.rpartition("-")[2]

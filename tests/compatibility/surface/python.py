@@ -1,0 +1,203 @@
+"""The public surface in Python: names, their members, and parameters."""
+
+from __future__ import annotations
+
+import dataclasses
+import dis
+import inspect
+import sys
+import typing
+from collections.abc import Callable, Iterable, Iterator
+from enum import Enum
+from importlib import import_module
+from importlib.util import find_spec
+from pathlib import Path
+from types import ModuleType, UnionType
+from typing import Any, Literal
+
+from tests.compatibility.surface.facts import Facts, Traits
+
+EXPORTING = ("loom", "loom.testing", "loom_conformance", "loom_conformance.soak")
+"""Packages whose `__all__` is public."""
+
+NAMED = {
+    "loom.agents.openai": ("LoomModelProvider",),
+    "loom.agents.pydantic_ai": ("LoomDurability", "read_text"),
+    "loom.clock": ("ManualClock",),
+    "loom.stores.event_store": ("EventStore",),
+    "loom.stores.memory": ("MemoryEventStore",),
+    "loom.testing.fixtures": ("local_loom",),
+    "loom_conformance.pytest_plugin": ("assert_passes", "each_case"),
+}
+"""Other names that the manual uses."""
+
+RETURNED = (
+    "CancelRequested", "Cause", "Checkpoint", "Ended", "Execution", "ExecutionRef", "Head", "LogEvent", "Outcome",
+    "Reason", "Resumed", "Sent", "StartOptions", "Status", "Step", "StepUpdate", "ThisStep", "Why", "Workflow",
+    "WorkflowRef",
+)  # fmt: skip
+"""Classes that programs get from public calls. Nobody imports them, so they may move to any module of `loom`."""
+
+NOT_CONSTRUCTED = {"ChildHandle", "Context", *RETURNED}
+
+INTERNAL = {
+    "Checkpoint": {"ref", "used"},
+    "Context": {"add_outcome", "advance_time", "arrivals_of", "board", "forget_children", "own_keys"},
+    "Head": {"JSON_PROPERTIES", "delay_ms", "grant_hash", "lease_ms", "parent_head", "row_id"},
+    "LoomDurability": {
+        "durable_sleep", "engine_spec", "get_default_conversation_id", "get_default_run_id",
+        "get_durable_operation_backend", "get_run_clock", "get_wrapper_model", "handle_deferred_tool_calls",
+        "in_durable_context", "wrap_run",
+    },
+    "MemoryEventStore": {"commit", "rows", "tx"},
+    "ThisStep": {"end", "finish_reports", "has_traces"},
+    "WorkflowRef": {"chosen", "encode_input", "is_exact", "read_options"},
+}  # fmt: skip
+"""Members without an underscore that only Loom itself or an agent framework uses."""
+
+SPECIAL = {"__aenter__", "__aexit__", "__await__", "__call__", "__iter__"}
+
+
+def read_python() -> Facts:
+    """Yield the facts of all public names."""
+    for name in EXPORTING:
+        module = import_module(name)
+        yield from read_names(module, module.__all__)
+    for name, names in NAMED.items():
+        yield from read_names(_import_without_framework(name), names)
+    errors, calls = import_module("loom.errors"), import_module("loom.kernel.calls")
+    yield from read_names(errors, _list_subclasses(errors, BaseException))
+    yield from ((f"{calls.__name__}.{name}", {}) for name in _list_subclasses(calls, calls.Call))
+    for cls in _find_returned():
+        yield from read_class(cls.__name__, cls)
+
+
+def _list_subclasses(module: ModuleType, base: type) -> list[str]:
+    classes = inspect.getmembers(module, inspect.isclass)
+    return [name for name, cls in classes if issubclass(cls, base) and not name.startswith("_")]
+
+
+def _find_returned() -> Iterator[type]:
+    for name, module in list(sys.modules.items()):
+        if name.startswith("loom."):
+            found = (vars(module).get(returned) for returned in RETURNED)
+            yield from (cls for cls in found if inspect.isclass(cls) and cls.__module__ == name)
+
+
+def _import_without_framework(name: str) -> ModuleType:
+    """Import a module. Only `make agents` installs OpenAI's SDK, so empty classes may have to stand for its own."""
+    if name != "loom.agents.openai" or find_spec("agents"):
+        return import_module(name)
+    sys.modules["agents"] = framework = ModuleType("agents")
+    for cls in ("Model", "ModelProvider", "ModelResponse", "ModelSettings", "MultiProvider"):
+        setattr(framework, cls, dataclasses.make_dataclass(cls, ()))
+    try:
+        return import_module(name)
+    finally:
+        del sys.modules["agents"]
+        sys.modules.pop(name, None)
+
+
+def read_names(module: ModuleType, names: Iterable[str]) -> Facts:
+    """Yield the facts of those names that the module has."""
+    for name in names:
+        value, path = getattr(module, name, None), f"{module.__name__}.{name}"
+        if inspect.isclass(value):
+            yield from read_class(path, value)
+        elif inspect.isfunction(value):
+            yield from _read_function(path, value)
+        elif value is not None:
+            yield path, {}
+
+
+def read_class(path: str, cls: type) -> Facts:
+    """Yield the facts of a class and its members. `except` clauses depend on the bases of errors."""
+    bases = cls.__mro__[1:-1] if issubclass(cls, BaseException) else ()
+    yield path, {"is": "class", "has": [base.__name__ for base in bases if not base.__name__.startswith("_")]}
+    if issubclass(cls, Enum):
+        yield from ((f"{path} > {member.name}", {"is": member.value}) for member in cls)
+    elif typing.is_typeddict(cls):
+        for name, hint in typing.get_type_hints(cls).items():
+            yield f"{path} > {name}", {"required": name in cls.__required_keys__, **_read_hint(hint)}
+    else:
+        yield from _read_members(path, cls)
+
+
+def _read_members(path: str, cls: type) -> Facts:
+    own = [base for base in cls.__mro__ if base.__module__.startswith("loom")]
+    is_protocol = typing.Protocol in cls.__bases__  # programs implement it, so each of its methods is required
+    if not is_protocol and cls.__name__ not in NOT_CONSTRUCTED and any("__init__" in vars(base) for base in own):
+        yield from _read_function(f"{path} > __init__", cls.__init__, is_method=True)
+    internal = {name for base in own for name in INTERNAL.get(base.__name__, ())}
+    for name in {name for base in own for name in _list_attributes(base)} - internal:
+        member = inspect.getattr_static(cls, name, None)
+        if name.startswith("_") and name not in SPECIAL:
+            continue
+        if inspect.isfunction(member):
+            yield from _read_function(f"{path} > {name}", member, is_method=True, required=is_protocol)
+        elif issubclass(cls, BaseException) and name in ("code", "status", "retryable"):
+            yield f"{path} > {name}", {"is": member}
+        else:
+            yield f"{path} > {name}", {}
+
+
+def _list_attributes(cls: type) -> Iterator[str]:
+    """Yield the names that the class defines or annotates, and those that its constructor assigns."""
+    yield from vars(cls)
+    yield from inspect.get_annotations(cls)
+    if "__init__" in vars(cls):
+        steps = dis.get_instructions(inspect.unwrap(cls.__init__))
+        yield from (step.argval for step in steps if step.opname == "STORE_ATTR")
+
+
+def _read_function(
+    path: str, function: Callable[..., Any], *, is_method: bool = False, required: bool = False
+) -> Facts:
+    function = inspect.unwrap(function)
+    is_async, yields = inspect.iscoroutinefunction(function), inspect.isasyncgenfunction(function)
+    yield path, {"is": "async def" if is_async else "async generator" if yields else "def", "required": required}
+    for position, parameter in enumerate(list(inspect.signature(function).parameters.values())[is_method:]):
+        name, traits = _read_parameter(parameter, position)
+        yield f"{path} > {name}", traits | _read_hint(_resolve(parameter.annotation, function))
+
+
+def _read_parameter(parameter: inspect.Parameter, position: int) -> tuple[str, Traits]:
+    """Return a name and traits. Callers can't see the names of positional-only and variadic parameters."""
+    default = {"required": True} if parameter.default is parameter.empty else {"default": plain(parameter.default)}
+    return {
+        parameter.POSITIONAL_ONLY: (f"#{position}", default),
+        parameter.POSITIONAL_OR_KEYWORD: (parameter.name, {"has": ["keyword", f"position {position}"], **default}),
+        parameter.KEYWORD_ONLY: (parameter.name, {"has": ["keyword"], **default}),
+        parameter.VAR_POSITIONAL: ("*", {"is": f"position {position}"}),
+        parameter.VAR_KEYWORD: ("**", {}),
+    }[parameter.kind]
+
+
+def _resolve(annotation: Any, function: Callable[..., Any]) -> Any:
+    try:
+        return eval(annotation, function.__globals__) if isinstance(annotation, str) else annotation
+    except NameError:  # the name is only imported for type checkers
+        return Any
+
+
+def _read_hint(hint: Any) -> Traits:
+    """Return the choices of a hint with literals. The other types in its union are choices, too, by their names."""
+    members = typing.get_args(hint) if typing.get_origin(hint) in (typing.Union, UnionType) else (hint,)
+    literals = [member for member in members if typing.get_origin(member) is Literal]
+    others = [f"any {getattr(member, '__name__', member)}" for member in members if member not in literals]
+    values = [plain(value) for literal in literals for value in typing.get_args(literal)]
+    return {"choices": values + others} if values else {}
+
+
+def plain(value: Any) -> Any:
+    """Return a default as JSON. Other objects are only known by their class."""
+    match value:
+        case Enum():
+            return value.value
+        case None | bool() | int() | float() | str():
+            return value
+        case Path():
+            return str(value)
+        case tuple() | list():
+            return [plain(item) for item in value]
+    return f"a {type(value).__name__}"
