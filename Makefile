@@ -67,10 +67,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-brokers test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-brokers test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger schedules soak storm test test-dumps test-system test-versions up upgrade \
+bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -224,7 +224,11 @@ soak: $(STAMP) ## Let processes compete for an execution on every store, and che
 fuzz: $(STAMP) ## Send random requests to all services for ten minutes; ARGS="--minutes 1" is shorter
 	@$(BIN)/python -m tools.drills.fuzz $(ARGS)
 
-upgrade: $(STAMP) ## Upgrade from an earlier version under load, and check that nothing fails or is lost
+record-release: $(STAMP) ## Record the public surface and the data of a release, for tests of compatibility; ARGS=TAG
+	@$(call install,command -v faketime >/dev/null || echo faketime)
+	@$(BIN)/python -m tools.generate.release $(ARGS)
+
+upgrade: $(STAMP) ## Upgrade from the last release, on SQLite and under load on Postgres, and check that nothing is lost
 	$(KAFKA)
 	@$(BIN)/python -m tools.drills.upgrade
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tools.drills.upgrade.releases import NoRelease, find_commit
+from tools.drills.upgrade.releases import NoRelease, extract_release
 
 
-def test_a_missing_loom_release_is_reported_with_the_command_that_fetches_it() -> None:
+def test_a_missing_loom_release_is_reported_with_the_command_that_fetches_it(tmp_path) -> None:
     """Otherwise the upgrade would compare nothing."""
     with pytest.raises(NoRelease, match="git fetch --unshallow"):
-        find_commit("no/such/file")
+        extract_release("no-such-release", tmp_path)

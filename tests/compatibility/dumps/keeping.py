@@ -60,10 +60,11 @@ async def dump_postgres(server: Postgres) -> str:
         for statement in UNREACHED:
             await server.execute(statement.format(at="event_store.", false="false"), database.name)
         await finish_restore(database.owner, "dumped")
-        return _pg_dump(server, database.name)
+        return pg_dump(server, database.name)
 
 
-def _pg_dump(server: Postgres, database: str) -> str:
+def pg_dump(server: Postgres, database: str) -> str:
+    """Return the database as SQL without owners and privileges, which `restore_postgres` can read."""
     parts = urlsplit(server.url)
     where = ["-h", str(parts.hostname), "-p", str(parts.port or 5432), "-U", str(parts.username), database]
     options = ["--no-owner", "--no-privileges", "--inserts", "--rows-per-insert=100"]

@@ -1,4 +1,4 @@
-"""`make upgrade`: a rolling upgrade from an earlier version to this one, under load."""
+"""`make upgrade`: upgrade from the newest recorded release to today's version, on SQLite and on Postgres."""
 
 from __future__ import annotations
 
@@ -8,7 +8,10 @@ import tempfile
 import time
 from pathlib import Path
 
+from tests.compatibility.records import RECORDS, commit_of
+from tests.compatibility.scene.finishing import ENDS
 from tools.drills.upgrade.course import upgrade
+from tools.drills.upgrade.folder import upgrade_folder
 from tools.drills.upgrade.releases import NoRelease, extract_release
 
 SHOWN = 10
@@ -21,19 +24,27 @@ def say(text: str) -> None:
 
 
 def main() -> int:
-    """Return 0 if nothing failed or was lost and the negative control worked, 2 without the earlier version."""
+    """Return 0 if nothing failed or was lost and the negative controls worked, 2 without the release."""
     folder = Path(tempfile.mkdtemp(prefix="loom-upgrade-"))
     try:
-        release = extract_release(folder / "release")
+        release = extract_release(commit_of(RECORDS[-1]), folder / "release")
     except NoRelease as why:
         print(why, file=sys.stderr)
         return 2
-    findings = upgrade(release, folder, say)
-    for line in (*findings.failed[:SHOWN], *findings.lost[:SHOWN]):
-        print(f"  {line}")
-    print(f"negative control: the wrong API path was {'detected' if findings.noticed else 'NOT DETECTED'}")
-    print(findings)
-    if findings.holds:
+    print(f"Upgrading from {release.name}. A scene has executions in {len(ENDS)} states. The logs are in {folder}")
+    for store in ("sqlite", "postgres"):
+        (folder / store).mkdir()
+
+    faults = upgrade_folder(release, folder / "sqlite", say)
+    print(*(f"  {line}" for line in faults[:SHOWN]), f"SQLite: failed {len(faults)}", sep="\n")
+
+    findings = upgrade(release, folder / "postgres", say)
+    for control, is_noticed in findings.controls.items():
+        print(f"negative control: {control} was {'detected' if is_noticed else 'NOT DETECTED'}")
+    shown = (*findings.failed[:SHOWN], *findings.lost[:SHOWN])
+    print(*(f"  {line}" for line in shown), f"Postgres: {findings}", sep="\n")
+
+    if findings.holds and not faults:
         shutil.rmtree(folder)
         return 0
     print(f"The upgrade failed a check; the logs are in {folder}")

@@ -1,14 +1,20 @@
-"""One rolling upgrade under load. Workers and services of each version use the event store of the other one."""
+"""A rolling upgrade on Postgres, under load. Workers and services of each version use the other one's event store.
+
+The release stages a scene three times: before the migration, after it, and on today's event store.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
 from random import Random
 
+from tests.compatibility.scene.comparing import compare
+from tests.compatibility.scene.finishing import finish
+from tests.compatibility.scene.place import SETTINGS, Place
 from tests.fixtures.replicas import ROLES, Process
 from tests.fixtures.stack import Stack, migrate, running_stack
 from tools.drills.storm.checker import Violation, check
@@ -18,7 +24,7 @@ from tools.drills.storm.history import Operation, read_histories
 from tools.drills.storm.load import Load
 from tools.drills.storm.replicas import WorkerReplica
 from tools.drills.storm.workflows import parent
-from tools.drills.upgrade.releases import Release
+from tools.drills.upgrade.releases import SOON_S, Release
 
 LEASE_MS = 120_000  # long enough that there are no takeovers, even on a slow machine
 EVERY_S = 1.0
@@ -29,6 +35,10 @@ WRITES = 50
 """Minimum of writes that each version must make to the other version's event store."""
 CLAIMS = '_N + "/claims"'
 """The path for claims, as the table of paths spells it."""
+START = "start_v2"
+"""The SQL function that the release's event store calls to start an execution."""
+COMPARED_S = 120
+"""The first scene must stand still for this long, until it has been compared after the migration."""
 PHASE_S = 300.0
 """The longest that a phase may take."""
 LOOK_S = 0.5
@@ -43,20 +53,20 @@ TOO_LATE = frozenset({"illegal-transition", "stale"})
 class Findings:
     """The result of an upgrade.
 
-    `old`: writes of the earlier worker that this version's event store acknowledged; `new`: the reverse. `failed`:
-    refusals, unfinished parents, and errors in logs. `lost`: differences between acknowledged writes and the store.
-    `noticed`: an earlier worker with another API path did fail.
+    `old`: writes of the release's worker that today's event store acknowledged; `new`: the reverse. `failed`:
+    refusals, unfinished parents, faults of the scenes, and errors in logs. `lost`: differences between acknowledged
+    writes and the store. `controls`: for each break that was made on purpose, whether it was noticed.
     """
 
     old: int
     new: int
     failed: tuple[str, ...]
     lost: tuple[Violation, ...]
-    noticed: bool
+    controls: Mapping[str, bool]
 
     @property
     def holds(self) -> bool:
-        return bool(self.old and self.new) and not self.failed and not self.lost and self.noticed
+        return bool(self.old and self.new) and not self.failed and not self.lost and all(self.controls.values())
 
     def __str__(self) -> str:
         crossed = f"writes to the other version: old {self.old} · new {self.new}"
@@ -65,7 +75,7 @@ class Findings:
 
 def upgrade(release: Release, folder: Path, say: Callable[[str], None]) -> Findings:
     """Run the course on a stack of its own, whose logs and histories are in `folder`."""
-    environ = {"PYTHONPATH": release.python_path, "LOOM_LOG": "text"}
+    environ = SETTINGS | {"PYTHONPATH": release.python_path, "LOOM_LOG": "text", "LOOM_ARCHIVE": f"{folder}/archive"}
     with running_stack(replicas=2, environ=environ, folder=folder, start=False) as stack:
         course = Upgrade(stack, release, say)
         try:
@@ -74,9 +84,16 @@ def upgrade(release: Release, folder: Path, say: Callable[[str], None]) -> Findi
             course.kill_workers()
 
 
+class ReleasedWorker(WorkerReplica):
+    """The storm's worker as the release has it."""
+
+    def run(self, words: Sequence[str], environ: Mapping[str, str]) -> None:
+        super().run(["-P", *words], environ)  # without -P, Python finds today's tools in the current folder first
+
+
 class Upgrade:
-    """The upgrade of a stack that is not started yet. The first replica of each service runs the earlier release, the
-    second one this version.
+    """The upgrade of a stack that is not started yet. The first replica of each service runs the release, the second
+    one today's version.
     """
 
     def __init__(self, stack: Stack, release: Release, say: Callable[[str], None]) -> None:
@@ -88,15 +105,16 @@ class Upgrade:
         self._gauges = Gauges(stack)
         self._load = Load(stack.url, self._gauges, self._histories / "client.jsonl", Random(7), in_flight_max=IN_FLIGHT)
         self._over = asyncio.Event()
-        self._old = self._worker("old", python_path=release.python_path, module="storm.worker")
-        self._new = self._worker("new")
+        self._old = self._worker("old", ReleasedWorker, **release.storm_worker)
+        self._new = self._worker("new", WorkerReplica)
+        self._faults: list[str] = []  # of the scenes
         self._crossed = {"old": range(0), "new": range(0)}  # when the event store was of the other version
         for replica in stack.replicas.values():
             if replica.name.endswith("-2"):
                 replica.environ = {name: value for name, value in replica.environ.items() if name != "PYTHONPATH"}
 
-    def _worker(self, name: str, **program: str) -> WorkerReplica:
-        return WorkerReplica(
+    def _worker(self, name: str, kind: type[WorkerReplica], **program: str) -> WorkerReplica:
+        return kind(
             name=name,
             log=self._stack.folder / f"worker-{name}.log",
             histories=self._histories,
@@ -106,7 +124,7 @@ class Upgrade:
         )
 
     async def run(self) -> Findings:
-        """Upgrade under load, compare acknowledged writes with the store, then break the API."""
+        """Upgrade under load, compare acknowledged writes with the store, then make breaks on purpose."""
         await self._finish_all()
         await asyncio.to_thread(self.kill_workers)
         operations, tables = read_histories(self._histories.glob("*.jsonl")), await self._gauges.read_tables()
@@ -117,15 +135,31 @@ class Upgrade:
             failed=(
                 *(f"{one.client}: {one.method} was refused as {one.reason}" for one in operations if is_refused(one)),
                 *(f"{id} did not finish" for id in sorted(parents - list_finished(tables))),
+                *self._faults,
                 *list_faults(self._stack.folder),
             ),
             lost=tuple(await asyncio.to_thread(check, operations, tables)),
-            noticed=await self._is_noticed(),
+            controls={
+                "a missing SQL function": await self._is_missing_function_noticed(),
+                "a missing route": await self._is_missing_route_noticed(),
+            },
         )
 
-    async def _is_noticed(self) -> bool:
-        """Negative control: does a worker fail whose path for claims was renamed?"""
-        self._say("negative control: a worker of the earlier version that uses another API path for claims")
+    async def _is_missing_function_noticed(self) -> bool:
+        """Does the release's event store start an execution on the migrated database, and fail without its function?"""
+        self._say(f"negative control: the release's event store without the SQL function {START}")
+        store = self._stack["event-store-1"]
+        await self._start(store)
+        place = replace(self._place("control"), url=store.url)
+        had_started = is_started(place, "with")
+        await self._stack.postgres.execute(f"ALTER FUNCTION event_store.{START} RENAME TO gone", self._stack.database)
+        is_noticed = had_started and not is_started(place, "without")
+        await self._stop(store)
+        return is_noticed
+
+    async def _is_missing_route_noticed(self) -> bool:
+        """Does a worker fail whose path for claims today's event store doesn't have?"""
+        self._say("negative control: the release's worker with another path for claims")
         self._release.rename(CLAIMS, '"/v0/namespaces/{namespace}/claims"')
         self._old.start()
         history = self._histories / f"old-{self._old.starts}.jsonl"
@@ -156,18 +190,43 @@ class Upgrade:
         new_store, *new_services = [self._stack[f"{role}-2"] for role in ROLES]
 
         await self._start(old_store, *old_services, self._old)
-        await self._see_finished("running only the earlier version")
+        await self._see_finished("running only the release")
+        first = await self._stage("released", COMPARED_S)
 
+        self._say("migrating the database while the release's services run")
         await asyncio.to_thread(migrate, self._stack.owner_url, {})
+        await self._start(new_store)
+        self._faults += await asyncio.to_thread(compare, replace(first, url=new_store.url))
+        await self._stop(new_store)
+        await self._see_finished("running only the release, on the migrated database")
+        second = await self._stage("migrated", SOON_S)
+
         await self._start(*new_services, self._new)
-        await self._see_crossed("new", "running both versions on the earlier event store")
+        await self._see_crossed("new", "running both versions on the release's event store")
 
         await self._start(new_store)
         await self._stop(old_store)
-        await self._see_crossed("old", "running both versions on the new event store")
+        await self._see_crossed("old", "running both versions on today's event store")
 
         await self._stop(*old_services, self._old)
-        await self._see_finished("running only the new version")
+        await self._see_finished("running only today's version")
+        third = await self._stage("upgraded", SOON_S)
+
+        self._say("finishing the first scene with today's client and worker, and the others with the release's")
+        self._faults += await asyncio.to_thread(asyncio.run, finish(first))
+        for place in (second, third):
+            self._faults += await asyncio.to_thread(self._release.finish, place)
+
+    def _place(self, namespace: str) -> Place:
+        stack = self._stack
+        urls = {"url": stack.url, "timers_url": stack.url_of("timers"), "retention_url": stack.url_of("retention")}
+        return Place(folder=stack.folder, namespace=namespace, **urls)
+
+    async def _stage(self, namespace: str, soon_s: float) -> Place:
+        self._say(f"staging executions in every state, in the namespace {namespace}")
+        place = self._place(namespace)
+        await asyncio.to_thread(self._release.stage, place, soon_s)
+        return place
 
     async def _start(self, *processes: Process) -> None:
         for process in processes:
@@ -213,6 +272,11 @@ class Upgrade:
     def _count_crossed(self, operations: Sequence[Operation], worker: str) -> int:
         own = [one for one in operations if one.client.startswith(worker) and one.end == "ok"]
         return sum(one.ended_at in self._crossed[worker] for one in own)
+
+
+def is_started(place: Place, id: str) -> bool:
+    """Try once to start an execution."""
+    return place.request("POST", place.path_of(""), {"execution_id": id, "workflow": "plain"}).is_success
 
 
 def count_acknowledged(history: Path) -> int:

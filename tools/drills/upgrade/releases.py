@@ -1,40 +1,70 @@
-"""An earlier version of Loom, taken from the history of this repository and run with today's requirements."""
+"""A release of Loom, taken from the history of this repository and run with today's requirements."""
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
 import tarfile
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from io import BytesIO
 from pathlib import Path
 
+from tests.compatibility.scene.place import Place
+from tests.fixtures.cli.processes import environ
 from tests.fixtures.paths import ROOT
 
-NEWER = "services/event-store/src/loom_event_store/postgres/migrations/0004_reports.sql"
-"""The earlier version is the last one without this file. Workers from before it refuse newer event stores. Once there
-are releases, name one."""
-
-KIT = "loom_servicekit"
-"""The earlier version was several packages. Its services read the version of this one, which isn't installed now."""
+SOON_S = 30
+"""When the timers of a scene are due. The scene's worker must be killed before that."""
 
 
 class NoRelease(Exception):
-    """The earlier version is not in this clone. The message says how to get it."""
+    """The release is not in this clone. The message says how to get it."""
+
+
+class ReleaseFailed(Exception):
+    """A program of the release has failed. The message has its output."""
 
 
 @dataclass(frozen=True, slots=True)
 class Release:
-    """An earlier version in a folder of its own."""
+    """The tree of a release, in a folder of its own. `name`: the date and the hash of its commit."""
 
     folder: Path
+    name: str
 
     @property
     def python_path(self) -> str:
-        """Return the paths of its packages and tests, which come before the installed ones."""
+        """The paths of its packages, which come before the installed ones. Tests and tools are today's."""
         packages = [*self.folder.glob("shared/*/src"), *self.folder.glob("services/*/src")]
-        return os.pathsep.join(map(str, [*packages, self.folder / "tests"]))
+        return os.pathsep.join(map(str, [*packages, ROOT]))
+
+    @property
+    def storm_worker(self) -> dict[str, str]:
+        """The `python_path` and the `module` of its worker for storms. The first release has it among its tests."""
+        in_tests = (self.folder / "tests/storm").exists()
+        root, module = (self.folder / "tests", "storm") if in_tests else (self.folder, "tools.drills.storm")
+        return {"python_path": os.pathsep.join([str(root), self.python_path]), "module": f"{module}.worker"}
+
+    def run(self, *words: str) -> str:
+        """Run Python with the release's packages, and return what it printed. Raises ReleaseFailed."""
+        variables = environ(PYTHONPATH=self.python_path)
+        done = subprocess.run([sys.executable, *words], env=variables, capture_output=True, text=True, check=False)
+        if done.returncode:
+            raise ReleaseFailed(f"{' '.join(words[:3])} exited with code {done.returncode}: {done.stderr}")
+        return done.stdout
+
+    def stage(self, place: Place, soon_s: float) -> None:
+        """Stage the scene with the release's client and worker."""
+        self._run_scene("stage", place, str(soon_s))
+
+    def finish(self, place: Place) -> list[str]:
+        """Finish the scene with the release's client and worker. Return a line for each fault."""
+        return self._run_scene("finish", place).splitlines()
+
+    def _run_scene(self, act: str, place: Place, *words: str) -> str:
+        return self.run("-m", "tests.compatibility.scene", act, json.dumps(asdict(place), default=str), *words)
 
     def rename(self, before: str, after: str) -> None:
         """Change a path of the API, in its clients and event stores alike."""
@@ -43,37 +73,22 @@ class Release:
         assert before in text, f"there is no {before} to rename"
         table.write_text(text.replace(before, after), "utf-8")
 
-    def check_imports(self) -> None:
-        """Raise NoRelease if a process with this PYTHONPATH would still run today's version."""
-        code = "import loom, loom_event_store, loom_servicekit as kit; print(loom.__file__, kit.__file__)"
-        environ = {**os.environ, "PYTHONPATH": self.python_path}
-        result = subprocess.run([sys.executable, "-c", code], env=environ, capture_output=True, text=True, check=True)
-        if not all(path.startswith(str(self.folder)) for path in result.stdout.split()):
-            raise NoRelease(f"the installed packages win over {self.folder}: {result.stdout}")
 
-
-def find_commit(newer: str = NEWER) -> str:
-    """Return the last commit before the one that added a file. Raises NoRelease."""
-    parents = _git("log", "--diff-filter=A", "--format=%P", "--", newer).stdout.decode().split()
-    if not parents:
-        raise NoRelease("the earlier version is not in the history of this clone: git fetch --unshallow")
-    return parents[-1]
-
-
-def extract_release(folder: Path) -> Release:
-    """Write the tree of the earlier version to `folder`. Raises NoRelease."""
-    packed = _git("archive", "--format=tar", find_commit())
-    if packed.returncode:
-        raise NoRelease(f"{packed.stderr.decode().strip()}: git fetch --unshallow")
-    with tarfile.open(fileobj=BytesIO(packed.stdout)) as archive:
+def extract_release(revision: str, folder: Path) -> Release:
+    """Write the tree of a commit or a tag to `folder`. Raises NoRelease."""
+    name = _git("log", "-1", "--format=%cs-%h", "--abbrev=7", revision, "--").decode().strip()
+    with tarfile.open(fileobj=BytesIO(_git("archive", "--format=tar", revision))) as archive:
         archive.extractall(folder, filter="data")
-    metadata = folder / f"shared/servicekit/src/{KIT}-0.dist-info/METADATA"
-    metadata.parent.mkdir()
-    metadata.write_text(f"Metadata-Version: 2.1\nName: {KIT}\nVersion: 0\n", "utf-8")
-    release = Release(folder)
-    release.check_imports()
+    release = Release(folder, name)
+    found = release.run("-c", "import loom, loom_cli; print(loom.__file__, loom_cli.__file__, sep='\\n')")
+    if not all(path.startswith(str(folder)) for path in found.splitlines()):
+        raise NoRelease(f"the installed packages win over {folder}: {found}")
     return release
 
 
-def _git(*words: str) -> subprocess.CompletedProcess[bytes]:
-    return subprocess.run(["git", "-C", str(ROOT), *words], capture_output=True, check=False)
+def _git(*words: str) -> bytes:
+    done = subprocess.run(["git", "-C", str(ROOT), *words], capture_output=True, check=False)
+    if done.returncode:
+        why = done.stderr.decode().strip()
+        raise NoRelease(f"can't read the release from this clone ({why}): run git fetch --unshallow --tags")
+    return done.stdout

@@ -1,0 +1,122 @@
+"""The place of a scene: a namespace of a running Loom, and a folder for the scene's files."""
+
+from __future__ import annotations
+
+import json
+import os
+import secrets
+import shutil
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, TypeVar
+
+import httpx
+
+import loom
+
+T = TypeVar("T")
+
+PATIENCE_S = 120
+LOOK_S = 0.1
+LEASE = "15s"  # the execution in a step is only taken over when this has passed
+SETTINGS = {
+    "LOOM_ARCHIVE": "archive",  # in the folder of the scene
+    "LOOM_LIMITS_LEASE_MAX_MS": str(36_500 * 24 * 3600 * 1000),
+    "LOOM_LIMITS_TOMBSTONE_DAYS": "36500",
+}
+"""Settings of the services, with which a live lease and the tombstones of a scene last for decades."""
+
+_HTTP = httpx.Client(timeout=PATIENCE_S, trust_env=False, limits=httpx.Limits(max_keepalive_connections=0))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Place:
+    """`url` is that of the event store. `loom dev` serves timers and retention there, too."""
+
+    folder: Path
+    url: str
+    timers_url: str | None = None
+    retention_url: str | None = None
+    namespace: str = "scene"
+
+    def path_of(self, id: str, part: str = "") -> str:
+        """Return the REST path of an execution, or of a part of it."""
+        return f"/v1/namespaces/{self.namespace}/executions/{id}/{part}".rstrip("/")
+
+    def request(self, method: str, path: str, body: Any = None, key: str | None = None) -> httpx.Response:
+        """Send one request to the service that has this path."""
+        url = {"timers": self.timers_url, "retention": self.retention_url}.get(service_of(path)) or self.url
+        return _HTTP.request(method, url + path, json=body, headers={"Idempotency-Key": key or secrets.token_hex(16)})
+
+    def insist(self, method: str, path: str, body: Any = None) -> httpx.Response:
+        """Repeat a request, with the same key, while Loom says that this can help."""
+        key = secrets.token_hex(16)
+
+        def attempt() -> httpx.Response | None:
+            response = self.request(method, path, body, key)
+            return None if response.is_error and response.json()["retryable"] else response
+
+        return wait_for(f"{method} {path}", attempt)
+
+    def ask(self, method: str, path: str, body: Any = None) -> Any:
+        """Return the JSON of a request that must succeed."""
+        response = self.insist(method, path, body)
+        assert response.is_success, f"{method} {path}: {response.text}"
+        return response.json()
+
+    def client(self) -> loom.Client:
+        """Return a client of the Loom that this process imports."""
+        return loom.Client(self.url, namespace=self.namespace)
+
+    @contextmanager
+    def running_worker(self, side: str) -> Iterator[None]:
+        """Run a worker of the Loom that this process imports, and kill it at the end.
+
+        It runs a copy of the program, so that recorded tracebacks don't name the folder of the repository.
+        """
+        program = shutil.copy(Path(__file__).with_name("workflows.py"), self.folder / f"{self.namespace}_{side}.py")
+        words = ["run", program, "--url", self.url, "-n", self.namespace, "--lease", LEASE, "--concurrency", "50"]
+        with (
+            (self.folder / f"{self.namespace}-{side}.txt").open("ab") as log,
+            subprocess.Popen(
+                [sys.executable, "-m", "loom_cli", *words],
+                env={**os.environ, "SCENE_SIDE": side},
+                stdout=log,
+                stderr=log,
+            ) as worker,
+        ):
+            try:
+                yield
+            finally:
+                worker.kill()
+
+    def write_notes(self, notes: dict[str, Any]) -> None:
+        """Save what the later side needs to know of the earlier one."""
+        (self.folder / f"{self.namespace}.json").write_text(json.dumps(notes, indent=1), "utf-8")
+
+    def read_notes(self) -> dict[str, Any]:
+        """Return the saved `responses` by path, and `credentials` by execution."""
+        return json.loads((self.folder / f"{self.namespace}.json").read_text("utf-8"))
+
+
+def service_of(path: str) -> str:
+    """Return the name of the service that has a path."""
+    if path.startswith(("/v1/policies", "/v1/sweeps")) or path.endswith("/archives"):
+        return "retention"
+    return "timers" if path.endswith("/timers") else "event-store"
+
+
+def wait_for(what: str, find: Callable[[], T | None]) -> T:
+    """Return the first true result of `find`. Raises TimeoutError after PATIENCE_S."""
+    deadline = time.monotonic() + PATIENCE_S
+    while not (found := find()):
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"waited {PATIENCE_S} s for {what}")
+        threading.Event().wait(LOOK_S)  # time.sleep fails under libfaketime, with which releases are recorded
+    return found
