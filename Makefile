@@ -58,8 +58,8 @@ ARGS         ?=
 pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
-LONG := chart test-brokers test-dumps test-versions agents laws conformance access boot-storm failover frozen killpoints \
-        neighbours upgrade fuzz soak storm
+LONG := test-slow test-brokers test-dumps test-versions chart agents laws conformance access boot-storm failover frozen \
+        killpoints neighbours upgrade fuzz soak storm
 
 # The stack of the demo: one process on sqlite or postgres, or full, which has all services as in `make up`.
 STACK         ?= sqlite
@@ -67,10 +67,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-brokers test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-system test-versions up upgrade \
+bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -128,6 +128,7 @@ check: $(STAMP) ## Check lint rules, format, types, imports and the repository's
 	$(BIN)/pytest -q -o testpaths="tests/repo"
 
 test: $(STAMP) ## Run the quick tests: unit, integration and conformance
+	$(PGBOUNCER)
 	$(KAFKA)
 	$(call pytest,tests/unit tests/integration tests/conformance)
 
@@ -142,12 +143,16 @@ test-long: ## Run all long proofs, which take hours
 	@$(MAKE) --no-print-directory schedules ARGS="--most 30"
 	@$(MAKE) --no-print-directory bench ARGS="--short --rounds 9"
 
+test-slow: $(STAMP) ## Run the tests that are too slow for CI, such as short forms of the drills
+	$(KAFKA)
+	$(call pytest,tests/long/slow) --timeout 1800
+
 test-brokers: $(STAMP) ## Run the tests that need three Kafka brokers
 	$(KAFKA)
 	$(call pytest,tests/long/test_three_brokers.py) -n0
 
 test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
-	LOOM_TEST_ALL_DUMPS=1 $(call pytest,tests/compatibility/test_upgraded.py)
+	$(call pytest,tests/long/test_upgraded.py)
 
 test-versions: $(STAMP) ## Run Loom with the oldest and newest Python and libraries; ARGS=--short leaves out the SDK's tests
 	@$(BIN)/python -m tools.drills.versions $(ARGS)

@@ -9,14 +9,8 @@ from typing import Any
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.hints import ExecutionParked, Hint
+from loom.kernel.hints import ExecutionParked
 from tests.fixtures.cluster import Cluster, on_child, on_message
-from tests.fixtures.postgres import Postgres
-from tests.integration.flows.wake_ups import Outcome, WakeUpRace, run_cluster
-
-ALL = 10_000
-FEW = 400
-"""Schedules to run with three sessions: those that differ from the first one in its last steps."""
 
 Order = tuple[tuple[str, bool], ...]
 
@@ -82,35 +76,3 @@ async def test_without_the_park_hint_a_child_that_ended_first_never_wakes_its_pa
     asleep = order[0] == ("end", True)
     assert await cluster.status("parent") == ("parked" if asleep else "runnable")
     assert await cluster.sweep() == asleep
-
-
-async def run_schedules(postgres: Postgres, race: WakeUpRace, most: int, *lost: type[Hint]) -> Outcome:
-    """Run the race's schedules on real sessions. Hints of the kinds `lost` are dropped."""
-    async with run_cluster(postgres, 3 if race.message else 2, lost) as wakers:
-        return await wakers.run_all(race, most)
-
-
-async def test_parent_wakes_in_every_schedule_of_its_park_and_its_childs_end(postgres: Postgres) -> None:
-    """H41: every schedule of both transactions on Postgres, statement by statement, with the locks that they hold.
-
-    The supervisor looks after each commit.
-    """
-    outcome = await run_schedules(postgres, WakeUpRace(message=False), ALL)
-
-    assert outcome.asleep == []
-    assert outcome.schedules > 500
-
-
-async def test_parent_wakes_when_park_child_end_and_message_race(postgres: Postgres) -> None:
-    """H41 with a message: three transactions. Whichever answers first, the child's outcome is not lost."""
-    outcome = await run_schedules(postgres, WakeUpRace(message=True), FEW)
-
-    assert outcome.asleep == []
-    assert outcome.blocked
-
-
-async def test_without_the_park_hint_some_schedule_leaves_the_parent_asleep(postgres: Postgres) -> None:
-    """Negative control for H41: the hint of the child's end is handled before the park commits."""
-    outcome = await run_schedules(postgres, WakeUpRace(message=False), ALL, ExecutionParked)
-
-    assert outcome.asleep

@@ -17,7 +17,7 @@ HOSTILE = "<script>document.title = 'taken over'</script>"
 async def page() -> AsyncIterator[Page]:
     """Open a page in a real browser."""
     chromium = shutil.which("chromium")
-    assert chromium, "`make test` installs chromium"
+    assert chromium, "`make test-system` installs chromium"
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(executable_path=chromium, args=["--no-sandbox"])
         yield await browser.new_page()

@@ -1,4 +1,3 @@
-import os
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -10,10 +9,7 @@ from loom_conformance.pytest_plugin import assert_passes, each_case
 from tests.compatibility.dumps.keeping import POSTGRES, SQLITE
 from tests.fixtures.stores import upgraded_postgres, upgraded_sqlite
 
-ALL = [*sorted(POSTGRES.glob("*.sql")), *sorted(SQLITE.glob("event-store.*.sql"))]
-OLDEST = [POSTGRES / "event_store.1-timers.1-retention.1.sql", SQLITE / "event-store.1.sql"]
-DUMPS = ALL if os.environ.get("LOOM_TEST_ALL_DUMPS") else OLDEST
-"""The oldest dumps go through all migrations. Each takes minutes, so only `make test-dumps` has the others, too."""
+DUMPS = [*sorted(POSTGRES.glob("*.sql")), *sorted(SQLITE.glob("event-store.*.sql"))]
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module", params=DUMPS, ids=lambda dump: dump.stem)

@@ -1,0 +1,3 @@
+from tests.conformance.conftest import subject
+
+__all__ = ["subject"]
