@@ -133,6 +133,8 @@ class _Connector(aiohttp.TCPConnector):
 
 
 def _why_unreachable(error: aiohttp.ClientConnectorError | aiohttp.ConnectionTimeoutError) -> str:
+    if isinstance(error, aiohttp.ClientConnectorCertificateError):  # it has no `os_error` in aiohttp 3.13.0
+        return str(error.certificate_error)
     if isinstance(error, aiohttp.ClientConnectorError):
         return error.strerror or type(error.os_error).__name__
     return f"no connection within {CONNECT_S:g} s"
