@@ -1,4 +1,4 @@
-"""Build container images. `python -m fixtures.images` builds Loom's from the Dockerfile and prints its digest.
+"""Build container images. `python -m tools.images` builds Loom's from the Dockerfile and prints its digest.
 
 Docker, Podman or Buildah does it, whichever is there. Where none is, `make image` installs Buildah and mmdebstrap. Then
 the base is made of Debian packages once, no registry of images is needed, and the result is an OCI archive as well.

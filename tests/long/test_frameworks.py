@@ -102,7 +102,7 @@ def test_agents_replay_alike_under_other_hash_seeds() -> None:
 
     for seed in range(HASH_SEEDS):
         environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "PYTHONHASHSEED": str(seed)}
-        words = [sys.executable, "-c", "from sdk import frameworks; frameworks.replay_standard_input()"]
+        words = [sys.executable, "-c", f"import {__name__} as it; it.replay_standard_input()"]
         child = subprocess.run(words, input=logs, env=environ, capture_output=True, check=False)
         assert child.returncode == 0, child.stderr.decode()
 

@@ -1,4 +1,4 @@
-"""A worker process of the demo: `python -m demo.worker NAME URL FOLDER`."""
+"""A worker process of the demo: `python -m tools.demo.worker NAME URL FOLDER`."""
 
 from __future__ import annotations
 

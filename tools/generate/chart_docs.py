@@ -1,4 +1,4 @@
-"""Write the schema and the README of each chart from its commented values: `python -m chart.documents`."""
+"""Write the schema and the README of each chart from its commented values."""
 
 from __future__ import annotations
 

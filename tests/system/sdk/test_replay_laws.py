@@ -49,7 +49,7 @@ def check_replay_elsewhere(drawn: list[list[Op]]) -> None:
     logs = pickle.dumps([(program, Recording(each.head, each.result, each.log)) for program, each in played])
     for seed in ("1", "2"):
         environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "PYTHONHASHSEED": seed}
-        words = [sys.executable, "-c", "from sdk import test_replay_laws; test_replay_laws.replay_standard_input()"]
+        words = [sys.executable, "-c", f"import {__name__} as it; it.replay_standard_input()"]
         child = subprocess.run(words, input=logs, env=environ, capture_output=True, check=False)
         assert child.returncode == 0, child.stderr.decode()
 

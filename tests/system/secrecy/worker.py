@@ -1,4 +1,4 @@
-"""A worker whose steps fail and whose grants have marked grant secrets: `python -m secrecy.worker URL`."""
+"""A worker whose steps fail and whose grants have marked grant secrets. Its argument is the URL."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A worker process of a storm: `python -m storm.worker URL FILE LEASE_MS`. The file is its history."""
+"""A worker process of a storm: `python -m tools.drills.storm.worker URL FILE LEASE_MS`. The file is its history."""
 
 from __future__ import annotations
 
