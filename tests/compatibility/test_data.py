@@ -16,7 +16,7 @@ from tests.compatibility.dumps.keeping import restored_database
 from tests.compatibility.records import RECORDS
 from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.finishing import finish
-from tests.compatibility.scene.place import SETTINGS, Place
+from tests.compatibility.scene.place import SETTINGS, Place, service_of
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import Postgres
 
@@ -47,9 +47,10 @@ class Data:
     async def upgrade(self) -> tuple[list[str], list[str]]:
         """Return what has changed, and what didn't finish as it should."""
         with self.served("--only", "event-store") as place:  # the other services would fire the overdue timers
-            changed = compare(place, ["event-store"])
+            changed = compare(place, lambda path: service_of(path) == "event-store")
         with self.served() as place:
-            return changed + compare(place, ["timers", "retention"]), await finish(place)
+            changed += compare(place, lambda path: service_of(path) != "event-store")
+            return changed, await finish(place)
 
 
 @pytest.fixture(
@@ -82,4 +83,4 @@ async def test_lost_checkpoints_are_noticed(data: Data) -> None:
     changed, unfinished = await data.upgrade()
 
     assert {line.split("/")[5] for line in changed} == {"in-step", "lease-live"}
-    assert unfinished == ["in-step: expected ['before', True, 'after'], got ['before', False, 'after']"]
+    assert unfinished == ["scene: in-step: expected ['before', True, 'after'], got ['before', False, 'after']"]

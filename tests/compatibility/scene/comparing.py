@@ -5,13 +5,13 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Container, Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
-from tests.compatibility.scene.place import Place, service_of
+from tests.compatibility.scene.place import Place
 
 PARTS = ("", "events", "park", "inbox", "children", "meta", "transcripts", "pins", "ownership")
-SERVICES = ("event-store", "timers", "retention")
+TIMED = re.compile(r"/executions($|/(timer|retrying|child|group)\b)")  # these, their children, and the list of all
 REFERENCE = re.compile(r'"loom\.value": "([0-9a-f]{64})"')
 
 
@@ -48,11 +48,16 @@ def _read(place: Place, path: str) -> Any:
     return response.json()
 
 
-def compare(place: Place, services: Container[str] = SERVICES) -> list[str]:
-    """Return a line for each difference between the noted responses of these services and their current ones."""
-    noted = {path: then for path, then in place.read_notes()["responses"].items() if service_of(path) in services}
+def compare(place: Place, is_compared: Callable[[str], bool]) -> list[str]:
+    """Return a line for each difference between the noted responses and the current ones, for the chosen paths."""
+    noted = {path: then for path, then in place.read_notes()["responses"].items() if is_compared(path)}
     assert noted, "nothing to compare"
     return [line for path, then in noted.items() for line in _list_differences(f"{path}:", then, _read(place, path))]
+
+
+def is_still(path: str) -> bool:
+    """Return whether the response stays the same while the services run and no worker does."""
+    return not TIMED.search(path)
 
 
 def _list_differences(where: str, then: Any, now: Any) -> Iterator[str]:

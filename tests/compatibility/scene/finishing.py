@@ -66,7 +66,8 @@ async def finish(place: Place) -> list[str]:
         found |= {id: (end, ENDS[id]) for id, end in zip(ENDS, ends, strict=True)}
         found["the cleanup after the cancel request"] = await client.status("cancel-requested"), "after"
     found |= _check_archive(place)
-    return [f"{what}: expected {right!r}, got {got!r}" for what, (got, right) in found.items() if got != right]
+    wrong = {what: (got, right) for what, (got, right) in found.items() if got != right}
+    return [f"{place.namespace}: {what}: expected {right!r}, got {got!r}" for what, (got, right) in wrong.items()]
 
 
 def _use_credentials(place: Place) -> Checks:

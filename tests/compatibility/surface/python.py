@@ -79,7 +79,7 @@ def _list_subclasses(module: ModuleType, base: type) -> list[str]:
 
 def _find_returned() -> Iterator[type]:
     for name, module in list(sys.modules.items()):
-        if name.startswith("loom."):
+        if name.startswith("loom.") and name != "loom.kernel.execution":  # it has another class `Execution`
             found = (vars(module).get(returned) for returned in RETURNED)
             yield from (cls for cls in found if inspect.isclass(cls) and cls.__module__ == name)
 

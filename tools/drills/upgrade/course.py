@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from random import Random
 
-from tests.compatibility.scene.comparing import compare
+from tests.compatibility.scene.comparing import compare, is_still
 from tests.compatibility.scene.finishing import finish
 from tests.compatibility.scene.place import SETTINGS, Place
 from tests.fixtures.replicas import ROLES, Process
@@ -37,8 +37,6 @@ CLAIMS = '_N + "/claims"'
 """The path for claims, as the table of paths spells it."""
 START = "start_v2"
 """The SQL function that the release's event store calls to start an execution."""
-COMPARED_S = 120
-"""The first scene must stand still for this long, until it has been compared after the migration."""
 PHASE_S = 300.0
 """The longest that a phase may take."""
 LOOK_S = 0.5
@@ -191,15 +189,15 @@ class Upgrade:
 
         await self._start(old_store, *old_services, self._old)
         await self._see_finished("running only the release")
-        first = await self._stage("released", COMPARED_S)
+        first = await self._stage("released")
 
         self._say("migrating the database while the release's services run")
         await asyncio.to_thread(migrate, self._stack.owner_url, {})
         await self._start(new_store)
-        self._faults += await asyncio.to_thread(compare, replace(first, url=new_store.url))
+        self._faults += await asyncio.to_thread(compare, replace(first, url=new_store.url), is_still)
         await self._stop(new_store)
         await self._see_finished("running only the release, on the migrated database")
-        second = await self._stage("migrated", SOON_S)
+        second = await self._stage("migrated")
 
         await self._start(*new_services, self._new)
         await self._see_crossed("new", "running both versions on the release's event store")
@@ -210,7 +208,7 @@ class Upgrade:
 
         await self._stop(*old_services, self._old)
         await self._see_finished("running only today's version")
-        third = await self._stage("upgraded", SOON_S)
+        third = await self._stage("upgraded")
 
         self._say("finishing the first scene with today's client and worker, and the others with the release's")
         self._faults += await asyncio.to_thread(asyncio.run, finish(first))
@@ -222,10 +220,10 @@ class Upgrade:
         urls = {"url": stack.url, "timers_url": stack.url_of("timers"), "retention_url": stack.url_of("retention")}
         return Place(folder=stack.folder, namespace=namespace, **urls)
 
-    async def _stage(self, namespace: str, soon_s: float) -> Place:
+    async def _stage(self, namespace: str) -> Place:
         self._say(f"staging executions in every state, in the namespace {namespace}")
         place = self._place(namespace)
-        await asyncio.to_thread(self._release.stage, place, soon_s)
+        await asyncio.to_thread(self._release.stage, place, SOON_S)
         return place
 
     async def _start(self, *processes: Process) -> None:

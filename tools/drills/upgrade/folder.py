@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from tests.compatibility.scene.comparing import compare
+from tests.compatibility.scene.comparing import compare, is_still
 from tests.compatibility.scene.place import SETTINGS, Place
 from tests.fixtures.cli.processes import loom_dev
 from tools.drills.upgrade.releases import SOON_S, Release
@@ -19,19 +19,15 @@ def upgrade_folder(release: Release, folder: Path, say: Callable[[str], None]) -
     with _served(folder, PYTHONPATH=release.python_path) as place:
         release.stage(place, SOON_S)
 
-    say("comparing what today's event store returns")
-    with _served(folder, "--only", "event-store") as place:  # the other services would fire the timers
-        faults = compare(place, ["event-store"])
-
-    say("staging them again on today's loom dev, and finishing both scenes with the release's client and worker")
+    say("comparing them on today's loom dev, staging them again, and finishing both scenes")
     with _served(folder) as place:
-        faults += compare(place, ["timers", "retention"])
+        faults = compare(place, is_still)
         again = replace(place, namespace="upgraded")
         release.stage(again, SOON_S)
         return faults + release.finish(place) + release.finish(again)
 
 
 @contextmanager
-def _served(folder: Path, *words: str, **variables: str) -> Iterator[Place]:
-    with loom_dev(folder, "--port", "0", *words, **SETTINGS, **variables) as (_, announced):
+def _served(folder: Path, **variables: str) -> Iterator[Place]:
+    with loom_dev(folder, "--port", "0", **SETTINGS, **variables) as (_, announced):
         yield Place(folder=folder, url=announced["url"])

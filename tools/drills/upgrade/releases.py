@@ -15,7 +15,7 @@ from tests.compatibility.scene.place import Place
 from tests.fixtures.cli.processes import environ
 from tests.fixtures.paths import ROOT
 
-SOON_S = 30
+SOON_S = 60
 """When the timers of a scene are due. The scene's worker must be killed before that."""
 
 
