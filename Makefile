@@ -51,7 +51,8 @@ HELM = @$(call install,$(GO_PROGRAMS) missing helm); $(GO_PROGRAMS) build helm
 IMAGES = $(BIN)/python -m tools.images
 
 # `make test ARGS="tests/unit/kernel -k park"` runs some of the tests. `TEST_WORKERS=0` runs them in one process.
-TEST_WORKERS ?= 2
+# Many tests wait for servers, so three processes keep two cores busy.
+TEST_WORKERS ?= 3
 ARGS         ?=
 
 # Run the tests in these paths, unless ARGS names others.

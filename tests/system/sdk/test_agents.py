@@ -49,7 +49,7 @@ def test_an_agent_replays_alike_under_other_hash_seeds():
 
     for seed in HASH_SEEDS:
         environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "PYTHONHASHSEED": seed}
-        words = [sys.executable, "-c", "from sdk import test_agents; test_agents.replay_standard_input()"]
+        words = [sys.executable, "-c", "from tests.system.sdk import test_agents; test_agents.replay_standard_input()"]
         child = subprocess.run(words, input=log, env=environ, capture_output=True, check=False)
         assert child.returncode == 0, child.stderr.decode()
 
