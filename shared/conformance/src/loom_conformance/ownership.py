@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
@@ -664,14 +665,22 @@ async def claims_without_progress_are_counted_and_delayed(harness: Harness) -> N
     """I27: the first takeover is immediate. After two lost owners in a row, the next claim is delayed."""
     execution = await harness.start_owned(SHORT_LEASE_MS)
     await harness.pass_time(SHORT_LEASE_MS)
-    await execution.claim(SHORT_LEASE_MS)
+    second = await execution.claim(4 * SHORT_LEASE_MS)
     check_equal((await execution.head()).claims_without_progress, 2)
 
-    await harness.pass_time(SHORT_LEASE_MS)
-
-    async with harness.check_unchanged(execution):
-        error = await check_refused(NotYet, execution.claim())
+    async with harness.check_unchanged(execution):  # reads during the lease, because the delay is too short for them
+        error = await check_refused(NotYet, _claim_after_lease(execution, second))
     check(0 < error.extensions["retry_in_ms"] <= FIRST_DELAY_MS, "the third claim is delayed")
+
+
+async def _claim_after_lease(execution: Execution, held: c.Claimed) -> c.Claimed:
+    """Claim as soon as the lease has expired. Over a network, sleeping for its whole length would be too long."""
+    step_ms = 10
+    for _ in range(held.ttl_ms // step_ms):
+        with suppress(LeaseHeld):
+            return await execution.claim(token=held.credential.token)
+        await execution.harness.pass_time(step_ms)
+    return await execution.claim(token=held.credential.token)
 
 
 @SUITE.case
