@@ -6,7 +6,10 @@ from typing import Any
 
 import httpx
 import pytest
-from opentelemetry.trace import SpanKind, StatusCode, get_tracer
+from opentelemetry.sdk.trace import TracerProvider
+from opentelemetry.sdk.trace.export import SimpleSpanProcessor
+from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
+from opentelemetry.trace import SpanKind, StatusCode
 
 from loom import tracing
 from loom.client.event_store import HttpEventStore
@@ -19,7 +22,7 @@ from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
-from loom_servicekit.observing.deferred_spans import DeferredSpans
+from loom_servicekit.observing.sampling import LoomSampler
 from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.ports import keepable_ports
@@ -245,18 +248,18 @@ async def test_without_tracing_no_trace_context_is_sent_or_stored(store: HttpEve
 async def test_a_service_records_its_share_of_new_traces(
     spans: Spans, caller: httpx.AsyncClient, store: HttpEventStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """It decides without the SDK. The execution keeps the decision either way, so that workers follow it."""
-    deferred = DeferredSpans(get_tracer("loom"))
-    monkeypatch.setattr(tracing, "_sampling", tracing.Sampling(0.5, deferred.start))
-    monkeypatch.setattr(tracing, "_rng", Random(1))
+    """The execution keeps the decision either way, so that workers follow it."""
+    provider = TracerProvider(sampler=LoomSampler(0.5), shutdown_on_exit=False)
+    provider.add_span_processor(SimpleSpanProcessor(exported := InMemorySpanExporter()))
+    monkeypatch.setattr(tracing, "_TRACER", provider.get_tracer("loom"))
+    monkeypatch.setattr("opentelemetry.sdk.trace.id_generator.random", Random(1))
 
     for number in range(40):
         start = {"execution_id": f"e{number}", "workflow": "w"}
         await caller.post("/v1/namespaces/shop/executions", json=start, headers={"Idempotency-Key": "k"})
 
-    deferred.flush()
     kept = {head.traceparent or "" for head in (await store.ask(c.ListExecutions(namespace=SHOP))).items}
     recorded = {tracing.trace_of(text) for text in kept if not tracing._is_unsampled(text)}
     assert len(kept) == 40
-    assert recorded == set(spans.traces)
+    assert recorded == set(map(trace_id, exported.get_finished_spans()))
     assert 10 < len(recorded) < 30

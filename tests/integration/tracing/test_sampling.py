@@ -7,7 +7,7 @@ from opentelemetry.sdk.trace.sampling import Decision, SamplingResult
 from opentelemetry.trace import NonRecordingSpan, SpanContext, TraceFlags
 from opentelemetry.trace.span import TraceState
 
-from loom.tracing import CHOSEN, OURS
+from loom.tracing import OURS
 from loom_servicekit.observing.sampling import LoomSampler
 
 ALWAYS, NEVER, HALF = LoomSampler(1), LoomSampler(0), LoomSampler(0.5)
@@ -53,9 +53,3 @@ def test_sampling_depends_only_on_the_trace_id(id: int, taken: bool) -> None:
     """ADR 9: every service then samples the same foreign traces, and new traces follow the same rule."""
     for within in (Context(), parent(sampled=True, id=id)):
         assert (decide(HALF, within, id).decision is Decision.RECORD_AND_SAMPLE) is taken
-
-
-def test_sampler_records_a_trace_that_the_service_has_chosen() -> None:
-    """If it chose again, the share would be the square of the ratio."""
-    assert decide(HALF, Context({CHOSEN: True})).decision.is_sampled()
-    assert not decide(HALF, Context({CHOSEN: False})).decision.is_sampled()

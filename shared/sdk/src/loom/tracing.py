@@ -7,12 +7,11 @@ Health checks, polls, renewals, leader leases, heartbeats and reads outside any 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import Token as Reset
 from dataclasses import dataclass
 from functools import lru_cache
-from random import Random
 from typing import Any, Final
 
 from opentelemetry import context, trace
@@ -54,9 +53,6 @@ OURS: Final = "loom"
 DECIDED: Final = TraceState([(OURS, "1")])
 """The `tracestate` of a trace that began in Loom."""
 
-CHOSEN: Final = context.create_key("loom-chosen")
-"""The key in a context that tells Loom's sampler to record the trace that begins there, see `set_sampling`."""
-
 LENGTH: Final = "loom-length"
 """The entry in `tracestate` with the length of the trace along the starts that led to a request."""
 
@@ -68,14 +64,11 @@ _DECIDED_TEXT = DECIDED.to_header()
 _is_unsampled = re.compile(r"00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-0[02]").fullmatch
 _NO_SPAN = nullcontext(trace.INVALID_SPAN)
 _NO_CONTEXT = Context()
-_CHOSEN_CONTEXT = Context({CHOSEN: True})
 _LENGTH_FORM = re.compile(r"([0-9]{1,9})\.([0-9]{1,15})")
 _TRACER = trace.get_tracer("loom")
 _NONE: Sequence[tuple[str, str | None]] = ()
 _TALLY = context.create_key("loom-tally")
 _threshold_ms = CONTINUE_MS
-_sampling: Sampling | None = None
-_rng = Random()
 
 
 # Trace contexts, as they are stored in rows, messages and headers.
@@ -143,30 +136,13 @@ def _headers(template: str) -> dict[str, str]:
 
 def is_on() -> bool:
     """Return whether this process has an OpenTelemetry SDK. Without one, spans are not recorded."""
-    return _sampling is not None or type(trace.get_tracer_provider()) is not trace.ProxyTracerProvider
+    return type(trace.get_tracer_provider()) is not trace.ProxyTracerProvider
 
 
 def set_threshold(continue_ms: int) -> None:
     """Use another time than CONTINUE_MS in this process. Called when the exporter is configured."""
     global _threshold_ms
     _threshold_ms = continue_ms
-
-
-@dataclass(frozen=True, slots=True)
-class Sampling:
-    """The share of new traces to record, and the function that starts the span of a request in a recorded trace."""
-
-    ratio: float
-    start_span: Callable[[str, Context, Sequence[Link]], Span]
-
-
-def set_sampling(sampling: Sampling | None) -> None:
-    """Decide which requests to record without asking the SDK. Only for processes with Loom's sampler.
-
-    With None, the SDK decides.
-    """
-    global _sampling
-    _sampling = sampling
 
 
 def threshold_ms() -> int:
@@ -400,20 +376,13 @@ def server_request(
     caller = span.get_span_context()
     if not caller.trace_flags.sampled:
         return _begin_trace(method, [Link(caller, {LINK: "caller"})] if caller.is_valid else ())
-    if _sampling is not None and OURS in caller.trace_state:
-        return _CurrentSpan(_sampling.start_span(method, within, ()))
     return _CurrentSpan(_TRACER.start_span(method, within, SpanKind.SERVER))
 
 
 def _begin_trace(method: str, links: Sequence[Link]) -> AbstractContextManager[Span | None]:
     if method == "GET":
         return nullcontext()
-    if _sampling is None:
-        return _CurrentSpan(_TRACER.start_span(method, _NO_CONTEXT, SpanKind.SERVER, links=links))
-    if _rng.random() < _sampling.ratio:
-        return _CurrentSpan(_sampling.start_span(method, _CHOSEN_CONTEXT, links))
-    ids = _rng.getrandbits(192).to_bytes(24).hex("-", -16)  # of the trace and the span
-    return _CurrentContext(trace.set_span_in_context(_Unrecorded(f"00-{ids}-00"), _NO_CONTEXT))
+    return _CurrentSpan(_TRACER.start_span(method, _NO_CONTEXT, SpanKind.SERVER, links=links))
 
 
 class _CurrentContext:

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from opentelemetry import context, trace
+from opentelemetry import trace
 from opentelemetry.context import Context
 from opentelemetry.sdk.trace.sampling import Decision, Sampler, SamplingResult, TraceIdRatioBased
 from opentelemetry.trace import Link, SpanKind
 from opentelemetry.trace.span import TraceState
 from opentelemetry.util.types import Attributes
 
-from loom.tracing import CHOSEN, DECIDED, OURS
+from loom.tracing import DECIDED, OURS
 
 
 class LoomSampler(Sampler):
@@ -38,8 +38,6 @@ class LoomSampler(Sampler):
         state = parent.trace_state if parent.is_valid else DECIDED
         if parent.is_valid and (not parent.is_remote or OURS in state):
             decision = Decision.RECORD_AND_SAMPLE if parent.trace_flags.sampled else Decision.DROP
-        elif context.get_value(CHOSEN, parent_context):
-            decision = Decision.RECORD_AND_SAMPLE
         else:
             decision = self._share.should_sample(parent_context, trace_id, name).decision
             state = state if OURS in state else state.add(OURS, "1")

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from opentelemetry import trace
 
-from loom.tracing import CONTINUE_MS, Sampling, set_sampling, set_threshold
+from loom.tracing import CONTINUE_MS, set_threshold
 from loom_servicekit.settings import read_settings
 
 if TYPE_CHECKING:
@@ -70,18 +70,12 @@ def export_spans(service: str, settings: TracingSettings, environ: Mapping[str, 
     if not is_wanted(environ):
         yield
         return
-    from loom_servicekit.observing.deferred_spans import DeferredSpans
-
     set_threshold(settings.continue_ms)
     provider = open_provider(service, settings, environ)
     trace.set_tracer_provider(provider)
-    requests = DeferredSpans(provider.get_tracer("loom"))
-    set_sampling(None if environ.get("OTEL_TRACES_SAMPLER") else Sampling(settings.ratio, requests.start))
     try:
         yield
     finally:
-        set_sampling(None)
-        requests.flush()
         shut_down(provider)
 
 
@@ -90,7 +84,6 @@ def open_provider(service: str, settings: TracingSettings, environ: Mapping[str,
     from opentelemetry.sdk.trace import TracerProvider
     from opentelemetry.sdk.trace.export import BatchSpanProcessor
 
-    from loom_servicekit.observing.deferred_spans import ReservedIds
     from loom_servicekit.observing.sampling import LoomSampler
 
     def default_for(variable: str, value: int) -> int | None:
@@ -99,7 +92,6 @@ def open_provider(service: str, settings: TracingSettings, environ: Mapping[str,
     provider = TracerProvider(
         sampler=None if environ.get("OTEL_TRACES_SAMPLER") else LoomSampler(settings.ratio),
         resource=resource_of(service),
-        id_generator=ReservedIds(),
         shutdown_on_exit=False,
     )
     processor = BatchSpanProcessor(
