@@ -16,7 +16,6 @@ from starlette.middleware import Middleware
 from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
 
 from loom_servicekit.http.hosts import LoopbackHosts, is_loopback
-from loom_servicekit.http.joined_writes import JoiningProtocol
 from loom_servicekit.process.draining import close_after_responses, wait_for_clients
 
 KEEP_ALIVE_S = 30  # longer than clients keep idle connections, so that no request meets a closing one
@@ -31,7 +30,7 @@ def server(app: FastAPI, *, host: str, port: int, log_level: str = "warning") ->
         app,
         host=host,
         port=port,
-        http=JoiningProtocol,
+        http="httptools",
         log_level=log_level,
         log_config=None,  # use the log of this process
         access_log=False,
