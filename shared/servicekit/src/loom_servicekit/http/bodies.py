@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom.errors import Invalid, LoomError, RequestTimeout, TooLarge, Unauthenticated
-from loom_servicekit.http.body_deadlines import Arrivals
 from loom_servicekit.http.headers import Headers, read_header
 from loom_servicekit.http.memory_budget import Room
 from loom_servicekit.http.problems import problem_response
@@ -65,7 +64,7 @@ class BodyLimit:
         self._large = Room(bodies_bytes - bodies_bytes // SMALL_PART - bodies_bytes // WAITING_PART)
         self._knows = knows
         self._patience_s = patience_s
-        self._arrivals = Arrivals(arrival_s)
+        self._arrival_s = arrival_s
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -106,7 +105,7 @@ class BodyLimit:
         """Return the whole body, or None if the client disconnected."""
         data = bytearray()
         try:
-            with self._arrivals:
+            async with asyncio.timeout(self._arrival_s):
                 while body.more:
                     message = await body.receive()
                     if message["type"] == "http.disconnect":
@@ -116,8 +115,7 @@ class BodyLimit:
                     self._check(len(data))
             return bytes(data)
         except TimeoutError:
-            limit_s = self._arrivals.limit_s
-            raise RequestTimeout(f"only {len(data)} bytes of the body arrived within {limit_s:g} s") from None
+            raise RequestTimeout(f"only {len(data)} bytes of the body arrived within {self._arrival_s:g} s") from None
 
     def _check(self, size: int) -> int:
         if size > self._body_bytes:
