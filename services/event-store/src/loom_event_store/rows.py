@@ -16,7 +16,6 @@ from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint, Notify
 from loom.kernel.parks import Edge, Wait, stored_form, waits_from
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.records import Meta, StepReport, Transcript
-from loom.kernel.unrolled import define
 
 T = TypeVar("T")
 Parameters = dict[str, Any]
@@ -45,13 +44,14 @@ _EVENT = _columns(Event)
 def _make_reader(cls: type[T], columns: Mapping[str, str], **convert: Callable[[Any], Any]) -> Callable[[Row], T]:
     """Return a function that reads a row. `columns`: by field. `convert`: by field, for values that aren't null."""
     defaults = {field.name: field.default for field in fields(cast(Any, cls))}
-    given = [
-        f"{name}=defaults['{name}'] if (value := row['{column}']) is None else {name}(value)"
-        if name in convert
-        else f"{name}=row['{column}']"
-        for name, column in columns.items()
-    ]
-    return define("read_row(row)", [f"return cls({', '.join(given)})"], cls=cls, defaults=defaults, **convert)
+
+    def read_row(row: Row) -> T:
+        values = {name: row[column] for name, column in columns.items()}
+        for name, make in convert.items():
+            values[name] = defaults[name] if values[name] is None else make(values[name])
+        return cls(**values)
+
+    return read_row
 
 
 def _waits_in(text: str) -> tuple[Wait, ...]:

@@ -6,11 +6,10 @@ import json
 import re
 from base64 import b64encode
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import MISSING, fields, is_dataclass
+from dataclasses import fields, is_dataclass
 from typing import Any
 
 from loom.ids import DecimalString
-from loom.kernel.unrolled import define
 
 
 class RawJson(str):
@@ -98,15 +97,17 @@ class Encoders(dict[type[Any], Encoder]):
 
     def make_encoder(self, members: Members) -> Encoder:
         """Return a function that encodes these attributes of its argument."""
-        lines = ["pairs = []"]
-        for name, omitted in members.items():
-            lines += [
-                f"if (value := instance.{name}) is None:",
-                "    pass" if None in omitted else f"""    pairs.append('"{name}":null')""",
-                "else:" if omitted in ((), (None,), (MISSING,)) else f"elif value not in omitted['{name}']:",
-                f"""    pairs.append('"{name}":' + encoders[type(value)](value))""",
+        named = [(name, f'"{name}":', omitted) for name, omitted in members.items()]
+
+        def encode_members(instance: Any) -> str:
+            pairs = [
+                key + self[type(value)](value)
+                for name, key, omitted in named
+                if (value := getattr(instance, name)) not in omitted
             ]
-        return define("encode(instance)", [*lines, "return '{%s}' % ','.join(pairs)"], encoders=self, omitted=members)
+            return f"{{{','.join(pairs)}}}"
+
+        return encode_members
 
     def _encode_items(self, items: Iterable[Any]) -> str:
         return f"[{','.join([self[type(item)](item) for item in items])}]"

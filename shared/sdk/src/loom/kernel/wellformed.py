@@ -15,7 +15,6 @@ from loom.kernel.forms import NEW_ID, has_lone_surrogate, number_form, text_form
 from loom.kernel.kinds import EventKind
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
-from loom.kernel.unrolled import define
 
 _KINDS_WITH = {
     "message_id": (EventKind.MESSAGE_CONSUMED,),
@@ -41,20 +40,17 @@ def check_wellformed(call: Any, limits: Limits) -> None:
 @cache
 def _make_check(cls: type[Any]) -> _Check:
     """Return the check of all fields of a dataclass."""
-    lines: list[str] = []
-    names: dict[str, Any] = {}
-    for name in (field.name for field in fields(cls)):
-        if cls is Credential and name in ("incarnation", "token"):  # the guard checks them
-            continue
-        checks = _Checks(cls, name)
-        names |= {f"checks_{name}": checks, f"is_valid_{name}": checks.is_valid}
-        is_done = f"kind is str and is_valid_{name}(value)" if checks.is_form_enough else "False"
-        lines += [
-            f"if (value := instance.{name}) is not None and ((kind := type(value)) is not tuple or value):",
-            f"    if not ({is_done}) and (fault := checks_{name}[kind](value, instance, limits)):",
-            f"        return '.{name}' + fault[0], fault[1]",
-        ]
-    return define("check_fields(instance, owner, limits)", [*lines, "return None"], **names)
+    unchecked = ("incarnation", "token") if cls is Credential else ()  # the guard checks them
+    checks = [(field.name, _Checks(cls, field.name)) for field in fields(cls) if field.name not in unchecked]
+
+    def check_fields(instance: Any, owner: Any, limits: Limits) -> _Fault | None:
+        for name, by_class in checks:
+            value = getattr(instance, name)
+            if value is not None and (fault := by_class[type(value)](value, instance, limits)):
+                return f".{name}{fault[0]}", fault[1]
+        return None
+
+    return check_fields
 
 
 class _Checks(dict[type[Any], _Check]):
@@ -64,8 +60,7 @@ class _Checks(dict[type[Any], _Check]):
         self._cls = cls
         self._name = name
         self._form = text_form(cls, name)
-        self.is_valid = self._form.compile().match
-        self.is_form_enough = self._choose_for_text() == self._check_text  # a text doesn't depend on other fields
+        self._is_valid = self._form.compile().match
 
     def __missing__(self, kind: type[Any]) -> _Check:
         return self.setdefault(kind, self._choose(kind))
@@ -95,7 +90,7 @@ class _Checks(dict[type[Any], _Check]):
         return None
 
     def _check_text(self, text: str, owner: Any, limits: Limits) -> _Fault | None:
-        return None if self.is_valid(text) else ("", self._form.rule)
+        return None if self._is_valid(text) else ("", self._form.rule)
 
     def _check_text_of_kind(self, text: str, event: NewEvent, limits: Limits) -> _Fault | None:
         kinds = _KINDS_WITH[self._name]
