@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from loom.kernel.backoff import full_jitter_ms
-from loom_servicekit.background.retries import Stopped, back_off, poll
+from loom_servicekit.background.retries import Stopped, back_off, poll, retry
 
 
 class Outage:
@@ -34,7 +34,7 @@ async def test_delays_grow_until_the_work_stops() -> None:
     outage, same = Outage(), Random(1)
 
     with pytest.raises(Stopped):
-        await back_off(outage.stopping, Random(1), cap_ms=1_000, pause=outage.pause)(outage.fail)
+        await retry(outage.fail, back_off(outage.stopping, Random(1), cap_ms=1_000, pause=outage.pause))
 
     assert outage.delays_ms == [full_jitter_ms(attempt, same, cap_ms=1_000) for attempt in (1, 2, 3)]
     assert outage.attempts == 3

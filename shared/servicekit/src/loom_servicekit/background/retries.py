@@ -45,6 +45,21 @@ def back_off(
     return AsyncRetrying(wait=wait_s, sleep=sleep, reraise=True, **rules)
 
 
+async def retry(act: Callable[[], Awaitable[None]], attempts: AsyncRetrying) -> None:
+    """Run `act` as often as `attempts` says. These only begin with the first error: most work succeeds at once."""
+    try:
+        return await act()
+    except Exception as error:
+        errors = [error]
+
+    async def act_again() -> None:
+        if errors:
+            raise errors.pop()  # that was the first attempt
+        await act()
+
+    await attempts(act_again)
+
+
 async def poll(check: Callable[[], Awaitable[object]], *, every_s: float, within_s: float) -> bool:
     """Repeat `check` until it returns something true. Return False if it hasn't in time. Its errors aren't retried."""
 

@@ -28,7 +28,7 @@ from loom.errors import (
 )
 from loom.kernel.hints import Envelope, Hint
 from loom_servicekit.background.pauses import Waiter, pause
-from loom_servicekit.background.retries import Stopped, back_off
+from loom_servicekit.background.retries import Stopped, back_off, retry
 from loom_servicekit.bus.port import Handler
 
 log = logging.getLogger(__name__)
@@ -181,9 +181,9 @@ class Lanes:
 
     async def _try(self, delivery: Delivery, envelope: Envelope) -> None:
         """Handle the envelope, with up to ATTEMPTS_MAX attempts if it fails with a bug. Raises other errors at once."""
-        retry, stop = retry_if_exception(_is_bug), stop_after_attempt(ATTEMPTS_MAX)
-        attempts = back_off(delivery.draining, self._rng, pause=self._pause, retry=retry, stop=stop)
-        await attempts(self._handle, delivery, envelope)
+        when, stop = retry_if_exception(_is_bug), stop_after_attempt(ATTEMPTS_MAX)
+        attempts = back_off(delivery.draining, self._rng, pause=self._pause, retry=when, stop=stop)
+        await retry(partial(self._handle, delivery, envelope), attempts)
 
     async def _persist(self, delivery: Delivery, act: Callable[[], Awaitable[None]]) -> bool:
         """Retry `act` without limit while it raises Contended. Return False if the delivery is draining or lost."""
@@ -195,10 +195,10 @@ class Lanes:
                 self._note_trouble(delivery, error)
                 raise
 
-        retry = retry_if_exception_type(Contended)
-        attempts = back_off(delivery.draining, self._rng, pause=self._pause, is_over=lambda: delivery.lost, retry=retry)
+        when = retry_if_exception_type(Contended)
+        attempts = back_off(delivery.draining, self._rng, pause=self._pause, is_over=lambda: delivery.lost, retry=when)
         try:
-            await attempts(act_or_note)
+            await retry(act_or_note, attempts)
             return True
         except Stopped:
             return False
