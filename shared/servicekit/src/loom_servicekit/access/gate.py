@@ -6,6 +6,7 @@ import logging
 import time
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
+from functools import lru_cache
 from http.cookies import CookieError, SimpleCookie
 from typing import Any, TypeVar
 
@@ -17,9 +18,10 @@ from starlette.types import Scope as ASGIScope
 
 from loom import acting, metrics
 from loom.errors import LoomError, RateLimited, Unauthenticated
+from loom.kernel.forms import NEW_ID
 from loom.wire.scopes import Scope
 from loom_servicekit.access.cookies import read_plain_cookies
-from loom_servicekit.access.judge import EVERYWHERE, Caller, judge, judge_call
+from loom_servicekit.access.judge import EVERYWHERE, Caller, is_judged_by_path, judge, judge_call
 from loom_servicekit.access.keys import PREFIX, KeyFile
 from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.access.tokens import Tokens
@@ -121,11 +123,12 @@ class Gate:
             if caller is None:
                 raise Unauthenticated(_UNKNOWN)
             self._count(caller)
-            granted = judge(caller, need.scope, None if need.anywhere else names.get("namespace", EVERYWHERE))
+            namespace = None if need.anywhere else names.get("namespace", EVERYWHERE)
+            is_name = namespace is None or len(namespace) <= NEW_ID.longest  # others would fill the cache
+            by_hand = (_is_by_hand if is_name else _is_by_hand.__wrapped__)(caller, need, namespace)
         except LoomError as error:
             metrics.ACCESS_DENIED.add(code=error.code)
             raise
-        by_hand = granted & _BY_HAND
         acting.set_operator(caller.name if by_hand else None)
         if by_hand:
             audit.info("%s %s by %s", method, format_path(path), caller.name)
@@ -148,9 +151,16 @@ class Gate:
         self._left[caller.id] = (left - 1, now)
 
 
-def admit_call(caller: Caller | None, call: Any) -> None:
+@lru_cache(maxsize=4096)
+def _is_by_hand(caller: Caller, need: Need, namespace: str | None) -> bool:
+    """Return whether the caller acts as an operator. Raises the errors of `judge`."""
+    assert need.scope is not None
+    return bool(judge(caller, need.scope, namespace) & _BY_HAND)
+
+
+def admit_call(caller: Caller | None, call: Any, names: Mapping[str, str]) -> None:
     """Check a call that was read from an admitted request. Without access control, there is no caller to check."""
-    if caller is None:
+    if caller is None or is_judged_by_path(call, names.get("namespace")):
         return
     try:
         judge_call(caller, call)

@@ -86,6 +86,13 @@ def judge(caller: Caller, scope: Scope, namespace: str | None) -> Scope:
     raise Forbidden(f"{caller.name} needs the scope {str(scope).replace(',', ' or ')} in {where}")
 
 
+def is_judged_by_path(call: Any, namespace: str | None) -> bool:
+    """Return True for an append that refers only to the namespace in its path: `judge_call` would find nothing new."""
+    if type(call) is not c.Append or call.namespace != namespace:
+        return False
+    return call.credential is None or call.credential.namespace == namespace
+
+
 def judge_call(caller: Caller, call: Any) -> None:
     """Check what depends on the call: further scopes, and the namespaces of all executions that it refers to (I30).
 

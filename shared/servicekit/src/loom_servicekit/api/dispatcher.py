@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 from collections.abc import Iterable
 from functools import partial
@@ -49,7 +50,11 @@ class Dispatcher:
             self._routes.setdefault(route.method, []).append((_compile(route.template), route))
 
     async def dispatch(self, request: Request, measurement: Measurement) -> Response:
-        """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error."""
+        """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error.
+
+        The two pauses let all calls that arrived together finish a stage before the next one begins. The code of a
+        stage fits into the CPU's caches, and that of a whole call doesn't (ADR 13).
+        """
         route, request.names = self._find_route(request.method, request.path)
         if route is None:
             return self._refuse(request, measurement)
@@ -57,10 +62,12 @@ class Dispatcher:
         try:
             if self._gate is not None:
                 self._gate.admit(request.caller, route.need, request.method, request.path, request.names)
+            await asyncio.sleep(0)
             call = route.read(request)
             if call is not None and route.need.scope is not None:
-                admit_call(request.caller, call)
+                admit_call(request.caller, call, request.names)
             tracing.annotate_call(call)
+            await asyncio.sleep(0)
             return _respond_with(await route.act(call, request), route.status)
         except LoomError as error:
             tracing.record_refusal(error)
