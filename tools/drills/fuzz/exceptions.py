@@ -47,6 +47,11 @@ INEXPRESSIBLE_RULES = (
         r"/calls:batch: .*can't be (in a batch|a header of a call)",
     ),
     InexpressibleRule(
+        "a batch with a NUL in a call",
+        "no request has one, and a pattern that says so would narrow the released schema of a call in a batch",
+        r"/calls:batch: calls\.\d+\..* holds a NUL",
+    ),
+    InexpressibleRule(
         "a message or claim that starts an execution under a derived id",
         "the id is in the path, and what to start is in the body",
         r"/(messages|claim): execution_id: .*~ is reserved for derived ids",

@@ -61,13 +61,14 @@ def _read_batch(batch: Request) -> list[Request]:
 
 def _request_of(call: BatchedCall, batch: Request) -> Request:
     """Return the request for a call. It has the caller and the connection of its batch."""
-    header_chars = sum(map(len, call.headers.values()))
-    if len(call.method) > METHOD_CHARS or len(call.path) > PATH_CHARS or header_chars > HEADERS_CHARS:
-        raise Invalid("the method, the path or the headers of a call are too long for a batch: send this call alone")
+    if len(call.path) > PATH_CHARS:
+        raise Invalid(f"the path of a call is too long: it may have {PATH_CHARS} characters")
     raw_path, _, query = call.path.partition("?")
     path = unquote(raw_path)
     if not call.path.isascii() or not path.startswith(PREFIX) or path == BATCH_PATH:
         raise Invalid(f"{raw_path[:60]!a} can't be in a batch: write the percent-encoded path of a call")
+    if len(call.method) > METHOD_CHARS or sum(map(len, call.headers.values())) > HEADERS_CHARS:
+        raise Invalid("the method or the headers of a call are too long for a batch: send this call alone")
     headers = [(b"content-type", JSON)]
     for name, value in call.headers.items():
         if (key := name.lower()) not in _OWN_HEADERS:
