@@ -48,7 +48,7 @@ INEXPRESSIBLE_RULES = (
     ),
     InexpressibleRule(
         "a batch with a NUL in a call",
-        "no request has one, and a pattern that says so would narrow the released schema of a call in a batch",
+        "the schema allows any text, but the JSON of a call writes a NUL as an escape",
         r"/calls:batch: calls\.\d+\..* holds a NUL",
     ),
     InexpressibleRule(
