@@ -87,12 +87,22 @@ async def count_overlooked_parents(store: HttpEventStore) -> int:
     )
 
 
+async def wait_for_first_sweeps(stack: Stack) -> None:
+    """Wait until the sweeps have their leases. One that began before the event store tries again much later."""
+    async with HttpEventStore(stack.url) as store:
+        for name in ("supervisor.satisfied", "timers.overdue"):
+            while not (await store.ask(c.ReadLeaderLease(name=name))).term:  # noqa: ASYNC110
+                await asyncio.sleep(0.2)
+
+
 @pytest.mark.parametrize("without_kafka", [{"LOOM_SWEEP_MS": NEVER_MS}], indirect=True, ids=["and without sweeps"])
 async def test_without_kafka_and_sweeps_parents_stay_parked(without_kafka: Stack) -> None:
     """Negative control for I38: all runnable work is done, and every parent waits for something that has happened.
 
     The hints are in the outbox, and nothing else looks for work.
     """
+    await wait_for_first_sweeps(without_kafka)
+
     async with start_parents(without_kafka) as store:
         while await count_by_status(store) != {"completed": PARENTS * CHILDREN, "parked": PARENTS}:  # noqa: ASYNC110
             await asyncio.sleep(0.2)
