@@ -12,6 +12,16 @@ CREATE SCHEMA event_store;
 CREATE SCHEMA loom;
 CREATE SCHEMA retention;
 CREATE SCHEMA timers;
+CREATE TYPE event_store.acquire_call_v2 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	park_seq bigint,
+	token bigint,
+	grant_hash text,
+	owner text,
+	ttl_ms bigint
+);
 CREATE TYPE event_store.new_event_v3 AS (
 	kind text,
 	payload text,
@@ -37,6 +47,15 @@ CREATE TYPE event_store.append_call_v3 AS (
 	room bigint,
 	traceparent text
 );
+CREATE TYPE event_store.claim_call_v2 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	owner text,
+	ttl_ms bigint
+);
 CREATE TYPE event_store.consume_call_v1 AS (
 	namespace text,
 	execution_id text,
@@ -50,6 +69,24 @@ CREATE TYPE event_store.consume_call_v1 AS (
 	wait text,
 	room bigint,
 	traceparent text
+);
+CREATE TYPE event_store.new_child_v2 AS (
+	id text,
+	incarnation bigint,
+	key text,
+	workflow text,
+	code_version text,
+	queue text,
+	delay_ms bigint,
+	timeout_ms bigint,
+	on_parent_close text,
+	scope text,
+	input_digest text,
+	batch_id text,
+	digest text,
+	started text,
+	described text,
+	payload text
 );
 CREATE TYPE event_store.park_call_v2 AS (
 	namespace text,
@@ -67,6 +104,15 @@ CREATE TYPE event_store.park_call_v2 AS (
 	batch_id text,
 	digest text,
 	room bigint,
+	traceparent text
+);
+CREATE TYPE event_store.release_call_v2 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	delay_ms bigint,
 	traceparent text
 );
 CREATE TYPE event_store.renew_call_v2 AS (
@@ -90,6 +136,23 @@ CREATE TYPE event_store.resume_call_v2 AS (
 	digest text,
 	traceparent text
 );
+CREATE TYPE event_store.send_call_v2 AS (
+	namespace text,
+	execution_id text,
+	chain bigint,
+	message_id text,
+	name text,
+	key text,
+	payload text,
+	sender_namespace text,
+	sender_id text,
+	sender_incarnation bigint,
+	sender_token bigint,
+	sender_hash text,
+	waiting_max bigint,
+	traceparent text,
+	waits boolean
+);
 CREATE TYPE event_store.start_call_v2 AS (
 	namespace text COLLATE pg_catalog."C",
 	execution_id text COLLATE pg_catalog."C",
@@ -102,6 +165,17 @@ CREATE TYPE event_store.start_call_v2 AS (
 	timeout_ms bigint,
 	batch_id text,
 	digest text,
+	traceparent text
+);
+CREATE TYPE event_store.start_children_call_v2 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	children event_store.new_child_v2[],
+	room bigint,
+	open_max bigint,
 	traceparent text
 );
 SET default_tablespace = '';
@@ -158,26 +232,109 @@ CREATE TABLE event_store.heads (
 )
 WITH (fillfactor='50', autovacuum_vacuum_scale_factor='0.02', autovacuum_analyze_scale_factor='0.02');
 CREATE FUNCTION event_store.acquire_if_parked_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_park_seq bigint, p_token bigint, p_grant_hash text, p_owner text, p_ttl_ms bigint) RETURNS SETOF event_store.heads
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN QUERY SELECT (claimed).* FROM acquire_if_parked_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_park_seq, p_token, p_grant_hash, p_owner, p_ttl_ms
+    )::acquire_call_v2]);
+END
+$$;
+CREATE FUNCTION event_store.acquire_if_parked_v2(p_calls event_store.acquire_call_v2[]) RETURNS TABLE(item integer, claimed event_store.heads)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
     AS $$
 DECLARE
-    h heads;
+    free_heads bigint[];
+    generation bigint := epoch();
+    now bigint;
 BEGIN
     PERFORM check_isolation();
-    UPDATE heads SET
-        token = next_token(token), grant_hash = p_grant_hash, owner = p_owner, lease_until = instant() + p_ttl_ms,
-        lease_ms = p_ttl_ms,
-        unfenced = false
-     WHERE namespace = p_namespace AND execution_id = p_execution_id
-       AND (p_incarnation IS NULL OR incarnation = p_incarnation)
-       AND status = 'parked' AND park_seq = p_park_seq AND token = p_token AND NOT unknown_tail
-    RETURNING * INTO h;
-    IF FOUND THEN
-        PERFORM record_grants(ARRAY[h], 'acquire-if-parked', h.lease_until - p_ttl_ms);
-        RETURN NEXT h;
+    free_heads := lock_free(p_calls);
+    now := instant();
+    RETURN QUERY WITH granted AS (
+        UPDATE heads AS h SET
+            token = next_token(h.token, generation), grant_hash = given.grant_hash, owner = given.owner,
+            lease_until = now + ttl_ms, lease_ms = ttl_ms, unfenced = false
+          FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+         WHERE h.head = given.head
+           AND (given.incarnation IS NULL OR h.incarnation = given.incarnation) AND h.token = given.token
+           AND status = 'parked' AND h.park_seq = given.park_seq AND NOT unknown_tail
+        RETURNING ordinality, h
+    )
+    SELECT ordinality::integer, h FROM granted, record_grants(ARRAY[h], 'acquire-if-parked', now);
+END
+$$;
+CREATE FUNCTION event_store.add_children(p_head bigint, given event_store.start_children_call_v2, generation bigint) RETURNS TABLE(first_seq bigint)
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    parent event_store.heads;
+    now bigint := instant();
+    rules integer;
+    n integer := cardinality(given.children);
+BEGIN
+    SELECT * INTO parent FROM heads AS h
+     WHERE head = p_head AND holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now);
+    IF NOT FOUND OR parent.status <> 'running' OR parent.unknown_tail OR parent.last_seq + n > given.room OR EXISTS (
+        SELECT 1 FROM unnest(given.children) AS new -- not with EXISTS inside, which might read whole tables (H56)
+         WHERE num_nonnulls(
+            (SELECT head FROM heads WHERE namespace = parent.namespace AND execution_id = new.id),
+            (SELECT seq FROM events WHERE head = parent.head AND batch_id = new.batch_id),
+            (SELECT edge FROM edge_named(parent.head, parent.incarnation, new.key))
+         ) > 0
+    ) OR given.open_max < n + (
+        SELECT count(*) FROM edges
+         WHERE parent_head = parent.head AND parent_incarnation = parent.incarnation AND status = 'open'
+    ) THEN
+        RETURN;
     END IF;
+    rules := replay_rules();
+    WITH children AS (
+        SELECT new.*, own_queue,
+               described || ',"queue":' || coalesce(to_json(own_queue)::text, 'null') || ',' || payload AS first_event
+          FROM unnest(given.children) WITH ORDINALITY AS new, coalesce(new.queue, parent.queue) AS own_queue
+    ), inserted AS (
+        INSERT INTO heads AS h (
+            namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
+            workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
+            claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms
+        ) SELECT
+            parent.namespace, id, incarnation, incarnation, 1, own_queue IS NULL, 0, 'pending', 1, false,
+            workflow, code_version, own_queue, now + delay_ms, now + timeout_ms, parent.head, parent.incarnation, key,
+            parent.root, 0, octet_length(first_event), now, now, given.traceparent, rules, delay_ms
+          FROM children
+        RETURNING h, head, incarnation
+    ), logged AS (
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
+        SELECT head, 1, 'EXECUTION_STARTED', first_event, 0, true, NULL, NULL, given.traceparent, now
+          FROM inserted JOIN children USING (incarnation)
+         UNION ALL
+        SELECT parent.head, parent.last_seq + ordinality, 'CHILD_STARTED', started, parent.token, true, batch_id,
+               digest, given.traceparent, now
+          FROM children
+    ), linked AS (
+        INSERT INTO edges (
+            parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
+            on_parent_close, scope, ignored, workflow, input_digest
+        ) SELECT
+            parent.head, parent.incarnation, key, parent.namespace, id, incarnation, 'open',
+            on_parent_close, scope, false, workflow || '@' || code_version, input_digest
+          FROM children
+    )
+    INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+    SELECT hint.*, given.traceparent, now FROM inserted, runnable_hint(h, 'started') AS hint;
+    UPDATE heads SET
+        last_seq = last_seq + n, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+        log_bytes = log_bytes + (SELECT sum(octet_length(started)) FROM unnest(given.children))
+     WHERE head = parent.head;
+    first_seq := parent.last_seq + 1;
+    RETURN NEXT;
 END
 $$;
 CREATE FUNCTION event_store.adopt_server() RETURNS bigint
@@ -188,65 +345,6 @@ BEGIN
     PERFORM check_isolation();
     PERFORM FROM store FOR UPDATE;
     RETURN CASE WHEN known_epoch() IS NULL THEN raise_epoch('the server has changed') END;
-END
-$$;
-CREATE FUNCTION event_store.append_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_kinds text[], p_payloads text[], p_positions bigint[], p_kernels boolean[], p_batch_id text, p_digest text, p_expected_seq bigint, p_first_position bigint, p_last_position bigint, p_late boolean, p_completes boolean, p_work integer, p_room bigint, p_bytes bigint, p_final_status text, p_result text, p_result_digest text, p_traceparent text DEFAULT NULL::text) RETURNS TABLE(first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
-    LANGUAGE plpgsql SECURITY DEFINER
-    SET search_path TO 'event_store', 'pg_temp'
-    SET plan_cache_mode TO 'force_generic_plan'
-    AS $$
-#variable_conflict use_column
-DECLARE
-    h heads;
-    n integer := cardinality(p_kinds);
-BEGIN
-    PERFORM check_isolation();
-    UPDATE heads SET
-        last_seq = last_seq + n,
-        last_position = coalesce(p_last_position, last_position),
-        log_bytes = log_bytes + p_bytes,
-        claims_without_progress = CASE WHEN p_completes THEN 0 ELSE claims_without_progress END,
-        failures = CASE WHEN p_completes THEN 0 ELSE failures END,
-        failure = CASE WHEN p_completes THEN NULL ELSE failure END,
-        quarantined_at = CASE WHEN p_completes THEN NULL ELSE quarantined_at END,
-        not_before = CASE WHEN p_final_status IS NULL THEN not_before END,
-        status = CASE WHEN p_final_status IS NOT NULL THEN p_final_status WHEN status = 'pending' THEN 'running' ELSE status END,
-        status_at = CASE WHEN p_final_status IS NOT NULL OR status = 'pending' THEN instant() ELSE status_at END,
-        owner = CASE WHEN p_final_status IS NULL THEN owner END,
-        grant_hash = CASE WHEN p_final_status IS NULL THEN grant_hash END,
-        lease_until = CASE WHEN p_final_status IS NULL THEN lease_until END,
-        cancel_deadline = CASE WHEN p_final_status IS NULL THEN cancel_deadline END,
-        unknown_tail = unknown_tail AND p_final_status IS NULL,
-        final_status = p_final_status,
-        ended_at = CASE WHEN p_final_status IS NOT NULL THEN instant() END,
-        result_digest = p_result_digest
-     WHERE namespace = p_namespace AND execution_id = p_execution_id
-       AND (p_incarnation IS NULL OR incarnation = p_incarnation)
-       AND CASE WHEN p_token IS NULL THEN unfenced ELSE
-               token = p_token AND grant_hash = p_grant_hash AND token >= epoch() << 32 AND lease_until > instant()
-           END
-       AND (status = 'running' OR p_token IS NULL AND status = 'pending'
-            OR status = 'parked' AND p_late AND (p_token IS NULL OR owner IS NULL))
-       AND (p_expected_seq IS NULL OR last_seq = p_expected_seq)
-       AND (p_first_position IS NULL OR last_position IS NULL AND p_first_position >= 0
-            OR p_first_position > last_position AND p_first_position::numeric - last_position <= 2147483648)
-       AND last_seq + p_work <= p_room
-    RETURNING * INTO h;
-    IF NOT FOUND THEN
-        RETURN;
-    END IF;
-    INSERT INTO events (
-        head, seq, kind, payload, position, fence, kernel, batch_id, batch_digest, traceparent, recorded_at
-    ) SELECT
-        h.head, h.last_seq - n + e.number, e.kind, e.payload, e.position, h.token, e.kernel,
-        CASE WHEN e.number = 1 THEN p_batch_id END, CASE WHEN e.number = 1 THEN p_digest END,
-        p_traceparent, coalesce(h.ended_at, instant())
-      FROM unnest(p_kinds, p_payloads, p_positions, p_kernels)
-      WITH ORDINALITY AS e (kind, payload, position, kernel, number);
-    IF p_final_status IS NOT NULL THEN
-        PERFORM end_edges(h, p_final_status, p_result, h.ended_at, p_traceparent);
-    END IF;
-    RETURN QUERY SELECT h.last_seq - n + 1, h.last_seq, w.messages, w.outcomes, h.cancel_seq FROM what_waits(h) AS w;
 END
 $$;
 CREATE FUNCTION event_store.append_v3(p_calls event_store.append_call_v3[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
@@ -265,7 +363,7 @@ DECLARE
     with_edges bigint[];
     busy bigint[] := '{}';
     ended bigint[];
-    least_token bigint := epoch() << 32;
+    generation bigint := epoch();
     now bigint;
     done record;
 BEGIN
@@ -309,8 +407,7 @@ BEGIN
              WHERE h.head = given.head AND h.head <> ALL (busy)
                AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
                AND CASE WHEN given.token IS NULL THEN unfenced ELSE
-                       h.token = given.token AND h.grant_hash = given.grant_hash AND h.token >= least_token
-                       AND lease_until > now
+                       holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)
                    END
                AND (status = 'running' OR given.token IS NULL AND status = 'pending'
                     OR status = 'parked' AND given.final_status IS NULL AND (given.token IS NULL OR owner IS NULL))
@@ -558,29 +655,45 @@ BEGIN
 END
 $$;
 CREATE FUNCTION event_store.claim_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_owner text, p_ttl_ms bigint) RETURNS SETOF event_store.heads
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN QUERY SELECT (claimed).* FROM claim_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, p_owner, p_ttl_ms
+    )::claim_call_v2]);
+END
+$$;
+CREATE FUNCTION event_store.claim_v2(p_calls event_store.claim_call_v2[]) RETURNS TABLE(item integer, claimed event_store.heads)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
     AS $$
 DECLARE
-    h heads;
+    free_heads bigint[];
+    generation bigint := epoch();
+    now bigint;
 BEGIN
     PERFORM check_isolation();
-    UPDATE heads SET
-        token = next_token(token), grant_hash = p_grant_hash, owner = p_owner, lease_until = instant() + p_ttl_ms,
-        lease_ms = p_ttl_ms,
-        unfenced = false, status = 'running',
-        status_at = CASE WHEN status = 'running' THEN status_at ELSE instant() END,
-        claims_without_progress = claims_without_progress + 1, not_before = NULL
-     WHERE namespace = p_namespace AND execution_id = p_execution_id
-       AND (p_incarnation IS NULL OR incarnation = p_incarnation)
-       AND token = p_token AND status IN ('pending', 'running') AND NOT unknown_tail AND grant_hash IS NULL
-       AND (not_before IS NULL OR not_before <= instant())
-    RETURNING * INTO h;
-    IF FOUND THEN
-        PERFORM record_grants(ARRAY[h], 'claim', h.lease_until - p_ttl_ms);
-        RETURN NEXT h;
-    END IF;
+    free_heads := lock_free(p_calls);
+    now := instant();
+    RETURN QUERY WITH granted AS (
+        UPDATE heads AS h SET
+            token = next_token(h.token, generation), grant_hash = given.grant_hash, owner = given.owner,
+            lease_until = now + ttl_ms, lease_ms = ttl_ms, unfenced = false,
+            status = 'running', status_at = CASE WHEN status = 'running' THEN status_at ELSE now END,
+            claims_without_progress = claims_without_progress + 1, not_before = NULL
+          FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+         WHERE h.head = given.head
+           AND (given.incarnation IS NULL OR h.incarnation = given.incarnation) AND h.token = given.token
+           AND (status IN ('pending', 'running') AND h.grant_hash IS NULL) IS TRUE -- not by their indexes (H56)
+           AND NOT unknown_tail AND (not_before IS NULL OR not_before <= now)
+        RETURNING ordinality, h
+    )
+    SELECT ordinality::integer, h FROM granted, record_grants(ARRAY[h], 'claim', now);
 END
 $$;
 CREATE FUNCTION event_store.claims_v1(p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer DEFAULT NULL::integer, p_quarantined boolean DEFAULT false) RETURNS SETOF event_store.heads
@@ -603,9 +716,9 @@ BEGIN
     PERFORM check_isolation();
     PERFORM pg_advisory_xact_lock(hashtextextended(p_grant_hash, 0));
     now := instant();
-    RETURN QUERY SELECT * FROM heads
+    RETURN QUERY SELECT * FROM heads AS h
      WHERE grant_hash = p_grant_hash AND namespace = p_namespace AND queue = p_queue AND status = 'running'
-       AND lease_until > now AND token >= generation << 32
+       AND holds_grant(h, incarnation, token, p_grant_hash, generation, now)
      ORDER BY head;
     IF FOUND THEN
         RETURN;
@@ -664,9 +777,10 @@ BEGIN
     ELSIF pg_try_advisory_xact_lock(missed.head) THEN
         BEGIN
             PERFORM set_config('lock_timeout', '1s', true);
-            RETURN QUERY SELECT * FROM claim_v1(
+            PERFORM 1 FROM heads WHERE head = missed.head FOR NO KEY UPDATE;
+            RETURN QUERY SELECT (made.claimed).* FROM claim_v2(ARRAY[(
                 p_namespace, missed.execution_id, missed.incarnation, missed.token, p_grant_hash, p_owner, p_ttl_ms
-            );
+            )::claim_call_v2]) AS made;
         EXCEPTION WHEN lock_not_available THEN
             NULL; -- the next poll tries again
         END;
@@ -783,6 +897,79 @@ BEGIN
          WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key = ANY (members)
            AND consumed_at_seq IS NULL AND NOT ignored;
     END IF;
+END
+$$;
+CREATE FUNCTION event_store.deliver(given event_store.send_call_v2, locked bigint[], generation bigint) RETURNS TABLE(inbox_seq bigint, resumed boolean)
+    LANGUAGE plpgsql
+    AS $$
+#variable_conflict use_column
+DECLARE
+    h event_store.heads;
+    now bigint := instant();
+    next_seq bigint;
+    wait text;
+    answered bigint;
+    consumed text;
+    answer text;
+BEGIN
+    SELECT * INTO h FROM heads
+     WHERE head = ANY (locked) AND namespace = given.namespace AND execution_id = given.execution_id
+       AND (given.chain IS NULL OR chain = given.chain)
+       AND status IN ('pending', 'running', 'parked');
+    IF NOT FOUND OR given.sender_id IS NOT NULL AND NOT EXISTS (
+        SELECT 1 FROM heads AS sender
+         WHERE head = ANY (locked) AND namespace = given.sender_namespace AND execution_id = given.sender_id
+           AND holds_grant(sender, given.sender_incarnation, given.sender_token, given.sender_hash, generation, now)
+           AND status = 'running'
+    ) THEN
+        RETURN;
+    END IF;
+    SELECT coalesce(max(i.inbox_seq), 0) + 1 INTO next_seq FROM inbox AS i WHERE i.head = h.head;
+    IF h.status = 'parked' AND NOT h.unknown_tail THEN
+        SELECT w.form->>'id' INTO wait
+          FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS w (form, number)
+         WHERE w.form->'message'->>'name' = given.name
+           AND (w.form->'message'->>'key' IS NULL OR w.form->'message'->>'key' = given.key)
+         ORDER BY w.number LIMIT 1;
+    END IF;
+    IF wait IS NULL AND given.waiting_max <= (
+        SELECT count(*) FROM inbox AS i WHERE i.head = h.head AND i.consumed_at_seq IS NULL
+    ) THEN
+        RETURN;
+    END IF;
+    INSERT INTO inbox (
+        head, message_id, inbox_seq, name, key, payload, sender, sent_at, resumed, consumed_at_seq,
+        consumed_at
+    ) VALUES (
+        h.head, given.message_id, next_seq, given.name, given.key, given.payload,
+        given.sender_id || '@' || given.sender_incarnation, now, wait IS NOT NULL,
+        CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END, CASE WHEN wait IS NOT NULL THEN now END
+    ) ON CONFLICT (head, message_id) DO NOTHING;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    IF wait IS NOT NULL THEN
+        answered := h.park_seq;
+        consumed := consumed_payload(given.message_id, given.name, given.key, given.payload, wait);
+        answer := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"send"}';
+        PERFORM hint_unparked(h, wait, now, given.traceparent);
+        UPDATE heads SET
+            token = CASE WHEN unfenced THEN token ELSE next_token(token, generation) END,
+            grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL, waits = NULL,
+            wake_at = NULL, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+            not_before = NULL, last_seq = last_seq + 2,
+            log_bytes = log_bytes + octet_length(consumed) + octet_length(answer), status_at = now,
+            traceparent = given.traceparent
+         WHERE head = h.head
+        RETURNING * INTO h;
+        INSERT INTO events (head, seq, kind, payload, fence, kernel, answers_park, traceparent, recorded_at) VALUES
+            (h.head, h.last_seq - 1, 'MESSAGE_CONSUMED', consumed, h.token, true, NULL, given.traceparent, now),
+            (h.head, h.last_seq, 'EXECUTION_RESUMED', answer, h.token, true, answered, given.traceparent, now);
+        PERFORM hint_runnable(h, 'send', now, given.traceparent);
+    ELSE
+        PERFORM hint_owner(h, 'send', now, given.traceparent);
+    END IF;
+    RETURN QUERY SELECT next_seq, wait IS NOT NULL;
 END
 $$;
 CREATE TABLE event_store.edges (
@@ -991,6 +1178,14 @@ BEGIN
     END IF;
 END
 $$;
+CREATE FUNCTION event_store.holds_grant(h event_store.heads, incarnation bigint, token bigint, grant_hash text, epoch bigint, now bigint) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT (
+        h.incarnation = incarnation AND h.token = token AND h.grant_hash = grant_hash
+        AND h.token >= epoch << 32 AND h.lease_until > now
+    ) IS TRUE
+$$;
 CREATE FUNCTION event_store.instant() RETURNS bigint
     LANGUAGE sql PARALLEL SAFE
     AS $$
@@ -1143,11 +1338,6 @@ BEGIN
     RETURN true;
 END
 $$;
-CREATE FUNCTION event_store.next_token(token bigint) RETURNS bigint
-    LANGUAGE sql
-    AS $$
-    SELECT event_store.next_token(token, event_store.epoch())
-$$;
 CREATE FUNCTION event_store.next_token(token bigint, epoch bigint) RETURNS bigint
     LANGUAGE sql IMMUTABLE
     AS $$
@@ -1206,8 +1396,7 @@ BEGIN
          WHERE h.head = given.head
            AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
            AND CASE WHEN given.token IS NULL THEN unfenced ELSE
-                   h.token = given.token AND h.grant_hash = given.grant_hash AND h.token >= generation << 32
-                   AND lease_until > now
+                   holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)
                END
            AND (status = 'running' OR given.token IS NULL AND status = 'pending')
            AND (cancel_seq IS NULL OR cancel_seq = seen_cancel_seq)
@@ -1279,31 +1468,46 @@ BEGIN
 END
 $$;
 CREATE FUNCTION event_store.release_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_delay_ms bigint, p_traceparent text DEFAULT NULL::text) RETURNS TABLE(token bigint)
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN QUERY SELECT made.token FROM release_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, p_delay_ms, p_traceparent
+    )::release_call_v2]) AS made;
+END
+$$;
+CREATE FUNCTION event_store.release_v2(p_calls event_store.release_call_v2[]) RETURNS TABLE(item integer, token bigint)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
     AS $$
 #variable_conflict use_column
 DECLARE
-    h heads;
+    free_heads bigint[];
+    generation bigint := epoch();
+    now bigint;
 BEGIN
     PERFORM check_isolation();
-    UPDATE heads SET
-        owner = NULL, grant_hash = NULL, lease_until = NULL,
-        claims_without_progress = CASE WHEN status = 'running' THEN greatest(0, claims_without_progress - 1) ELSE claims_without_progress END,
-        not_before = CASE WHEN status = 'running' THEN instant() + p_delay_ms ELSE not_before END,
-        delay_ms = CASE WHEN status = 'running' THEN p_delay_ms ELSE delay_ms END
-     WHERE namespace = p_namespace AND execution_id = p_execution_id
-       AND incarnation = p_incarnation AND token = p_token AND grant_hash = p_grant_hash
-       AND token >= epoch() << 32 AND lease_until > instant()
-    RETURNING * INTO h;
-    IF NOT FOUND THEN
-        RETURN;
-    END IF;
-    IF h.status = 'running' THEN
-        PERFORM hint_runnable(h, 'released', instant(), p_traceparent);
-    END IF;
-    RETURN QUERY SELECT h.token;
+    free_heads := lock_free(p_calls);
+    now := instant();
+    RETURN QUERY WITH released AS (
+        UPDATE heads AS h SET
+            owner = NULL, grant_hash = NULL, lease_until = NULL,
+            claims_without_progress = greatest(0, claims_without_progress - (status = 'running')::integer),
+            not_before = CASE WHEN status = 'running' THEN now + given.delay_ms ELSE not_before END,
+            delay_ms = CASE WHEN status = 'running' THEN given.delay_ms ELSE h.delay_ms END
+          FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
+         WHERE h.head = given.head AND holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)
+        RETURNING h, status, h.token, ordinality, given.traceparent
+    ), hinted AS (
+        INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
+        SELECT hint.*, traceparent, now FROM released, runnable_hint(h, 'released') AS hint WHERE status = 'running'
+    )
+    SELECT ordinality::integer, token FROM released;
 END
 $$;
 CREATE FUNCTION event_store.remove_value_uses(p_head bigint, at bigint) RETURNS void
@@ -1345,9 +1549,7 @@ BEGIN
     RETURN QUERY WITH renewed AS (
         UPDATE heads AS h SET lease_until = now + ttl_ms, lease_ms = ttl_ms
           FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
-         WHERE h.head = given.head -- IS TRUE keeps Postgres from using the indexes of the next columns (H56)
-           AND (h.incarnation = given.incarnation AND h.token = given.token AND h.grant_hash = given.grant_hash) IS TRUE
-           AND h.token >= generation << 32 AND lease_until > now
+         WHERE h.head = given.head AND holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)
            AND (status = 'running' OR status = 'parked' AND owner IS NOT NULL)
         RETURNING ordinality, h.head, h.incarnation, lease_until, cancel_seq
     )
@@ -1402,8 +1604,8 @@ BEGIN
           LEFT JOIN jsonb_array_elements(CASE WHEN wait IS NOT NULL THEN waits END) AS w (form) ON form->>'id' = wait
          WHERE (given.incarnation IS NULL OR h.incarnation = given.incarnation)
            AND status = 'parked' AND h.park_seq = given.park_seq AND NOT unknown_tail
-           AND (given.token IS NULL OR h.token = given.token AND h.grant_hash = given.grant_hash
-                AND h.token >= generation << 32 AND lease_until > now AND owner IS NOT NULL)
+           AND (given.token IS NULL OR owner IS NOT NULL
+                AND holds_grant(h::heads, given.incarnation, given.token, given.grant_hash, generation, now))
            AND (wait IS NULL OR NOT form ? 'message' AND coalesce((form->'timer'->>'wake_at')::bigint, now) <= now)
     ), answered AS MATERIALIZED (
         SELECT parked.*, copied.*, hint_unparked(before, wait, now, traceparent),
@@ -1441,89 +1643,37 @@ CREATE FUNCTION event_store.runnable_hint(h event_store.heads, reason text) RETU
     SELECT * FROM event_store.resume_hint(h, h.queue, reason) WHERE h.queue IS NOT NULL AND NOT h.unfenced
 $$;
 CREATE FUNCTION event_store.send_v1(p_namespace text, p_execution_id text, p_chain bigint, p_message_id text, p_name text, p_key text, p_payload text, p_sender_namespace text, p_sender_id text, p_sender_incarnation bigint, p_sender_token bigint, p_sender_hash text, p_waiting_max bigint, p_traceparent text DEFAULT NULL::text) RETURNS TABLE(inbox_seq bigint, resumed boolean)
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN QUERY SELECT made.inbox_seq, made.resumed FROM send_v2(ARRAY[(
+        p_namespace, p_execution_id, p_chain, p_message_id, p_name, p_key, p_payload, p_sender_namespace, p_sender_id,
+        p_sender_incarnation, p_sender_token, p_sender_hash, p_waiting_max, p_traceparent, true
+    )::send_call_v2]) AS made;
+END
+$$;
+CREATE FUNCTION event_store.send_v2(p_calls event_store.send_call_v2[]) RETURNS TABLE(item integer, inbox_seq bigint, resumed boolean)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     AS $$
-#variable_conflict use_column
 DECLARE
-    generation bigint := epoch();
-    h heads;
+    first send_call_v2 := p_calls[1];
     locked bigint[];
-    now bigint;
-    next_seq bigint;
-    wait text;
-    answered bigint;
-    consumed text;
-    answer text;
+    generation bigint := epoch();
 BEGIN
     PERFORM check_isolation();
-    locked := ARRAY(
+    locked := CASE WHEN first.waits THEN ARRAY(
         SELECT head FROM heads
-         WHERE (namespace, execution_id) IN ((p_namespace, p_execution_id), (p_sender_namespace, p_sender_id))
+         WHERE (namespace, execution_id)
+               IN ((first.namespace, first.execution_id), (first.sender_namespace, first.sender_id))
          ORDER BY head
            FOR UPDATE
-    );
-    now := instant();
-    SELECT * INTO h FROM heads
-     WHERE head = ANY (locked) AND namespace = p_namespace AND execution_id = p_execution_id
-       AND (p_chain IS NULL OR chain = p_chain)
-       AND status IN ('pending', 'running', 'parked');
-    IF NOT FOUND OR p_sender_id IS NOT NULL AND NOT EXISTS (
-        SELECT 1 FROM heads
-         WHERE head = ANY (locked) AND namespace = p_sender_namespace AND execution_id = p_sender_id
-           AND incarnation = p_sender_incarnation AND token = p_sender_token AND grant_hash = p_sender_hash
-           AND token >= generation << 32 AND lease_until > now AND status = 'running'
-    ) THEN
-        RETURN;
-    END IF;
-    SELECT coalesce(max(i.inbox_seq), 0) + 1 INTO next_seq FROM inbox AS i WHERE i.head = h.head;
-    IF h.status = 'parked' AND NOT h.unknown_tail THEN
-        SELECT w.form->>'id' INTO wait
-          FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS w (form, number)
-         WHERE w.form->'message'->>'name' = p_name
-           AND (w.form->'message'->>'key' IS NULL OR w.form->'message'->>'key' = p_key)
-         ORDER BY w.number LIMIT 1;
-    END IF;
-    IF wait IS NULL AND p_waiting_max <= (
-        SELECT count(*) FROM inbox AS i WHERE i.head = h.head AND i.consumed_at_seq IS NULL
-    ) THEN
-        RETURN;
-    END IF;
-    INSERT INTO inbox (
-        head, message_id, inbox_seq, name, key, payload, sender, sent_at, resumed, consumed_at_seq,
-        consumed_at
-    ) VALUES (
-        h.head, p_message_id, next_seq, p_name, p_key, p_payload, p_sender_id || '@' || p_sender_incarnation, now,
-        wait IS NOT NULL, CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END,
-        CASE WHEN wait IS NOT NULL THEN now END
-    ) ON CONFLICT (head, message_id) DO NOTHING;
-    IF NOT FOUND THEN
-        RETURN;
-    END IF;
-    IF wait IS NOT NULL THEN
-        answered := h.park_seq;
-        consumed := consumed_payload(p_message_id, p_name, p_key, p_payload, wait);
-        answer := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"send"}';
-        PERFORM hint_unparked(h, wait, now, p_traceparent);
-        UPDATE heads SET
-            token = CASE WHEN unfenced THEN token ELSE next_token(token, generation) END,
-            grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL, waits = NULL,
-            wake_at = NULL, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
-            not_before = NULL, last_seq = last_seq + 2,
-            log_bytes = log_bytes + octet_length(consumed) + octet_length(answer), status_at = now,
-            traceparent = p_traceparent
-         WHERE head = h.head
-        RETURNING * INTO h;
-        INSERT INTO events (head, seq, kind, payload, fence, kernel, answers_park, traceparent, recorded_at) VALUES
-            (h.head, h.last_seq - 1, 'MESSAGE_CONSUMED', consumed, h.token, true, NULL, p_traceparent, now),
-            (h.head, h.last_seq, 'EXECUTION_RESUMED', answer, h.token, true, answered, p_traceparent, now);
-        PERFORM hint_runnable(h, 'send', now, p_traceparent);
-    ELSE
-        PERFORM hint_owner(h, 'send', now, p_traceparent);
-    END IF;
-    RETURN QUERY SELECT next_seq, wait IS NOT NULL;
+    ) ELSE lock_free(p_calls) END;
+    RETURN QUERY SELECT number, delivered.*
+      FROM generate_subscripts(p_calls, 1) AS number, deliver(p_calls[number], locked, generation) AS delivered;
 END
 $$;
 CREATE FUNCTION event_store.short_inbox_v1(h event_store.heads) RETURNS json
@@ -1541,6 +1691,21 @@ BEGIN
 END
 $$;
 CREATE FUNCTION event_store.start_children_v1(p_namespace text, p_execution_id text, p_incarnation bigint, p_token bigint, p_grant_hash text, p_id text[], p_child_incarnation bigint[], p_key text[], p_workflow text[], p_code_version text[], p_queue text[], p_delay_ms bigint[], p_timeout_ms bigint[], p_on_parent_close text[], p_scope text[], p_input_digest text[], p_batch_id text[], p_digest text[], p_started text[], p_described text[], p_payload text[], p_room bigint, p_open_max bigint, p_traceparent text) RETURNS TABLE(first_seq bigint)
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN QUERY SELECT made.first_seq FROM start_children_v2(ARRAY[(
+        p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, ARRAY(
+            SELECT ROW(child.*)::new_child_v2 FROM unnest(
+                p_id, p_child_incarnation, p_key, p_workflow, p_code_version, p_queue, p_delay_ms, p_timeout_ms,
+                p_on_parent_close, p_scope, p_input_digest, p_batch_id, p_digest, p_started, p_described, p_payload
+            ) AS child
+        ), p_room, p_open_max, p_traceparent
+    )::start_children_call_v2]) AS made;
+END
+$$;
+CREATE FUNCTION event_store.start_children_v2(p_calls event_store.start_children_call_v2[]) RETURNS TABLE(item integer, first_seq bigint)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1549,73 +1714,15 @@ CREATE FUNCTION event_store.start_children_v1(p_namespace text, p_execution_id t
     SET enable_mergejoin TO 'off'
     AS $$
 DECLARE
-    parent heads;
-    now bigint;
-    rules integer;
-    n integer := cardinality(p_id);
+    free_heads bigint[];
+    generation bigint := epoch();
 BEGIN
     PERFORM check_isolation();
-    SELECT * INTO parent FROM heads
-     WHERE namespace = p_namespace AND execution_id = p_execution_id AND incarnation = p_incarnation
-       AND token = p_token AND grant_hash = p_grant_hash AND token >= epoch() << 32 AND lease_until > instant()
-       AND status = 'running' AND NOT unknown_tail AND last_seq + n <= p_room
-       FOR UPDATE;
-    IF NOT FOUND OR EXISTS ( -- not with EXISTS inside, which might read whole tables (H56)
-        SELECT 1 FROM unnest(p_id, p_key, p_batch_id) AS new (id, key, batch)
-         WHERE num_nonnulls(
-            (SELECT head FROM heads WHERE namespace = p_namespace AND execution_id = new.id),
-            (SELECT seq FROM events WHERE head = parent.head AND batch_id = new.batch),
-            (SELECT edge FROM edge_named(parent.head, parent.incarnation, new.key))
-         ) > 0
-    ) OR p_open_max < n + (
-        SELECT count(*) FROM edges
-         WHERE parent_head = parent.head AND parent_incarnation = parent.incarnation AND status = 'open'
-    ) THEN
-        RETURN;
-    END IF;
-    now := instant();
-    rules := replay_rules();
-    WITH given AS (
-        SELECT i, queue,
-               p_described[i] || ',"queue":' || coalesce(to_json(queue)::text, 'null') || ',' || p_payload[i] AS payload
-          FROM generate_subscripts(p_id, 1) AS i, coalesce(p_queue[i], parent.queue) AS queue
-    ), inserted AS (
-        INSERT INTO heads AS h (
-            namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
-            workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
-            claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms
-        ) SELECT
-            p_namespace, p_id[i], p_child_incarnation[i], p_child_incarnation[i], 1, queue IS NULL, 0, 'pending',
-            1, false, p_workflow[i], p_code_version[i], queue, now + p_delay_ms[i], now + p_timeout_ms[i],
-            parent.head, parent.incarnation, p_key[i], parent.root, 0, octet_length(payload), now, now, p_traceparent,
-            rules, p_delay_ms[i]
-          FROM given
-        RETURNING h, head, array_position(p_child_incarnation, incarnation) AS i
-    ), logged AS (
-        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
-        SELECT head, 1, 'EXECUTION_STARTED', payload, 0, true, NULL, NULL, p_traceparent, now
-          FROM inserted JOIN given USING (i)
-         UNION ALL
-        SELECT parent.head, parent.last_seq + i, 'CHILD_STARTED', p_started[i], parent.token, true, p_batch_id[i],
-               p_digest[i], p_traceparent, now
-          FROM given
-    ), linked AS (
-        INSERT INTO edges (
-            parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
-            on_parent_close, scope, ignored, workflow, input_digest
-        ) SELECT
-            parent.head, parent.incarnation, p_key[i], p_namespace, p_id[i], p_child_incarnation[i], 'open',
-            p_on_parent_close[i], p_scope[i], false, p_workflow[i] || '@' || p_code_version[i], p_input_digest[i]
-          FROM given
-    )
-    INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
-    SELECT hint.*, p_traceparent, now FROM inserted, runnable_hint(h, 'started') AS hint;
-    UPDATE heads SET
-        last_seq = last_seq + n, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
-        log_bytes = log_bytes + (SELECT sum(octet_length(started)) FROM unnest(p_started) AS started)
-     WHERE head = parent.head;
-    first_seq := parent.last_seq + 1;
-    RETURN NEXT;
+    PERFORM limit_waits(cardinality(p_calls));
+    free_heads := lock_free(p_calls);
+    RETURN QUERY SELECT number, added.first_seq
+      FROM generate_subscripts(p_calls, 1) AS number,
+           add_children(free_heads[number], p_calls[number], generation) AS added;
 END
 $$;
 CREATE FUNCTION event_store.start_v2(p_calls event_store.start_call_v2[]) RETURNS TABLE(item integer)
@@ -1954,143 +2061,143 @@ CREATE TABLE timers.timers (
 INSERT INTO event_store.blobs VALUES
 	(3, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 3, 1108985418586410624, 'open', 'conformance', 'dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy', 1116477115393578215, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false),
-	(1, 3, 1108985418586410624, 'done', 'conformance', 'dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru', 8977694715942983455, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false),
-	(3, 15, 629010130188869248, 'kept', 'conformance', 'dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi', 2635397866909263845, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false);
+	(2, 3, 5824305105734076450, 'open', 'conformance', 'dump-b207bbc4701f~c7bo2q6y6bvkeqcvrxmdccjh77l', 8408579922763264858, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false),
+	(1, 3, 5824305105734076450, 'done', 'conformance', 'dump-b207bbc4701f~cvub24uhxd2qsvvjpkb6uoyevye', 3226560290380454164, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false),
+	(3, 15, 1754975155575103462, 'kept', 'conformance', 'dump-5e0d11f18add~crxaura4nhoexsyzotibnq7lhxq', 1765842344871140382, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9da01ce92de6', '6527cd7e45482587b528034a19764027ad5cd3529adb89ae8dddc3b392e96ea6', NULL, 1798247281721),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-769c31d73980', 'cd62df3886f8c30ab011e89f9b105f82240f2fb5d86ff110f53f477b155e5f11', NULL, 1798247281872),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-453615df14ad', '8690b1c7a95890ee669634d2a0d565d27bf9ea70c12c00aaac5419467d09e10a', NULL, 1798247282012),
-	(3, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-8f02ff78bd0b', '688600bd0838c8d59b34dc48636e7740893c65e4d574f78f3e201a30d95f012e', NULL, 1798247282360),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2","incarnation":"1108985418586410624","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798247282489),
-	(3, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru","incarnation":"8977694715942983455"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a251038d6f93', '82d5830d5e6dbb70a502cf3988088ea03130388b59e48bb3db7e6bf79e201b78', NULL, 1798247282489),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2","incarnation":"1108985418586410624","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798247282616),
-	(3, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy","incarnation":"1116477115393578215"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-0adca9eafae1', '1f5f2f444093a9696f2a7ef2ee8ff09bc593f64b0ea037bc4134214e6087d8db', NULL, 1798247282616),
-	(4, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-8a339d58d28f', '4bf8332396760bd2cd7efc304dc50d110747549a668a9255581e39ab72c3c16d', NULL, 1798247282756),
-	(3, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-95188dd955bd', 'a16ef776158770af7f3fbef89f65d66c051c0824c0a7052829e7746126b4f5b2', NULL, 1798247282842),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-98e632e7e46a', 'f37080fa3837deb90154c97a18677b92c717496d66754b4d720d5f9ca2792b11', NULL, 1798247282890),
-	(6, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ec67ca0e8086', '300c51203eff5dd5510f24045101dd4015d3bdbeeb932d585aea76c4f4a01b2a', NULL, 1798247282974),
-	(6, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-30b9bd6ed913","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798247282977),
-	(6, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798247282977),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3f33e409cad7', '1e14ef2a1fc29a84a06a137332f88ff23c78d207fda157e3de548157cd058798', NULL, 1798247282983),
-	(7, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798250883079,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-c98f17931499', '56c1c836e22406194a904fca879c686aabe5856e32b189db4a533121d706536d', NULL, 1798247283079),
-	(7, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798247283127),
-	(7, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798247283127),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8f0480a2a2fc', '3a85c10a2dc0a47ef38fd2da159bb79dc9ddbace24673d364d69f228d32aeff8', NULL, 1798247283260),
-	(8, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-34927653f421', 'f18866e818334beb6c1f8d27e2b15c14ecf63c4c075f509942e23223a5c74c07', NULL, 1798247283490),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3f8aed586430', '060bdcf1d3ba550c732f09a64a029faa077729446d8083a466834b0f7d4cbbb8', NULL, 1798247283559),
-	(9, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-92779867a563', '738c62e7da8da2b23f39025f1571b11fbde0d2fe68087250b67f639b14abfb1a', NULL, 1798247283835),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-19ddee946df5', 'e04222e80ea65a8d046c4958bd6f99d489eb7ce169372b9486dfbf5c464f4ff2', NULL, 1798247283960),
-	(10, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798247284182),
-	(10, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-da0a6475c517', 'ed2cd4b3eedadb1c4a08ef3b3f85bb489e00ead931ffc0571f09091ea8a52934', NULL, 1798247284192),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-44a8005ff2c3', '5fef53fe17339fe4a9c63aff707fdca023b577d0dfefa02e371c10f497c8f2fe', NULL, 1798247284352),
-	(11, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d8e6b6176767', '33e261a6373b5bae2ec8219957a20ba0f8424c34358270ab1a61e8db0a17e80a', NULL, 1798247284586),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-38cfc1a6f0ff', '65401e85b620381ec1b2ab08979d20f006ef054f9a1ca6668c960e2c21a672e1', NULL, 1798247285194),
-	(14, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":{"namespace":"conformance","execution_id":"dump-918b8336d715","incarnation":"4591818093503640173","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798247285398),
-	(13, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi","incarnation":"2635397866909263845"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8a72bb33b26f', '1ee45f4d99190936d3bd38a16857b2efb413bd3b47c3e7c84014b0857fa10790', NULL, 1798247285398),
-	(13, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-918b8336d715","incarnation":"629010130188869248"}}', NULL, 4294967297, true, NULL, NULL, 'key-58fe199ecc8f', '3f350bcb7169de46e5e51c34451a88980f0d3198582c1c1743dee25e3ae46b42', NULL, 1798247285608),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798247285608),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3a173f4ebf13","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f3855d573edb', '59356375b8eb0ed1d20f148872361b864a7012b7f94d3640c70af06730c9070a', NULL, 1798247285764);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-825aea604ca1', 'cd97c95204e644b97ae9a89cd6fd64b633eee9ed49d41a4968372fd1007b0016', NULL, 1798251652490),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ea9c05d788cb', '35bcc54cb06e60128f36afeb5145cc46a172a3ebd0ff7686f503dee0ac079eff', NULL, 1798251652570),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8d0163c3e040', '3008b89883d478efc846d5b65b3a6c01b8b9d776cf4dc64a002e7d57c730f389', NULL, 1798251652630),
+	(3, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-cddb9f53934e', 'eb98b6f9a6645005213f89c7d85702a602b5a8996989543bb0fde16ab536b803', NULL, 1798251652737),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":{"namespace":"conformance","execution_id":"dump-b207bbc4701f","incarnation":"5824305105734076450","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798251652796),
+	(3, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-b207bbc4701f~cvub24uhxd2qsvvjpkb6uoyevye","incarnation":"3226560290380454164"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-cdc982dad8b9', '21cc86d9c484b35f6bb984b8d765a197c860b8bffd056188b13314899e3bfaac', NULL, 1798251652796),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":{"namespace":"conformance","execution_id":"dump-b207bbc4701f","incarnation":"5824305105734076450","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798251652822),
+	(3, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-b207bbc4701f~c7bo2q6y6bvkeqcvrxmdccjh77l","incarnation":"8408579922763264858"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-cd95a1d65777', '89bafaef02236a963cbf4d1adc536554d49bd33a535bb9ca0ad1634d65e7950e', NULL, 1798251652822),
+	(4, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-54de29f212a7', '69e200a8d95a37c026b471be91477bc7e6b2540e2c6eb90796d4d8318b22e2ed', NULL, 1798251652943),
+	(3, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-cd92052135b0', 'f86b205369ea010e0e4c7f7e6d50bce4f2f667fd2bfd0bd49896526a8e8b4efd', NULL, 1798251653005),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-20960befdc3d', 'e7ab4a9268a19b7a769d6209e90d4b69e29a6768ce28710ca16e36f0bcc4ddb7', NULL, 1798251653090),
+	(6, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-22224a068682', '61109ffda55712c658f644e162488d392eda4bdc23023b9920b615a7f4e780ec', NULL, 1798251653186),
+	(6, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-8153996280ff","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798251653231),
+	(6, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798251653231),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2b8d06342661', '00d2a5956933b894e325d75d9264cb6b88608b2293e905be33402d1ffbf3a7c4', NULL, 1798251653268),
+	(7, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798255253357,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5fd7d1540b17', 'c5ed068d8033a5eb67703233efb30bcad8ac0655246d3a08b51ffd9df3346e0a', NULL, 1798251653357),
+	(7, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798251653359),
+	(7, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798251653359),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a8bec7545079', '2282af71670c2af0def4bc05fde9631f1a1a4c1101ea2d850f6b794c319f794a', NULL, 1798251653396),
+	(8, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-83dead52bc8c', '62477010ba631eb4f3d26a5870676628153b74ffb3198c126aae52d2637a8010', NULL, 1798251653504),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-58144c317a11', '4473058e00d52f15abe1460c2ac545fc83272f18f474b245c2dd54080a4b1038', NULL, 1798251653543),
+	(9, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-8531fea12f6e', '6800114db5ae336e8cb4e2810922446a1b93397fcfeb3f91b1b653b4101f28f0', NULL, 1798251653638),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f387dfdb9a3c', '6c16ff22d8c310a359df39004178fd272ab2c58adde742bea6b26b6711470e25', NULL, 1798251653680),
+	(10, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798251653760),
+	(10, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-b74f6cd8471b', '1bef25fa7bf1973ad0f12d8e04002e49c32fb3422d05a76694348836a0add49a', NULL, 1798251653767),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b70bccbe3da6', '5c4044ce09d772b00d1ebe6febd9ec7d190347ae754e77bd411becf5c3f4cb41', NULL, 1798251653831),
+	(11, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-0f3ad8876118', '23388a98f86196c32278aff24b2d62bb3dcc6e20ca0686c54fec696232aa710f', NULL, 1798251653927),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d8011605b710', '65b5cb26e93457a89f65add9256213977ecb41d7243615cadb714fc9c1ec3fe2', NULL, 1798251654118),
+	(14, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":{"namespace":"conformance","execution_id":"dump-5e0d11f18add","incarnation":"71835801401241145","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798251654190),
+	(13, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-5e0d11f18add~crxaura4nhoexsyzotibnq7lhxq","incarnation":"1765842344871140382"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8dc8d416e158', 'f72b660639b11473554a529e3d043fb33873d5489f52e88346ce9ed020a2ea43', NULL, 1798251654190),
+	(13, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-5e0d11f18add","incarnation":"1754975155575103462"}}', NULL, 4294967297, true, NULL, NULL, 'key-d52cd8b21a42', 'b8b629b4f5500e409181bd27da5f0f2aad02bbdb425a9180223739eec51f6b2e', NULL, 1798251654257),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798251654257),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ca89aac01416","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3850344f4978', 'a58ba77dc796f27298590fa2d08a2e567a619aa5395d58fb4d965b7e066c2d79', NULL, 1798251654301);
 INSERT INTO event_store.grants VALUES
-	(3, 4294967297, 'claim', 'owner-017d14570391', 1798247282203),
-	(4, 4294967297, 'claim', 'owner-34bf107eddcd', 1798247282712),
-	(6, 4294967297, 'claim', 'owner-4095ef0a4c7a', 1798247282958),
-	(7, 4294967297, 'claim', 'owner-f98d61f5cd5d', 1798247283065),
-	(8, 4294967297, 'claim', 'owner-d137343caa93', 1798247283397),
-	(9, 4294967297, 'claim', 'owner-c7964814db1f', 1798247283704),
-	(10, 4294967297, 'claim', 'owner-c78a182484ab', 1798247284127),
-	(11, 4294967297, 'claim', 'owner-13c909ee4b11', 1798247284504),
-	(13, 4294967297, 'claim', 'owner-58c0a90e3c14', 1798247285360),
-	(16, 4294967297, 'claim', 'owner-9a77f921f986', 1798247285930),
-	(16, 4294967298, 'claim', 'owner-b18f702b1c4d', 1798247286112);
+	(3, 4294967297, 'claim', 'owner-2d44dbfbefd5', 1798251652699),
+	(4, 4294967297, 'claim', 'owner-2e208fb2766c', 1798251652891),
+	(6, 4294967297, 'claim', 'owner-a16c3c4b9ee2', 1798251653157),
+	(7, 4294967297, 'claim', 'owner-cb8b36d97670', 1798251653319),
+	(8, 4294967297, 'claim', 'owner-03f7c7b68986', 1798251653468),
+	(9, 4294967297, 'claim', 'owner-c588d421e6c5', 1798251653603),
+	(10, 4294967297, 'claim', 'owner-355de5ecf73c', 1798251653752),
+	(11, 4294967297, 'claim', 'owner-7f15481e9d39', 1798251653893),
+	(13, 4294967297, 'claim', 'owner-af01f65c3d63', 1798251654177),
+	(16, 4294967297, 'claim', 'owner-2f92513e5adc', 1798251654362),
+	(16, 4294967298, 'claim', 'owner-ae39dd8fd320', 1798251654458);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-b67dcf2de191', 7599866233003998153, 7599866233003998153, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 7599866233003998153, NULL, NULL, NULL, 0, NULL, 116, 1798247281721, 1798247281721, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-170e6b8abe85', 7800760051818604495, 7800760051818604495, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798250881872, NULL, NULL, NULL, 7800760051818604495, NULL, NULL, NULL, 0, NULL, 100, 1798247281872, 1798247281872, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-01a6209fe3ac', 8808431787209566815, 8808431787209566815, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 8808431787209566815, NULL, NULL, NULL, 0, NULL, 347, 1798247282890, 1798247282977, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(5, 'conformance', 'dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy', 1116477115393578215, 1116477115393578215, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, 3, 1108985418586410624, 'open', 1108985418586410624, NULL, NULL, NULL, 0, NULL, 223, 1798247282616, 1798247282616, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru', 8977694715942983455, 8977694715942983455, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, 3, 1108985418586410624, 'done', 1108985418586410624, NULL, NULL, NULL, 0, NULL, 233, 1798247282489, 1798247282756, 1798247282756, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(3, 'conformance', 'dump-42ff7c11fcb2', 1108985418586410624, 1108985418586410624, 1, false, 4294967297, '5f07636bf71442bcd095a1d78845c3b2b37e08252d8ff1547f709a3ec33b4381', NULL, 1798247342203, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 1108985418586410624, NULL, NULL, NULL, 0, NULL, 710, 1798247282012, 1798247282842, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(7, 'conformance', 'dump-081ff17bb9a7', 8526651981698073713, 8526651981698073713, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 8526651981698073713, 1798247283127, 3, 1798247883127, 0, NULL, 284, 1798247282983, 1798247283127, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(8, 'conformance', 'dump-9b6ee32b449a', 7183226412379899185, 7183226412379899185, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 7183226412379899185, NULL, NULL, NULL, 0, NULL, 120, 1798247283260, 1798247283490, 1798247283490, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(9, 'conformance', 'dump-4a193247d070', 9011424327745128282, 9011424327745128282, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 9011424327745128282, NULL, NULL, NULL, 0, NULL, 120, 1798247283559, 1798247283835, 1798247283835, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(10, 'conformance', 'dump-a00c9a75ff14', 222117636240570411, 222117636240570411, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 222117636240570411, 1798247284182, 2, NULL, 0, NULL, 190, 1798247283960, 1798247284192, 1798247284192, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(11, 'conformance', 'dump-b928c561ec09', 2894481578322409205, 2894481578322409205, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 2894481578322409205, NULL, NULL, NULL, 0, NULL, 120, 1798247284352, 1798247284586, 1798247284586, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(12, 'conformance', 'dump-6f71f9758817', 6020985846109149953, 6020985846109149953, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 6020985846109149953, NULL, NULL, NULL, 0, NULL, 0, 1798247284718, 1798247285012, 1798247284984, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(14, 'conformance', 'dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi', 2635397866909263845, 2635397866909263845, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, 13, 4591818093503640173, 'kept', 4591818093503640173, NULL, NULL, NULL, 0, NULL, 223, 1798247285398, 1798247285398, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-918b8336d715~4591818093503640173', 4591818093503640173, 4591818093503640173, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 4591818093503640173, NULL, NULL, NULL, 0, NULL, 413, 1798247285194, 1798247285608, 1798247285608, 'continued', '827336f2ec718dd5260cba79a2700d831f0df334a4751b88c704417dd8fa33cd', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(15, 'conformance', 'dump-918b8336d715', 629010130188869248, 4591818093503640173, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 4591818093503640173, NULL, NULL, NULL, 0, NULL, 116, 1798247285608, 1798247285608, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
-	(16, 'conformance', 'dump-bd446d7da3e7', 776632018150140417, 776632018150140417, 1, false, 4294967298, 'afa92db5f9b2d3016bbaac3907d55216c4679782fce0e102e6a2ce6339e0597d', 'owner-b18f702b1c4d', 1798247346112, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3a173f4ebf13', NULL, NULL, NULL, NULL, NULL, 776632018150140417, NULL, NULL, NULL, 1, NULL, 116, 1798247285764, 1798247285930, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL);
+	(1, 'conformance', 'dump-1274fff1c45d', 2799559631915801912, 2799559631915801912, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 2799559631915801912, NULL, NULL, NULL, 0, NULL, 116, 1798251652490, 1798251652490, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-40db0753037f', 3156707904164838428, 3156707904164838428, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798255252570, NULL, NULL, NULL, 3156707904164838428, NULL, NULL, NULL, 0, NULL, 100, 1798251652570, 1798251652570, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-cea3020d3e86', 3490052804498388537, 3490052804498388537, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 3490052804498388537, NULL, NULL, NULL, 0, NULL, 347, 1798251653090, 1798251653231, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(5, 'conformance', 'dump-b207bbc4701f~c7bo2q6y6bvkeqcvrxmdccjh77l', 8408579922763264858, 8408579922763264858, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, 3, 5824305105734076450, 'open', 5824305105734076450, NULL, NULL, NULL, 0, NULL, 223, 1798251652822, 1798251652822, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'dump-b207bbc4701f~cvub24uhxd2qsvvjpkb6uoyevye', 3226560290380454164, 3226560290380454164, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, 3, 5824305105734076450, 'done', 5824305105734076450, NULL, NULL, NULL, 0, NULL, 233, 1798251652796, 1798251652943, 1798251652943, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(3, 'conformance', 'dump-b207bbc4701f', 5824305105734076450, 5824305105734076450, 1, false, 4294967297, 'b3605f1b3de85a7b97f0173234e8f5eed76512bfd71b3108981872eccd3d00b4', NULL, 1798251712699, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 5824305105734076450, NULL, NULL, NULL, 0, NULL, 710, 1798251652630, 1798251653005, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(7, 'conformance', 'dump-982417511205', 4969365986588075051, 4969365986588075051, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 4969365986588075051, 1798251653359, 3, 1798252253359, 0, NULL, 284, 1798251653268, 1798251653359, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(8, 'conformance', 'dump-48711c8d8779', 8864394794772074655, 8864394794772074655, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 8864394794772074655, NULL, NULL, NULL, 0, NULL, 120, 1798251653396, 1798251653504, 1798251653504, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(9, 'conformance', 'dump-51011e6b90bf', 2209468898394629910, 2209468898394629910, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 2209468898394629910, NULL, NULL, NULL, 0, NULL, 120, 1798251653543, 1798251653638, 1798251653638, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(10, 'conformance', 'dump-fabde79e4dde', 5905451199268482554, 5905451199268482554, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 5905451199268482554, 1798251653760, 2, NULL, 0, NULL, 190, 1798251653680, 1798251653767, 1798251653767, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(11, 'conformance', 'dump-166b7beea4ff', 8404536169129196631, 8404536169129196631, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 8404536169129196631, NULL, NULL, NULL, 0, NULL, 120, 1798251653831, 1798251653927, 1798251653927, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(12, 'conformance', 'dump-de988ef42c1c', 7513789891416982205, 7513789891416982205, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 7513789891416982205, NULL, NULL, NULL, 0, NULL, 0, 1798251653971, 1798251654078, 1798251654074, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(14, 'conformance', 'dump-5e0d11f18add~crxaura4nhoexsyzotibnq7lhxq', 1765842344871140382, 1765842344871140382, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, 13, 71835801401241145, 'kept', 71835801401241145, NULL, NULL, NULL, 0, NULL, 221, 1798251654190, 1798251654190, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-5e0d11f18add~71835801401241145', 71835801401241145, 71835801401241145, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 71835801401241145, NULL, NULL, NULL, 0, NULL, 414, 1798251654118, 1798251654257, 1798251654257, 'continued', 'bfcd64bc6617a527d15467e84f65ba0dec3a9308a63944f84ba42d62eb73317d', NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(15, 'conformance', 'dump-5e0d11f18add', 1754975155575103462, 71835801401241145, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 71835801401241145, NULL, NULL, NULL, 0, NULL, 116, 1798251654257, 1798251654257, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL),
+	(16, 'conformance', 'dump-3f34aced81f1', 7532347311683627215, 7532347311683627215, 1, false, 4294967298, '1792d8f9e163551e0b790265630d5949495f70f21dd8a7f0b3831a7edb0b8c73', 'owner-ae39dd8fd320', 1798251714458, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ca89aac01416', NULL, NULL, NULL, NULL, NULL, 7532347311683627215, NULL, NULL, NULL, 1, NULL, 116, 1798251654301, 1798251654362, NULL, NULL, NULL, NULL, 3, NULL, 0, NULL, NULL, 60000, NULL);
 INSERT INTO event_store.inbox VALUES
-	(3, 'message-e6cff293bf6e', 1, 'mail', 'other', '{"x":1}', NULL, 1798247282876, false, NULL, NULL),
-	(6, 'message-30b9bd6ed913', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798247282977, true, 3, 1798247282977),
-	(15, 'message-a53ba579a09b', 1, 'mail', NULL, 'null', NULL, 1798247285518, false, NULL, NULL);
+	(3, 'message-9c7b85f973ab', 1, 'mail', 'other', '{"x":1}', NULL, 1798251653058, false, NULL, NULL),
+	(6, 'message-8153996280ff', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798251653231, true, 3, 1798251653231),
+	(15, 'message-cb935ebfbb03', 1, 'mail', NULL, 'null', NULL, 1798251654243, false, NULL, NULL);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798247287550, NULL, 1000);
+	('dumped', 'somebody', 1, 1798251655557, NULL, 1000);
 INSERT INTO event_store.metas VALUES
 	(3, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798247286614);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798251654565);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-b67dcf2de191', '{"namespace" : "conformance", "execution" : "dump-b67dcf2de191", "incarnation" : "7599866233003998153", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247281721, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/dump-42ff7c11fcb2', '{"namespace" : "conformance", "execution" : "dump-42ff7c11fcb2", "incarnation" : "1108985418586410624", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247282012, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru', '{"namespace":"conformance","execution":"dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru","incarnation":"8977694715942983455","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798247282489, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy', '{"namespace":"conformance","execution":"dump-42ff7c11fcb2~czpo3ulazcz2ggbggbzs5gzpryy","incarnation":"1116477115393578215","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798247282616, 0, NULL),
-	(5, 4, 'loom.child-done.v1', 'conformance/dump-42ff7c11fcb2', '{"namespace" : "conformance", "parent" : "dump-42ff7c11fcb2", "parent_incarnation" : "1108985418586410624", "child_key" : "done", "child" : "dump-42ff7c11fcb2~ccpe5qz6m5kncpg2bk2yfzl7bru", "child_incarnation" : "8977694715942983455", "status" : "completed", "sequence" : 2}', NULL, 1798247282756, 0, NULL),
-	(6, 3, 'loom.execution-parked.v1', 'conformance/dump-42ff7c11fcb2', '{"namespace" : "conformance", "execution" : "dump-42ff7c11fcb2", "incarnation" : "1108985418586410624", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798247282842, 0, NULL),
-	(7, 6, 'loom.notify-resume.v1', 'conformance/dump-01a6209fe3ac', '{"namespace" : "conformance", "execution" : "dump-01a6209fe3ac", "incarnation" : "8808431787209566815", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247282890, 0, NULL),
-	(8, 6, 'loom.execution-parked.v1', 'conformance/dump-01a6209fe3ac', '{"namespace" : "conformance", "execution" : "dump-01a6209fe3ac", "incarnation" : "8808431787209566815", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798247282974, 0, NULL),
-	(9, 6, 'loom.notify-resume.v1', 'conformance/dump-01a6209fe3ac', '{"namespace" : "conformance", "execution" : "dump-01a6209fe3ac", "incarnation" : "8808431787209566815", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798247282977, 0, NULL),
-	(10, 7, 'loom.notify-resume.v1', 'conformance/dump-081ff17bb9a7', '{"namespace" : "conformance", "execution" : "dump-081ff17bb9a7", "incarnation" : "8526651981698073713", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247282983, 0, NULL),
-	(11, 7, 'loom.execution-parked.v1', 'conformance/dump-081ff17bb9a7', '{"namespace" : "conformance", "execution" : "dump-081ff17bb9a7", "incarnation" : "8526651981698073713", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798247283079, 0, NULL),
-	(12, 7, 'loom.execution-parked.v1', 'conformance/dump-081ff17bb9a7', '{"namespace":"conformance","execution":"dump-081ff17bb9a7","incarnation":"8526651981698073713","park_seq":2,"wait_kinds":[]}', NULL, 1798247283127, 0, NULL),
-	(13, 7, 'loom.notify-resume.v1', 'conformance/dump-081ff17bb9a7', '{"namespace":"conformance","execution":"dump-081ff17bb9a7","incarnation":"8526651981698073713","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798247283127, 0, NULL),
-	(14, 8, 'loom.notify-resume.v1', 'conformance/dump-9b6ee32b449a', '{"namespace" : "conformance", "execution" : "dump-9b6ee32b449a", "incarnation" : "7183226412379899185", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247283260, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-4a193247d070', '{"namespace" : "conformance", "execution" : "dump-4a193247d070", "incarnation" : "9011424327745128282", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247283559, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-a00c9a75ff14', '{"namespace" : "conformance", "execution" : "dump-a00c9a75ff14", "incarnation" : "222117636240570411", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247283960, 0, NULL),
-	(17, 10, 'loom.notify-resume.v1', 'conformance/dump-a00c9a75ff14', '{"namespace":"conformance","execution":"dump-a00c9a75ff14","incarnation":"222117636240570411","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798247284182, 0, NULL),
-	(18, 11, 'loom.notify-resume.v1', 'conformance/dump-b928c561ec09', '{"namespace" : "conformance", "execution" : "dump-b928c561ec09", "incarnation" : "2894481578322409205", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247284352, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-6f71f9758817', '{"namespace" : "conformance", "execution" : "dump-6f71f9758817", "incarnation" : "6020985846109149953", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247284718, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715', '{"namespace" : "conformance", "execution" : "dump-918b8336d715", "incarnation" : "4591818093503640173", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247285194, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi', '{"namespace":"conformance","execution":"dump-918b8336d715~cjsx2zenk43u46tvozpxy3vvnqi","incarnation":"2635397866909263845","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798247285398, 0, NULL),
-	(22, 13, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715', '{"namespace" : "conformance", "execution" : "dump-918b8336d715", "incarnation" : "4591818093503640173", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798247285518, 0, NULL),
-	(23, 15, 'loom.notify-resume.v1', 'conformance/dump-918b8336d715', '{"namespace":"conformance","execution":"dump-918b8336d715","incarnation":"629010130188869248","queue":"queue-3a173f4ebf13","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798247285608, 0, NULL),
-	(24, 16, 'loom.notify-resume.v1', 'conformance/dump-bd446d7da3e7', '{"namespace" : "conformance", "execution" : "dump-bd446d7da3e7", "incarnation" : "776632018150140417", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798247285764, 0, NULL),
-	(25, 16, 'loom.notify-resume.v1', 'conformance/dump-bd446d7da3e7', '{"namespace" : "conformance", "execution" : "dump-bd446d7da3e7", "incarnation" : "776632018150140417", "queue" : "queue-3a173f4ebf13", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798247286025, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-1274fff1c45d', '{"namespace" : "conformance", "execution" : "dump-1274fff1c45d", "incarnation" : "2799559631915801912", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251652490, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/dump-b207bbc4701f', '{"namespace" : "conformance", "execution" : "dump-b207bbc4701f", "incarnation" : "5824305105734076450", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251652630, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/dump-b207bbc4701f~cvub24uhxd2qsvvjpkb6uoyevye', '{"namespace":"conformance","execution":"dump-b207bbc4701f~cvub24uhxd2qsvvjpkb6uoyevye","incarnation":"3226560290380454164","queue":"queue-ca89aac01416","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798251652796, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-b207bbc4701f~c7bo2q6y6bvkeqcvrxmdccjh77l', '{"namespace":"conformance","execution":"dump-b207bbc4701f~c7bo2q6y6bvkeqcvrxmdccjh77l","incarnation":"8408579922763264858","queue":"queue-ca89aac01416","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798251652822, 0, NULL),
+	(5, 4, 'loom.child-done.v1', 'conformance/dump-b207bbc4701f', '{"namespace" : "conformance", "parent" : "dump-b207bbc4701f", "parent_incarnation" : "5824305105734076450", "child_key" : "done", "child" : "dump-b207bbc4701f~cvub24uhxd2qsvvjpkb6uoyevye", "child_incarnation" : "3226560290380454164", "status" : "completed", "sequence" : 2}', NULL, 1798251652943, 0, NULL),
+	(6, 3, 'loom.execution-parked.v1', 'conformance/dump-b207bbc4701f', '{"namespace" : "conformance", "execution" : "dump-b207bbc4701f", "incarnation" : "5824305105734076450", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798251653005, 0, NULL),
+	(7, 6, 'loom.notify-resume.v1', 'conformance/dump-cea3020d3e86', '{"namespace" : "conformance", "execution" : "dump-cea3020d3e86", "incarnation" : "3490052804498388537", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251653090, 0, NULL),
+	(8, 6, 'loom.execution-parked.v1', 'conformance/dump-cea3020d3e86', '{"namespace" : "conformance", "execution" : "dump-cea3020d3e86", "incarnation" : "3490052804498388537", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798251653186, 0, NULL),
+	(9, 6, 'loom.notify-resume.v1', 'conformance/dump-cea3020d3e86', '{"namespace" : "conformance", "execution" : "dump-cea3020d3e86", "incarnation" : "3490052804498388537", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798251653231, 0, NULL),
+	(10, 7, 'loom.notify-resume.v1', 'conformance/dump-982417511205', '{"namespace" : "conformance", "execution" : "dump-982417511205", "incarnation" : "4969365986588075051", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251653268, 0, NULL),
+	(11, 7, 'loom.execution-parked.v1', 'conformance/dump-982417511205', '{"namespace" : "conformance", "execution" : "dump-982417511205", "incarnation" : "4969365986588075051", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798251653357, 0, NULL),
+	(12, 7, 'loom.execution-parked.v1', 'conformance/dump-982417511205', '{"namespace":"conformance","execution":"dump-982417511205","incarnation":"4969365986588075051","park_seq":2,"wait_kinds":[]}', NULL, 1798251653359, 0, NULL),
+	(13, 7, 'loom.notify-resume.v1', 'conformance/dump-982417511205', '{"namespace":"conformance","execution":"dump-982417511205","incarnation":"4969365986588075051","queue":"queue-ca89aac01416","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798251653359, 0, NULL),
+	(14, 8, 'loom.notify-resume.v1', 'conformance/dump-48711c8d8779', '{"namespace" : "conformance", "execution" : "dump-48711c8d8779", "incarnation" : "8864394794772074655", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251653396, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-51011e6b90bf', '{"namespace" : "conformance", "execution" : "dump-51011e6b90bf", "incarnation" : "2209468898394629910", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251653543, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-fabde79e4dde', '{"namespace" : "conformance", "execution" : "dump-fabde79e4dde", "incarnation" : "5905451199268482554", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251653680, 0, NULL),
+	(17, 10, 'loom.notify-resume.v1', 'conformance/dump-fabde79e4dde', '{"namespace":"conformance","execution":"dump-fabde79e4dde","incarnation":"5905451199268482554","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798251653760, 0, NULL),
+	(18, 11, 'loom.notify-resume.v1', 'conformance/dump-166b7beea4ff', '{"namespace" : "conformance", "execution" : "dump-166b7beea4ff", "incarnation" : "8404536169129196631", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251653831, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-de988ef42c1c', '{"namespace" : "conformance", "execution" : "dump-de988ef42c1c", "incarnation" : "7513789891416982205", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251653971, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-5e0d11f18add', '{"namespace" : "conformance", "execution" : "dump-5e0d11f18add", "incarnation" : "71835801401241145", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251654118, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-5e0d11f18add~crxaura4nhoexsyzotibnq7lhxq', '{"namespace":"conformance","execution":"dump-5e0d11f18add~crxaura4nhoexsyzotibnq7lhxq","incarnation":"1765842344871140382","queue":"queue-ca89aac01416","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798251654190, 0, NULL),
+	(22, 13, 'loom.notify-resume.v1', 'conformance/dump-5e0d11f18add', '{"namespace" : "conformance", "execution" : "dump-5e0d11f18add", "incarnation" : "71835801401241145", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798251654243, 0, NULL),
+	(23, 15, 'loom.notify-resume.v1', 'conformance/dump-5e0d11f18add', '{"namespace":"conformance","execution":"dump-5e0d11f18add","incarnation":"1754975155575103462","queue":"queue-ca89aac01416","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798251654257, 0, NULL),
+	(24, 16, 'loom.notify-resume.v1', 'conformance/dump-3f34aced81f1', '{"namespace" : "conformance", "execution" : "dump-3f34aced81f1", "incarnation" : "7532347311683627215", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798251654301, 0, NULL),
+	(25, 16, 'loom.notify-resume.v1', 'conformance/dump-3f34aced81f1', '{"namespace" : "conformance", "execution" : "dump-3f34aced81f1", "incarnation" : "7532347311683627215", "queue" : "queue-ca89aac01416", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798251654416, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(11, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.polls VALUES
-	('dumped', 'q', 'conformance@0', 'worker', 1798247286493, NULL, NULL);
+	('dumped', 'q', 'conformance@0', 'worker', 1798251654549, NULL, NULL);
 INSERT INTO event_store.queues VALUES
 	('dumped', 'q', false);
 INSERT INTO event_store.refusals VALUES
-	(1, 16, 4294967297, 'events', 'stale', 4294967298, 1, 1798247286238, 1798247286238);
+	(1, 16, 4294967297, 'events', 'stale', 4294967298, 1, 1798251654502, 1798251654502);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
 	(1, 3, 'answer', 0, '["The","cat"]', 4294967297);
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798247287360);
+	(2, 'dumped', 'postgres', 1798251654673);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{redrives,replay-2,replay-3}', 7723413232480832213, 1, '2026-12-26 01:07:59.943899+00');
+	(true, 2, '{redrives,replay-2,replay-3}', 7723432022971933907, 1, '2026-12-26 02:20:51.922234+00');
 INSERT INTO event_store.value_uses VALUES
 	(3, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('dumped', 'q', 'conformance', '0', 1798247286499);
+	('dumped', 'q', 'conformance', '0', 1798251654550);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-26 01:08:00.516807+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-26 01:08:00.556193+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-26 01:08:00.592904+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-26 01:08:00.613929+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-26 01:08:00.633833+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-26 01:08:00.687352+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-26 01:08:00.698885+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-26 01:08:00.716674+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-26 01:08:00.721254+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-26 01:08:00.73111+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-26 01:08:00.740892+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-26 01:08:00.759349+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-26 02:20:52.161529+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-26 02:20:52.174083+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-26 02:20:52.176968+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-26 02:20:52.182858+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-26 02:20:52.186416+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-26 02:20:52.19318+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-26 02:20:52.205025+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-26 02:20:52.217584+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-26 02:20:52.219825+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-26 02:20:52.224411+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-26 02:20:52.239289+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-26 02:20:52.257163+00');
 INSERT INTO retention.archives VALUES
 	(7, 'n', 'e', 3, 2, '{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst"}');
 INSERT INTO retention.policies VALUES
@@ -2098,8 +2205,8 @@ INSERT INTO retention.policies VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}');
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798247287060, 0, NULL, 0, NULL, 1798247287060),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798247287056, 0, 'claim', 1798247288083, NULL, 1798247287056);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798251654595, 0, NULL, 0, NULL, 1798251654595),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798251654593, 0, 'claim', 1798251655603, NULL, 1798251654593);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 16, true);
 SELECT pg_catalog.setval('event_store.outbox_id_seq', 25, true);
