@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import sys
 import tempfile
 from pathlib import Path
@@ -60,4 +61,5 @@ def is_even(reports: list[Report]) -> bool:
 
 
 if __name__ == "__main__":
+    logging.disable(logging.WARNING)  # the services would report every queue of the cases, which no worker polls
     sys.exit(asyncio.run(main()))
