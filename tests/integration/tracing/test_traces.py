@@ -344,6 +344,9 @@ async def test_retries_of_a_contended_resume_stay_in_one_trace(spans: Spans, clu
     contended = fail_times(ResumeContended("not now", attempts=3), 1, cluster.store.real.ask)
     cluster.store.overrides["resume"] = contended
     await start(cluster, parent, 5)
+    async with run_worker(cluster, parent):  # the park's hint comes first, or it would be a second try
+        await until(cluster, lambda: _is(bool(spans.find_all("park"))))
+    await cluster.deliver()
     async with run_worker(cluster, parent, child):
         await until(cluster, lambda: _is(bool(spans.find_all("resume"))))
         cluster.clock.advance(1_000)
