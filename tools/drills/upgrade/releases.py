@@ -16,7 +16,7 @@ from tests.fixtures.cli.processes import environ
 from tests.fixtures.paths import ROOT
 
 SOON_S = 60
-"""When the timers of a scene are due. The scene's worker must be killed before that."""
+"""The delay of a scene's timers. The scene's worker must be killed before they are due."""
 
 
 class NoRelease(Exception):
