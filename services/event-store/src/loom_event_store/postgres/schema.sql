@@ -52,6 +52,7 @@ CREATE TABLE event_store.heads (
     quarantined_at      bigint,
     lease_ms            bigint,
     delay_ms            bigint,
+    rules               integer,
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)

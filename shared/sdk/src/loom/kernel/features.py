@@ -14,11 +14,16 @@ REPLAY_3 = "replay-3"
 REPLAY_4 = "replay-4"
 """New executions use the fourth set of replay rules. Older event stores would lose `types` when they copy a value."""
 
-FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4)
+REPLAY_5 = "replay-5"
+"""Logs may get the events of number 5. Older event stores would take them for answers to a park, and ignore `rules`."""
+
+FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5)
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
-REPLAY = 4
-"""The newest set of replay rules. A log keeps the set it began with. Otherwise new workers would block old executions.
+REPLAY = 5
+"""The newest replay number. A worker only claims logs whose `Head.replay` is at most its own.
+
+Numbers 1 to 4 are sets of rules. A log keeps the set it began with. Otherwise new workers would block old executions.
 
 1: the default key of a child is `<branch>/<name>/<index>`, the same in every run of a chain.
 2: it is `<branch>/<name>/<index>@<run>`, so that a later run does not get the child of an earlier one.
@@ -28,6 +33,7 @@ REPLAY = 4
 4: values come back with their types (`loom.client.payloads`), and defaults from factories are recorded. Arguments are
    compared field by field. Messages arrive in order. A codec covers more than values. The attempt that blocks an
    execution is recorded as STEP_RETRIED.
+5: adds kinds of events and changes no rule. A log only gets this number with its first such event, under any rules.
 """
 
 

@@ -95,7 +95,8 @@ class Head:
     result_digest: str | None = None
     traceparent: str | None = None  # of the newest STARTED or RESUMED, which began the segment that runs now
     note: str | None = None  # written by operators, for operators
-    replay: int = 1  # the set of rules by which a worker replays this log (`loom.kernel.features`)
+    replay: int = 1  # the number that a worker must know to claim this log (`loom.kernel.features`)
+    rules: int | None = None  # < replay; the rules that the log began with, if `replay` was raised since
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease
@@ -111,6 +112,11 @@ class Head:
     def workflow_key(self) -> str:
         """The workflow as workers name it in a claim, `name@version`."""
         return str(WorkflowKey(self.workflow, self.code_version))
+
+    @property
+    def replay_rules(self) -> int:
+        """The set of rules by which a worker replays this log."""
+        return self.rules or self.replay
 
     @property
     def ended(self) -> bool:

@@ -117,6 +117,11 @@ class ChangeBuilder:
             fields["status_at"] = self.tx.now
         self.head = replace(self.head, **fields)
 
+    def raise_replay(self, replay: int) -> None:
+        """Keep workers away that don't know this replay number. The log keeps its rules."""
+        if self.head.replay < replay:
+            self.update_head(replay=replay, rules=self.head.replay_rules)
+
     def reset_claim_counts(self) -> None:
         """Count claims and failures from 0 again and end a quarantine, because the execution made progress (I27)."""
         self.update_head(claims_without_progress=0, failures=0, failure=None, quarantined_at=None)

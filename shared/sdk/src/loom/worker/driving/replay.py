@@ -45,13 +45,15 @@ class WorkflowInstance:
 
     def __init__(self, workflow: Workflow[..., Any], head: Head, *, has_codec: bool = True) -> None:
         self.loop = WorkflowLoop()
-        self.converter = choose_converter(head.replay, has_codec=has_codec)
+        self.converter = choose_converter(head.replay_rules, has_codec=has_codec)
         self.defaults = defaults.Defaults(self.converter)
-        self.commands = Commands(self.loop, self.converter, head.replay)
-        self.context = Context(self.commands, head.ref, head.link, head.replay, workflow)
-        self._records_defaults = head.replay > 3
+        self.commands = Commands(self.loop, self.converter, head.replay_rules)
+        self.context = Context(self.commands, head.ref, head.link, head.replay_rules, workflow)
+        self._records_defaults = head.replay_rules > 3
         self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
-        self._uses_cancel_heard = head.replay > 2  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
+        self._uses_cancel_heard = (
+            head.replay_rules > 2
+        )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
         self._workflow = workflow
         self._task: WorkflowTask | None = None
         self._child_requests: dict[str, Command] = {}  # by child key: the command that started or attached it

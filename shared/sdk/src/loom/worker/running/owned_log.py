@@ -111,8 +111,10 @@ class OwnedLog:
         self._pickup = Pickup(claimed)
         self._lost: Exception | None = None
         self._unwritten = Batch(limits)  # events that the workflow function has, but the store does not
-        self._is_write_first = claimed.head.replay < 3  # old replay rules: others' events have a place in the replay
-        self._codes_everything = claimed.head.replay > 3  # workers for older rules only decode values
+        self._is_write_first = (
+            claimed.head.replay_rules < 3
+        )  # old replay rules: others' events have a place in the replay
+        self._codes_everything = claimed.head.replay_rules > 3  # workers for older rules only decode values
 
     def start_renewing(self) -> None:
         """Start renewing the lease."""

@@ -121,7 +121,7 @@ class Run:
         self._seat = seat
         self._own = claimed.credential
         self._blocks_on_bug = workflow.on_bug == "block"
-        self._records_last_attempt = claimed.head.replay > 3  # of a step that blocks the execution
+        self._records_last_attempt = claimed.head.replay_rules > 3  # of a step that blocks the execution
         self._failure = claimed.head.failure
         self._instance = WorkflowInstance(workflow, claimed.head, has_codec=runtime.codec is not None)
         self._workflow = workflow

@@ -1,0 +1,2 @@
+-- The replay rules of a log whose replay number was raised later.
+ALTER TABLE heads ADD COLUMN rules INTEGER;
