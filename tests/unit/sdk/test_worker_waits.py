@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+from decimal import Decimal
 from typing import Any
 
 import pytest
@@ -145,6 +146,31 @@ def test_receive_timeout_does_not_lose_a_later_message():
 
     assert result == ["word did not come within 2000 ms", "hello"]
     assert kinds.count("MESSAGE_CONSUMED") == 1
+
+
+def test_send_starts_its_receiver_on_the_queue_of_the_sender():
+    """The receiver is started once, gets its arguments with their types, and outlives the senders."""
+
+    @loom.workflow
+    async def till(ctx: loom.Context, opening: Decimal) -> Decimal:
+        total = opening + await ctx.receive("paid", type=Decimal) + await ctx.receive("paid", type=Decimal)
+        await ctx.sleep(60)
+        return total
+
+    @loom.workflow
+    async def sale(ctx: loom.Context, price: Decimal) -> None:
+        await ctx.send("till-3", "paid", price, start=till, args=(Decimal("0.10"),))
+        await ctx.sleep(1)  # so that the send is replayed
+
+    async def whole():
+        async with Loom() as env:
+            env.work(till, sale, queue="shop", crash_at="STEP_COMPLETED")
+            env.work(till, sale, queue="shop")
+            for price in ("1.20", "2.00"):
+                await (await env.client.start(sale.options(queue="shop"), Decimal(price))).result()
+            return await env.client.result("till-3", type=Decimal)
+
+    assert run_virtually(whole) == Decimal("3.30")
 
 
 def test_send_delivers_once_and_fails_without_a_receiver():

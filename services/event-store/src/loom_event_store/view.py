@@ -172,13 +172,13 @@ class SqlView:
     def meta(self, head: int) -> Meta | None:
         return self._first("meta", rows.meta_from, head=head)
 
-    def metas(self, heads: Iterable[int]) -> dict[int, Meta]:
+    def metas(self, heads: Iterable[int], *, whole: bool = False) -> dict[int, Meta]:
         wanted = tuple(heads)
-        return dict(self._read_metas(wanted)) if wanted else {}
+        return dict(self._read_metas(wanted, whole)) if wanted else {}
 
     @abstractmethod
-    def _read_metas(self, heads: tuple[int, ...]) -> tuple[tuple[int, Meta], ...]:
-        """Return the metas of these heads with their `row_id`, without their `meta`."""
+    def _read_metas(self, heads: tuple[int, ...], whole: bool) -> tuple[tuple[int, Meta], ...]:
+        """Return the metas of these heads with their `row_id`."""
 
     @abstractmethod
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]: ...

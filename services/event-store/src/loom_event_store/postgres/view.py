@@ -94,8 +94,8 @@ class PostgresView(SqlView):
         parents, keys = zip(*wanted, strict=True)
         return self._all("awaited_edges", rows.edge_from, parents=parents, keys=keys)
 
-    def _read_metas(self, heads: tuple[int, ...]) -> tuple[tuple[int, Meta], ...]:
-        return self._all("metas", rows.numbered_meta_from, heads=heads)
+    def _read_metas(self, heads: tuple[int, ...], whole: bool) -> tuple[tuple[int, Meta], ...]:
+        return self._all("metas", rows.numbered_meta_from, heads=heads, whole=whole)
 
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
         return self._all("stored_values", rows.digest_from, namespace=namespace, digests=digests)

@@ -47,8 +47,8 @@ class SqliteView(SqlView):
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
         return self._all("stored_values", rows.digest_from, namespace=namespace, digests=encode(digests))
 
-    def _read_metas(self, heads: tuple[int, ...]) -> tuple[tuple[int, Meta], ...]:
-        return self._all("metas", rows.numbered_meta_from, heads=encode(heads))
+    def _read_metas(self, heads: tuple[int, ...], whole: bool) -> tuple[tuple[int, Meta], ...]:
+        return self._all("metas", rows.numbered_meta_from, heads=encode(heads), whole=whole)
 
     def pending_items(self, heads: Iterable[Head]) -> dict[int, PendingItems]:
         return dict(self._all("unheard", unheard_from, heads=encode([head.row_id for head in heads])))

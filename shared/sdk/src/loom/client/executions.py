@@ -13,8 +13,8 @@ from loom.client.event_logs import await_changes, await_end, read_between, read_
 from loom.client.event_store import HttpEventStore
 from loom.client.failures import read_failure
 from loom.client.following import Follower, StepUpdate
-from loom.client.payloads.converter import Converter, Packed
-from loom.client.payloads.former import digest_value
+from loom.client.outgoing import Outgoing
+from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
 from loom.client.status import read_status
 from loom.client.values import Codec, Values
@@ -98,6 +98,7 @@ class Client:
         self.codec = codec
         self._values = Values(self.store.ask, self.namespace, codec)
         self._converter = Converter(has_codec=codec is not None, warns=False)
+        self._outgoing = Outgoing(self.namespace, self._converter, self._values)
 
     async def close(self) -> None:
         """Close the connections to the server. A store that was passed to the client stays open."""
@@ -125,24 +126,7 @@ class Client:
         wouldn't arrive with its type and data.
         """
         ref = as_ref(workflow)
-        options = ref.read_options("id", "key", "queue", "delay", "timeout", "if_exists", "recreate")
-        key = options.get("key") or secrets.token_hex(16)
-        input = await self._write_input(ref, args, kwargs)
-        call = c.Start(
-            namespace=self.namespace,
-            execution_id=ExecutionId(options.get("id") or f"{ref.name}-{digest_value(key)[:16]}"),
-            batch_id=key,
-            workflow=ref.name,
-            code_version=ref.version,
-            queue=options.get("queue", "default"),
-            input=input.json,
-            types=input.types,
-            if_exists=options.get("if_exists", "raise"),
-            recreate=options.get("recreate", False),
-            delay_ms=ms_of(options.get("delay")),
-            timeout_ms=ms_of(options.get("timeout")),
-        )
-        started = await self.store.ask(call)
+        started = await self.store.ask(await self._outgoing.build_start(ref, args, kwargs))
         return Execution(client=self, started=started, result_type=ref.result_type)
 
     async def send(
@@ -162,39 +146,14 @@ class Client:
         `id`: a message id. If you send the same id again, the execution still receives the message once.
 
         `start`: the workflow to start if no execution has this id, with the arguments `args`. It may have the options
-        `queue`, `delay` and `timeout`. Start and message are one transaction, so no message is lost if several senders
-        are first. Raises NotFound if there is no execution and no `start`, and Deleted if the execution was deleted.
+        `queue`, `delay`, `timeout` and `recreate`. Start and message are one transaction, so no message is lost if
+        several senders are first. Raises NotFound if there is no execution and no `start`, and Deleted if the
+        execution was deleted and `recreate` isn't set.
         """
-        message = await self._values.write_packed(self._converter.pack(payload, f"the message {name}"))
-        call = c.Send(
-            namespace=self.namespace,
-            execution_id=ExecutionId(execution_id),
-            chain=chain,
-            message_id=id or secrets.token_hex(16),
-            name=name,
-            key=key,
-            payload=message.json,
-            types=message.types,
-            start=None if start is None else await self._start_if_absent(as_ref(start), args),
+        call = await self._outgoing.build_send(
+            execution_id, name, payload, key=key, id=id, chain=chain, start=start, args=args
         )
         return await self.store.ask(call)
-
-    async def _start_if_absent(self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...]) -> c.StartIfAbsent:
-        options = workflow.read_options("queue", "delay", "timeout")
-        input = await self._write_input(workflow, args, {})
-        return c.StartIfAbsent(
-            workflow=workflow.name,
-            code_version=workflow.version,
-            queue=options.get("queue", "default"),
-            input=input.json,
-            types=input.types,
-            delay_ms=ms_of(options.get("delay")),
-            timeout_ms=ms_of(options.get("timeout")),
-        )
-
-    async def _write_input(self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any) -> Packed:
-        arguments = workflow.arrange_input(args, kwargs)
-        return await self._values.write_packed(workflow.pack_input(arguments, self._converter))
 
     async def cancel(
         self,

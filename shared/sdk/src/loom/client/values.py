@@ -104,6 +104,11 @@ class Values:
             await self.write(packed.json, INLINE_BYTES // 2), await self.write(packed.types, INLINE_BYTES // 2)
         )
 
+    async def write_start(self, start: c.StartIfAbsent) -> c.StartIfAbsent:
+        """Return the start with what stands for its input in a call."""
+        input = await self.write_packed(Packed(start.input, start.types))
+        return replace(start, input=input.json, types=input.types)
+
     async def write(self, value: RawJson, inline_bytes: int = INLINE_BYTES) -> RawJson:
         """Return the JSON that stands for the value in a call. A large value is stored first."""
         value = escape_look_alikes(value)

@@ -7,7 +7,8 @@ from collections.abc import Callable, Sequence
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
 from loom.client.payloads.converter import Converter, Packed
-from loom.clock import Duration
+from loom.clock import Duration, ms_of
+from loom.kernel.calls import StartIfAbsent
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -64,7 +65,7 @@ class WorkflowRef(Generic[P, R]):
 
         - `id`: the execution's id, by default a random one
         - `if_exists`: with `return` you get the execution that already has the id, if it has the same workflow
-        - `recreate`: start it although the execution with this id was deleted
+        - `recreate`: start it although the execution with this id was deleted. The `start` of a message has it, too
 
         Only for children:
 
@@ -95,6 +96,21 @@ class WorkflowRef(Generic[P, R]):
     def pack_input(self, arguments: list[Any] | dict[str, Any], converter: Converter) -> Packed:
         """Return the input for arranged arguments. Raises UnsupportedValue if one wouldn't arrive whole."""
         return converter.pack_input(arguments, f"the arguments of {self.name}", self._definition)
+
+    def describe_start(self, args: Sequence[Any], converter: Converter, queue: str | None = None) -> StartIfAbsent:
+        """Return the start for a message whose receiver doesn't exist. `queue` is the default for that option."""
+        options = self.read_options("queue", "delay", "timeout", "recreate")
+        input = self.pack_input(self.arrange_input(args, {}), converter)
+        return StartIfAbsent(
+            workflow=self.name,
+            code_version=self.version,
+            queue=options.get("queue", queue),
+            input=input.json,
+            types=input.types,
+            recreate=options.get("recreate", False),
+            delay_ms=ms_of(options.get("delay")),
+            timeout_ms=ms_of(options.get("timeout")),
+        )
 
     def read_result_type(self, converter: Converter) -> Any:
         """Return the type of the result, as the replay rules of this converter read it."""

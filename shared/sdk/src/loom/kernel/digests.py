@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any
 
 from loom.ids import ExecutionId, ExecutionRef, GrantSecret, Incarnation
-from loom.kernel.calls import Start
+from loom.kernel.calls import Claim, Send, Start
 from loom.kernel.raw_json import Encoders, Members
 
 _CALLER = frozenset({"credential", "incarnation", "batch_id"})
@@ -43,13 +43,19 @@ def digest_of_text(text: str) -> str:
     return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
 
 
-def recreated_incarnation(call: Start) -> Incarnation:
+def recreated_incarnation(call: Start | Send | Claim) -> Incarnation:
     """Return the incarnation of an execution that was started with `recreate`.
 
-    It is derived from the Idempotency-Key. So a retry is recognised by the tombstone, even after the log with the key
-    was deleted.
+    It is derived from what a retry repeats. So a retry is recognised by the tombstone, even after the log was deleted.
     """
-    text = f"{call.namespace}/{call.execution_id}/{call.batch_id}"
+    match call:
+        case Start():
+            key = call.batch_id
+        case Send():
+            key = call.message_id
+        case Claim():
+            key = grant_hash(call.grant_secret)
+    text = f"{call.namespace}/{call.execution_id}/{key}"
     return Incarnation(int.from_bytes(hashlib.sha256(text.encode()).digest()[:8]) >> 1)
 
 

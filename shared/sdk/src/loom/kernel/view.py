@@ -129,8 +129,8 @@ class View(Protocol):
     def children(self, parent: ExecutionRef, after: str | None, limit: int) -> tuple[Edge, ...]:
         """Return edges, oldest first, after the one with the key `after`. Begin with the first if there is none."""
 
-    def metas(self, heads: Iterable[int]) -> dict[int, Meta]:
-        """Return the metas of these heads without their `meta`, in a single read."""
+    def metas(self, heads: Iterable[int], *, whole: bool = False) -> dict[int, Meta]:
+        """Return the metas of these heads in a single read. Only `whole` ones have their `meta`."""
 
     def transcript_bytes(self, head: int, ref: str) -> bytes | None: ...
 

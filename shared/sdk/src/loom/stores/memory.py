@@ -174,8 +174,9 @@ class Rows:
     def meta(self, head: int) -> Meta | None:
         return self.meta_rows.get(head)
 
-    def metas(self, heads: Iterable[int]) -> dict[int, Meta]:
-        return {head: replace(meta, meta=None) for head in heads if (meta := self.meta(head)) is not None}
+    def metas(self, heads: Iterable[int], *, whole: bool = False) -> dict[int, Meta]:
+        found = {head: meta for head in heads if (meta := self.meta(head)) is not None}
+        return found if whole else {head: replace(meta, meta=None) for head, meta in found.items()}
 
     def transcript_bytes(self, head: int, ref: str) -> bytes | None:
         row = self.transcript_rows[head].get(ref)

@@ -179,7 +179,15 @@ class Context:
     # Other executions.
 
     def send(
-        self, execution_id: str, name: str, payload: Any = None, *, key: str | None = None, id: str | None = None
+        self,
+        execution_id: str,
+        name: str,
+        payload: Any = None,
+        *,
+        key: str | None = None,
+        id: str | None = None,
+        start: WorkflowRef[..., Any] | str | None = None,
+        args: tuple[Any, ...] = (),
     ) -> asyncio.Future[None]:
         """Send a message to another execution, which gets it with `ctx.receive(name)`.
 
@@ -188,10 +196,17 @@ class Context:
         The message arrives once, even if this worker crashes and the call is repeated. Set an `id` if others may send
         the same message too: the receiver gets one per id. Awaiting the future raises StepFailed if no execution has
         `execution_id`, it has ended, or its inbox is full.
+
+        `start`: the workflow to start with `args` if no execution has this id, as in `Client.send`. Its default queue
+        is that of this execution. The receiver is no child, so it outlives this execution.
         """
         packed = self._commands.converter.pack(payload, f"the message {check_name(name)}")
         compared = {"execution_id": execution_id, "key": key, "id": id, "payload": payload}
-        return self._commands.ask(f"send {name}", SendMessage(execution_id, name, key, packed, id), compared=compared)
+        how = None if start is None else as_ref(start).describe_start(args, self._commands.converter)
+        if how is not None:
+            compared |= {"start": how.workflow, "args": list(args)}
+        request = SendMessage(execution_id, name, key, packed, id, how)
+        return self._commands.ask(f"send {name}", request, compared=compared)
 
     @overload
     def start_child(

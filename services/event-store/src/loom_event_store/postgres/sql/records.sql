@@ -1,5 +1,6 @@
 -- name: metas
-SELECT head, version, fence, name, tags, state, NULL AS meta FROM own.metas WHERE head = ANY (:heads::bigint[]);
+SELECT head, version, fence, name, tags, state, CASE WHEN :whole THEN meta END AS meta
+  FROM own.metas WHERE head = ANY (:heads::bigint[]);
 
 -- name: stored_values
 SELECT digest FROM own.large_values WHERE namespace = :namespace AND digest = ANY (:digests::text[]);

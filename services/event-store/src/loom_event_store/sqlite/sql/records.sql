@@ -1,5 +1,5 @@
 -- name: metas
-SELECT head, version, fence, name, tags, state, NULL AS meta FROM metas
+SELECT head, version, fence, name, tags, state, CASE WHEN :whole THEN meta END AS meta FROM metas
  WHERE head IN (SELECT value FROM json_each(:heads));
 
 -- name: write_meta

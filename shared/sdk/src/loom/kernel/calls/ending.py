@@ -96,14 +96,14 @@ class Delete(Call[Tombstone]):
     """Delete an execution that has ended and is not pinned (I45). Its head stays as a tombstone.
 
     With the credential of its owner, a running execution is cancelled and deleted in one step. If it can't be deleted,
-    it continues to run.
+    it continues to run. Without a credential, send the `incarnation` that you saw.
 
     `archived`: fail unless the whole log is archived. `dry_run`: check everything, but delete nothing.
     """
 
     namespace: Namespace
     execution_id: ExecutionId
-    incarnation: SeenIncarnation
+    incarnation: SeenIncarnation | None = None
     credential: Credential | None = None
     archived: bool = False  # archiving is on: archived_seq must equal last_seq
     dry_run: bool = False

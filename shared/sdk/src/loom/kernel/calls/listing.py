@@ -12,7 +12,7 @@ from loom.kernel.records import Meta
 
 @lenient_dataclass
 class Executions:
-    """`metas` has an entry for each item, without the `meta` itself. It is null if the execution has none."""
+    """`metas` has an entry for each item, or null if it has none. The `meta` itself needs `include_meta`."""
 
     items: tuple[Head, ...]
     cursor: str | None
@@ -24,7 +24,8 @@ class ListExecutions(Query[Executions]):
     """List executions, newest first. Without `statuses` you get all of them.
 
     `name`, `tags` and `states` filter by the texts of their owners' metas: the same name, all of these tags, one of
-    these states. `with_meta`: list only executions that have a meta.
+    these states. `with_meta`: list only executions that have a meta. `include_meta`: return the values of the
+    metas, too. A page then ends early if they are large.
 
     To get the next page, send the `cursor` of the last response. The last page has none.
     """
@@ -38,6 +39,7 @@ class ListExecutions(Query[Executions]):
     tags: tuple[str, ...] = ()
     states: tuple[str, ...] | None = None
     with_meta: bool = False
+    include_meta: bool | None = None
     cursor: str | None = None
     limit: int = 100
 

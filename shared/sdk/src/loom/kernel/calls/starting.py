@@ -62,9 +62,10 @@ class Start(Call[Started]):
 
 @strict_dataclass
 class StartIfAbsent:
-    """The start of a message's receiver, if it doesn't exist yet. Send it with the chain `*`.
+    """The start of a message's receiver or of a claimed execution, if it doesn't exist. A message needs the chain `*`.
 
-    Without a `code_version` it gets the newest one, as with `start`.
+    Without a `code_version` it gets the newest one, as with `start`. `recreate`: also start it if the execution with
+    this id was deleted, unless the same message or grant secret had started that one.
     """
 
     workflow: str
@@ -72,6 +73,7 @@ class StartIfAbsent:
     queue: str | None = None
     input: RawJson = NULL
     types: RawJson | None = None
+    recreate: bool = False
     delay_ms: int | None = None
     timeout_ms: int | None = None
 

@@ -102,6 +102,8 @@ class SetMeta(Call[MetaSet]):
     that you leave out keep their value. An empty text removes the old one.
 
     `version`: write only if this is still the current version. It is 0 if there is no meta yet.
+
+    `progress`: count the write as progress, like an event. Claims without progress are delayed longer and longer.
     """
 
     namespace: Namespace
@@ -113,13 +115,15 @@ class SetMeta(Call[MetaSet]):
     tags: tuple[str, ...] | None = None
     state: str | None = None
     version: int | None = None
+    progress: bool | None = None
 
 
 @strict_dataclass
 class PutTranscript(Call[Transcript]):
     """Store bytes under a name of your own, such as `turns/12`. They replace those of an earlier call.
 
-    Send the bytes as the body, and the credential as JSON in the header Loom-Credential.
+    Send the bytes as the body, and the credential as JSON in the header Loom-Credential. `progress`: count the write
+    as progress, as with `set_meta`.
     """
 
     namespace: Namespace
@@ -127,6 +131,7 @@ class PutTranscript(Call[Transcript]):
     ref: str
     credential: Credential | None = None
     incarnation: SeenIncarnation | None = None
+    progress: bool | None = None
     data: bytes
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import ExecutionPinned, IllegalTransition, NotYet, ResumeContended
-from loom.ids import Instant, Sequence
+from loom.errors import ExecutionPinned, IllegalTransition, Invalid, NotYet, ResumeContended
+from loom.ids import ANY, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, RemoveRows, TxContext
 from loom.kernel.decisions.cancel_deadlines import is_cancel_overdue
@@ -246,11 +246,14 @@ def delete(view: View, call: c.Delete, tx: TxContext) -> Change:
     pinned or not archived yet.
     """
     check_own(call.credential, call.namespace, call.execution_id)
+    if call.credential is None and call.incarnation is None:
+        raise Invalid("send a credential, or the incarnation that you saw (`*` for any)")
+    seen = ANY if call.incarnation is None else call.incarnation  # the credential names one, too
     head = view.head_named(call.namespace, call.execution_id)
-    if head is not None and _is_deleted_by(head, call):
+    if head is not None and matches_seen(head, seen) and _is_deleted_by(head, call):
         return Change((), c.Tombstone(token=head.token, final_status=head.final_status or Status.DELETED))
     writer = authorize(head, call.credential, tx) if call.credential else None
-    changes = ChangeBuilder(view, tx, require_live(head, call.incarnation, of=call.execution_id))
+    changes = ChangeBuilder(view, tx, require_live(head, seen, of=call.execution_id))
     if writer is Writer.OWNER:
         _close(changes, Status.CANCELLED, cancelled_payload("request", None))
     _check_deletable(view, changes.head, call, tx)
@@ -263,7 +266,7 @@ def _is_deleted_by(head: Head, call: c.Delete) -> bool:
     """Return whether it is a tombstone that this call may have left. That of an owner's call has the owner's token."""
     own = call.credential
     is_left = own is None or (incarnation_matches(head, own) and token_matches(head, own))
-    return head.status is Status.DELETED and matches_seen(head, call.incarnation) and is_left
+    return head.status is Status.DELETED and is_left
 
 
 def _check_deletable(view: View, head: Head, call: c.Delete, tx: TxContext) -> None:

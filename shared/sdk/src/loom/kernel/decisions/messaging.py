@@ -9,7 +9,7 @@ from loom.kernel.change import Change, TxContext
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.resuming import answer_with_message
 from loom.kernel.decisions.sizes import check_payload_size
-from loom.kernel.decisions.starting import open_head, record_start
+from loom.kernel.decisions.starting import start_if_absent
 from loom.kernel.guards import authorize, is_of_chain, of_chain
 from loom.kernel.heads import Head, InboxMessage, Status
 from loom.kernel.legality import Writer
@@ -28,8 +28,8 @@ def send(view: View, call: c.Send, tx: TxContext) -> Change:
         return Change((), _repeat_result(first, call))
     if call.sender:
         _check_sender(view, call, tx)
-    if named is None and call.start is not None and call.chain == ANY:
-        return _start_and_deliver(view, call, call.start, tx)
+    if call.chain == ANY and (started := start_if_absent(view, call, named, tx)):
+        return _deliver_first(started, call)
     head = of_chain(named, call.chain, of=call.execution_id)
     if head.ended:
         raise IllegalTransition(
@@ -41,14 +41,11 @@ def send(view: View, call: c.Send, tx: TxContext) -> Change:
     return _deliver(view, call, tx, head)
 
 
-def _start_and_deliver(view: View, call: c.Send, how: c.StartIfAbsent, tx: TxContext) -> Change:
-    """Start the receiver and deliver the message, in one transaction. A retry is recognised by the message id."""
-    check_payload_size(call.payload, "a message", tx.limits, call.types)
-    check_payload_size(how.input, "an input", tx.limits, how.types)
-    changes = open_head(view, tx, how, None, address=(call.namespace, call.execution_id), queue=how.queue)
-    record_start(changes, how)
-    changes.write_message(_build_message(call, tx, inbox_seq=1))
-    return changes.change(c.Sent(inbox_seq=1, resumed=False))
+def _deliver_first(started: ChangeBuilder, call: c.Send) -> Change:
+    """Deliver the message in the transaction that starts its receiver. A retry is recognised by the message id."""
+    check_payload_size(call.payload, "a message", started.tx.limits, call.types)
+    started.write_message(_build_message(call, started.tx, inbox_seq=1))
+    return started.change(c.Sent(inbox_seq=1, resumed=False))
 
 
 def _check_sender(view: View, call: c.Send, tx: TxContext) -> None:

@@ -23,8 +23,7 @@ from loom.kernel.change import Change, TxContext, WriteHead
 from loom.kernel.decisions.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.decisions.quarantine import clear_lost_owner, record_failure, shorten_terms
 from loom.kernel.decisions.resuming import build_claimed, grant, is_held, is_repeat
-from loom.kernel.decisions.sizes import check_payload_size
-from loom.kernel.decisions.starting import open_head, record_start
+from loom.kernel.decisions.starting import start_if_absent
 from loom.kernel.guards import (
     authorize,
     check_own,
@@ -49,8 +48,8 @@ def claim(view: View, call: c.Claim, tx: TxContext) -> Change:
     named = view.head_named(call.namespace, call.execution_id)
     if call.start is not None:
         _check_start(named, call.start)
-        if named is None:
-            return _start_and_claim(view, call, call.start, tx)
+        if started := start_if_absent(view, call, named, tx):
+            return _take(started, call)  # a retry is recognised by the grant secret
     elif call.incarnation is None or call.token is None:
         raise Invalid("send the incarnation and token that you saw, or a `start`")
     head = require_live(named, call.incarnation or ANY, of=call.execution_id)
@@ -79,14 +78,6 @@ def _check_start(named: Head | None, how: c.StartIfAbsent) -> None:
     """Raise AlreadyExists if the id belongs to an execution of another workflow."""
     if named is not None and named.status is not Status.DELETED and named.workflow != how.workflow:
         raise AlreadyExists(f"{named.execution_id} exists: {named.workflow}", execution_id=named.execution_id)
-
-
-def _start_and_claim(view: View, call: c.Claim, how: c.StartIfAbsent, tx: TxContext) -> Change:
-    """Start an execution that has an owner from the beginning. A retry is recognised by the grant secret."""
-    check_payload_size(how.input, "an input", tx.limits, how.types)
-    changes = open_head(view, tx, how, None, address=(call.namespace, call.execution_id), queue=how.queue)
-    record_start(changes, how)
-    return _take(changes, call)
 
 
 def check_claimable(head: Head, call: c.Claim, tx: TxContext) -> None:

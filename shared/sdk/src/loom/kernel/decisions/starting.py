@@ -37,20 +37,34 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
     existing = view.head_named(call.namespace, call.execution_id)
     if existing is None or is_startable_tombstone(existing, call):
         address = (call.namespace, call.execution_id)
-        changes = open_head(view, tx, call, existing, address=address, queue=call.queue)
+        incarnation = recreated_incarnation(call) if call.recreate else None
+        changes = open_head(view, tx, call, existing, address=address, queue=call.queue, incarnation=incarnation)
         record_start(changes.with_idempotency_key(call.batch_id, digest_of(call)), call)
         return changes.change(_build_started(changes.head, created=True))
     return Change((), _return_existing(view, existing, call))
 
 
-def is_startable_tombstone(existing: Head, call: c.Start) -> bool:
+def start_if_absent(view: View, call: c.Send | c.Claim, existing: Head | None, tx: TxContext) -> ChangeBuilder | None:
+    """Begin the change that starts the execution of a message or claim. None: it exists, or the call has no `start`."""
+    how = call.start
+    if how is None or not (existing is None or is_startable_tombstone(existing, call)):
+        return None
+    check_payload_size(how.input, "an input", tx.limits, how.types)
+    address, incarnation = (call.namespace, call.execution_id), recreated_incarnation(call) if how.recreate else None
+    changes = open_head(view, tx, how, existing, address=address, queue=how.queue, incarnation=incarnation)
+    record_start(changes, how)
+    return changes
+
+
+def is_startable_tombstone(existing: Head, call: c.Start | c.Send | c.Claim) -> bool:
     """Return whether the call may start a tombstone again.
 
     Only its parent can start a deleted child again. And a retry of the start that created the deleted execution must
     not start it a second time.
     """
     is_free = existing.status is Status.DELETED and existing.parent_incarnation is None
-    return is_free and call.recreate and existing.chain != Chain(recreated_incarnation(call))
+    how = call if isinstance(call, c.Start) else call.start
+    return is_free and how is not None and how.recreate and existing.chain != Chain(recreated_incarnation(call))
 
 
 def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
@@ -110,9 +124,10 @@ def open_head(
     address: tuple[Namespace, ExecutionId],
     queue: str | None,
     root: Incarnation | None = None,
+    incarnation: Incarnation | None = None,
 ) -> ChangeBuilder:
     """Begin a change that creates a head. If `existing` is a tombstone, reuse its row and continue its token (I19)."""
-    incarnation = recreated_incarnation(call) if isinstance(call, c.Start) and call.recreate else tx.new_incarnation()
+    incarnation = tx.new_incarnation() if incarnation is None else incarnation
     now = tx.now
     head = Head(
         row_id=existing.row_id if existing else tx.new_head(),

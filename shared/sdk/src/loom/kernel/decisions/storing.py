@@ -9,7 +9,17 @@ from dataclasses import replace
 from loom.errors import Invalid, LimitReached, NotFound, UnchangedMismatch
 from loom.ids import ANY, Token
 from loom.kernel import calls as c
-from loom.kernel.change import Change, RemoveTranscript, TxContext, WriteMeta, WriteReport, WriteTranscript, WriteValue
+from loom.kernel.change import (
+    Change,
+    RemoveTranscript,
+    TxContext,
+    Write,
+    WriteMeta,
+    WriteReport,
+    WriteTranscript,
+    WriteValue,
+)
+from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.repeats import named_head
 from loom.kernel.decisions.sizes import check_meta_size, check_payload_size, check_transcript_size, check_value_size
 from loom.kernel.guards import authorize_writer, check_own, require_live
@@ -36,7 +46,7 @@ def set_meta(view: View, call: c.SetMeta, tx: TxContext) -> Change:
     stored = view.meta(head.row_id)
     if stored is not None and replace(write.meta, version=stored.version) == stored:
         return Change((), c.MetaSet(version=stored.version))  # a call sent twice changes nothing the second time
-    return Change((write,), c.MetaSet(version=write.meta.version))
+    return Change((write, *count_progress(view, head, call, tx)), c.MetaSet(version=write.meta.version))
 
 
 def find_repeat(view: View, call: c.SetMeta, given: NewMeta) -> Meta | None:
@@ -79,7 +89,20 @@ def put_transcript(view: View, call: c.PutTranscript, tx: TxContext) -> Change:
     check_own(call.credential, call.namespace, call.execution_id)
     head = _authorize(view, call, "a transcript", tx)
     (write,) = write_transcripts(head, [NewTranscript(ref=call.ref, data=call.data)], tx.limits)
-    return Change((write,), Transcript(ref=call.ref, size=len(call.data), digest=write.digest, fence=head.token))
+    stored = Transcript(ref=call.ref, size=len(call.data), digest=write.digest, fence=head.token)
+    return Change((write, *count_progress(view, head, call, tx)), stored)
+
+
+def count_progress(view: View, head: Head, call: c.SetMeta | c.PutTranscript, tx: TxContext) -> tuple[Write, ...]:
+    """Return the head with its claims counted from 0, if the owner calls this write progress (I27).
+
+    Loom's workers never do: a step that writes a checkpoint and then kills its worker must end in a quarantine.
+    """
+    if not call.progress:
+        return ()
+    changes = ChangeBuilder(view, tx, head)
+    changes.reset_claim_counts()
+    return () if changes.head == head else changes.writes
 
 
 def write_transcripts(head: Head, given: Iterable[NewTranscript], limits: Limits) -> tuple[WriteTranscript, ...]:

@@ -76,10 +76,12 @@ class SendMessage:
     key: str | None
     payload: Packed
     message_id: str | None
+    start: c.StartIfAbsent | None
 
     @property
     def digested(self) -> Any:
-        return [self.execution_id, self.name, self.key, self.payload.json, self.message_id]
+        start = [] if self.start is None else [self.start.workflow, self.start.input]
+        return [self.execution_id, self.name, self.key, self.payload.json, self.message_id, *start]
 
     def call(self, own: Credential, effect_key: str) -> c.Send:
         """Return the call to the store. `effect_key` makes it idempotent."""
@@ -92,6 +94,7 @@ class SendMessage:
             key=self.key,
             payload=self.payload.json,
             types=self.payload.types,
+            start=self.start,
             sender=own,
         )
 

@@ -121,6 +121,7 @@ class Run:
         self._seat = seat
         self._own = claimed.credential
         self._blocks_on_bug = workflow.on_bug == "block"
+        self._queue = claimed.head.queue
         self._records_last_attempt = claimed.head.replay_rules > 3  # of a step that blocks the execution
         self._failure = claimed.head.failure
         self._instance = WorkflowInstance(workflow, claimed.head, has_codec=runtime.codec is not None)
@@ -327,7 +328,9 @@ class Run:
 
     async def _send(self, command: Command, request: SendMessage) -> None:
         try:
-            request = replace(request, payload=await self._log.values.write_packed(request.payload))
+            if (start := request.start) is not None:
+                start = await self._log.values.write_start(replace(start, queue=start.queue or self._queue))
+            request = replace(request, payload=await self._log.values.write_packed(request.payload), start=start)
             await self._log.ask(request.call(self._own, self._effect_key(command)))
         except (Refused, Invalid) as error:
             await self._record_end(command, event_factory.step_failed(command, error, self._now()))

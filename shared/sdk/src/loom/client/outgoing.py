@@ -1,0 +1,73 @@
+"""The calls that start an execution or send it a message, built from Python values."""
+
+from __future__ import annotations
+
+import secrets
+from typing import Any
+
+from loom.client.payloads.converter import Converter
+from loom.client.payloads.former import digest_value
+from loom.client.values import Values
+from loom.client.workflow_ref import WorkflowRef, as_ref
+from loom.clock import ms_of
+from loom.ids import ANY, ExecutionId, Namespace, SeenChain
+from loom.kernel import calls as c
+
+DEFAULT_QUEUE = "default"
+
+
+class Outgoing:
+    """Builds the calls of one namespace, which a client makes at once and an outbox stores for later."""
+
+    def __init__(self, namespace: Namespace, converter: Converter, values: Values) -> None:
+        self._namespace = namespace
+        self._converter = converter
+        self._values = values
+
+    async def build_start(self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any) -> c.Start:
+        """Return the call for `Client.start`. Large arguments are stored first."""
+        options = workflow.read_options("id", "key", "queue", "delay", "timeout", "if_exists", "recreate")
+        key = options.get("key") or secrets.token_hex(16)
+        packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter)
+        input = await self._values.write_packed(packed)
+        return c.Start(
+            namespace=self._namespace,
+            execution_id=ExecutionId(options.get("id") or f"{workflow.name}-{digest_value(key)[:16]}"),
+            batch_id=key,
+            workflow=workflow.name,
+            code_version=workflow.version,
+            queue=options.get("queue", DEFAULT_QUEUE),
+            input=input.json,
+            types=input.types,
+            if_exists=options.get("if_exists", "raise"),
+            recreate=options.get("recreate", False),
+            delay_ms=ms_of(options.get("delay")),
+            timeout_ms=ms_of(options.get("timeout")),
+        )
+
+    async def build_send(
+        self,
+        execution_id: str,
+        name: str,
+        payload: Any,
+        *,
+        key: str | None,
+        id: str | None,
+        chain: SeenChain = ANY,
+        start: WorkflowRef[..., Any] | str | None,
+        args: tuple[Any, ...],
+    ) -> c.Send:
+        """Return the call for `Client.send`. Large values are stored first."""
+        message = await self._values.write_packed(self._converter.pack(payload, f"the message {name}"))
+        how = None if start is None else as_ref(start).describe_start(args, self._converter, DEFAULT_QUEUE)
+        return c.Send(
+            namespace=self._namespace,
+            execution_id=ExecutionId(execution_id),
+            chain=chain,
+            message_id=id or secrets.token_hex(16),
+            name=name,
+            key=key,
+            payload=message.json,
+            types=message.types,
+            start=how and await self._values.write_start(how),
+        )
