@@ -94,6 +94,7 @@ services:
     command: [event-store]
     environment:
       <<: [*settings, *database, *kafka]
+      LOOM_RETENTION_URL: http://retention:7303
     ports: ["127.0.0.1:7300:7300"]
     depends_on: *after
     healthcheck: &healthcheck

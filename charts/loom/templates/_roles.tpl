@@ -51,6 +51,9 @@ OTEL_EXPORTER_OTLP_PROTOCOL: grpc
 {{- if has $.role (list "supervisor" "timers" "retention") }}
 LOOM_EVENT_STORE_URL: http://{{ $name }}-event-store:7300
 {{- end }}
+{{- if eq $.role "event-store" }}
+LOOM_RETENTION_URL: http://{{ $name }}-retention:7303
+{{- end }}
 {{- if eq $.role "supervisor" }}
 LOOM_TIMERS_URL: http://{{ $name }}-timers:7302
 {{- end }}

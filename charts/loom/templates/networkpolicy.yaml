@@ -4,7 +4,7 @@
   "event-store" (concat (list "supervisor" "timers" "retention" "test") $workers)
   "supervisor" (list "timers")
   "timers" (list "supervisor" "test")
-  "retention" (list) }}
+  "retention" (list "event-store") }}
 {{- range $role, $component := include "loom.components" . | fromYaml }}
 {{- $of := dict "root" $ "role" $role }}
 ---

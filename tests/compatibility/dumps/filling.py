@@ -9,15 +9,15 @@ from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.raw_json import RawJson
+from loom.retention.archives import Manifest
+from loom.retention.policies import RetentionPolicy
+from loom.retention.sweeps import Report
 from loom.stores.timer_store import REDRIVE, WAKE, ClaimDue, Schedule, TimerKey, TimerStore
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
 from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
-from loom_retention.archive import Manifest
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import RetentionPolicy
-from loom_retention.reports import Report
 
 UNREACHED = (
     "INSERT INTO {at}namespaces (name, limits, paused) VALUES ('dumped', NULL, {false})",

@@ -4,8 +4,8 @@ from pathlib import Path
 import pytest
 
 from loom.kernel.events import NewEvent
+from loom.retention.policies import RetentionPolicy
 from loom_retention.archive import FolderArchive
-from loom_retention.policy import RetentionPolicy
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
 from loom_retention.sweep import Sweeper

@@ -4,8 +4,8 @@ import httpx
 import pytest
 from pydantic import TypeAdapter
 
+from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom_retention.app import build_service
-from loom_retention.policy import DAY_MS, RetentionPolicy
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings
 from loom_retention.store import SqlCatalogue

@@ -3,7 +3,8 @@ from dataclasses import replace
 import pytest
 
 from loom.ids import Instant
-from loom_retention.policy import ENDINGS, Policies, RetentionPolicy, ended_before
+from loom.retention.policies import ENDINGS, RetentionPolicy
+from loom_retention.policy import Policies, ended_before
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.settings import SettingsError, read_settings
 

@@ -4,10 +4,10 @@ import httpx
 import pytest
 
 from loom.clock import ManualClock
+from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.stores.memory import MemoryEventStore
 from loom_retention.app import build_service
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import DAY_MS, RetentionPolicy
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.process.app import create_app
 from loom_servicekit.replicas.leadership import Leadership

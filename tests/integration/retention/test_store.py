@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
-from loom_retention.archive import Manifest
+from loom.retention.archives import Manifest
+from loom.retention.policies import RetentionPolicy
+from loom.retention.sweeps import Report
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import RetentionPolicy
-from loom_retention.reports import Report
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SWEEPS_KEPT, SqlCatalogue
 from loom_servicekit.database.postgres import open_pool

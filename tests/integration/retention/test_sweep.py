@@ -14,14 +14,14 @@ from loom.ids import ExecutionId, ExecutionRef
 from loom.kernel.calls import AppendIfUnchanged, PutValue, ReadEvents, RemovePin, SetPin, Start
 from loom.kernel.events import NewEvent
 from loom.kernel.raw_json import RawJson
+from loom.retention.policies import DAY_MS, RetentionPolicy
+from loom.retention.sweeps import Report
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value
 from loom_retention.archive import PAGE, FolderArchive, read_archived
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import DAY_MS, RetentionPolicy
-from loom_retention.reports import Report
 from loom_retention.sweep import Sweeper, SweepSchedule
 from tests.fixtures.executions import (
     NAMESPACE,

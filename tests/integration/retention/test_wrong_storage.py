@@ -4,8 +4,8 @@ import httpx
 import pytest
 
 from loom.kernel import calls as c
+from loom.retention.policies import RetentionPolicy
 from loom_retention.app import build_service
-from loom_retention.policy import RetentionPolicy
 from loom_retention.settings import DEFAULT_DATA, RetentionSettings
 from loom_servicekit.process.app import create_app
 from tests.fixtures.event_stores import migrated_database

@@ -3,8 +3,8 @@ from __future__ import annotations
 from pathlib import Path
 
 from loom.clock import ManualClock
+from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.stores.memory import MemoryEventStore
-from loom_retention.policy import DAY_MS, RetentionPolicy
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
 from loom_retention.sweep import Sweeper

@@ -170,6 +170,7 @@ FLOWS = {
     ("timers", "event-store", 7300),
     ("timers", "supervisor", 7301),
     ("retention", "event-store", 7300),
+    ("event-store", "retention", 7303),
     ("event-store", "postgres", 5432),
     ("timers", "postgres", 5432),
     ("retention", "postgres", 5432),
@@ -187,7 +188,7 @@ def test_network_policies_allow_these_flows_and_no_others() -> None:
     """A service that is taken over reaches only what it needs."""
     objects = render(LOOM, scenario("dev"))
     labels = labels_by_role(objects) | {name: {"app": name} for name in ("client", "postgres", "kafka", "jaeger")}
-    ports = {name: port for _, name, port in FLOWS} | {"retention": 7303}
+    ports = {name: port for _, name, port in FLOWS}
 
     flows = {
         (source, target, port)

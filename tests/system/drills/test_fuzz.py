@@ -6,8 +6,8 @@ from pathlib import Path
 
 import httpx
 
+from loom.retention.paths import PATHS as RETENTION
 from loom.wire.paths import PATHS
-from loom_retention.calls import PATHS as RETENTION
 from loom_supervisor.routes import PATHS as SUPERVISOR
 from loom_timers.routes import PATHS as TIMERS
 from tests.fixtures.cli.processes import loom_dev

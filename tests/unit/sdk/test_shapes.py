@@ -14,13 +14,13 @@ from loom.client.timers import READ, REDRIVE, RETIRE, SCHEDULE
 from loom.errors import Invalid, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.limits import Limits
+from loom.retention.paths import PATHS as RETENTION
 from loom.wire.batches import CallBatch
 from loom.wire.codec import decode_answer
 from loom.wire.members import fields_of
 from loom.wire.paths import PATHS
 from loom.wire.scanner import depth_of, scan
 from loom.wire.shapes import FAULTS_MAX, ITEMS_MAX, parse_request
-from loom_retention.calls import PATHS as RETENTION
 
 LIMITS = Limits()
 REQUESTS = (CallBatch, *(path.call for path in (*PATHS, SCHEDULE, RETIRE, READ, REDRIVE, *RETENTION)))

@@ -15,11 +15,11 @@ import httpx
 from loom.client.event_store import HttpEventStore
 from loom.client.timers import READ, REDRIVE, RETIRE, SCHEDULE
 from loom.kernel.calls import Start
+from loom.retention.paths import PATHS as RETENTION
 from loom.wire.codec import body_of, headers_of, url_of
 from loom.wire.ends import ENDS
 from loom.wire.paths import PATHS, Path
 from loom.wire.scopes import Scope, parse_scope
-from loom_retention.calls import PATHS as RETENTION
 from loom_servicekit.access.gate import ANYWHERE, SCOPES
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
@@ -107,7 +107,7 @@ def running_services(folder: Folder, **environ: str) -> Iterator[dict[str, str]]
     """Run the four services as processes on SQLite, without a broker. Yield their addresses by role."""
     ports = dict(zip(ROLES, keepable_ports(len(ROLES)), strict=True))
     urls = {role: f"http://127.0.0.1:{port}" for role, port in ports.items()}
-    addresses = {"LOOM_EVENT_STORE_URL": urls["event-store"], "LOOM_TIMERS_URL": urls["timers"]}
+    addresses = {f"LOOM_{role.upper().replace('-', '_')}_URL": urls[role] for role in ROLES if role != "supervisor"}
     with ExitStack() as opened:
         replicas = []
         for role in ROLES:

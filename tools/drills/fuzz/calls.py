@@ -11,12 +11,13 @@ from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES
 from loom.kernel.raw_json import RawJson
+from loom.retention import archives, policies, sweeps
+from loom.retention import paths as r
+from loom.retention.policies import OwnPolicy
 from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule, TimerKey
 from loom.wire.paths import BY_CALL, Path
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
 from loom_conformance.waits import message
-from loom_retention import calls as r
-from loom_retention.policy import OwnPolicy
 
 Make = Callable[[Harness], Awaitable[Any]]
 
@@ -380,30 +381,30 @@ async def _redrive(harness: Harness) -> Redrive:
 
 
 @makes(r.READ_POLICIES)
-async def _read_policies(harness: Harness) -> r.ReadPolicies:
-    return r.ReadPolicies()
+async def _read_policies(harness: Harness) -> policies.ReadPolicies:
+    return policies.ReadPolicies()
 
 
 @makes(r.WRITE_POLICY)
-async def _write_policy(harness: Harness) -> r.WritePolicy:
-    return r.WritePolicy(namespace=Namespace("shop"), keep=OwnPolicy(completed="30d"))
+async def _write_policy(harness: Harness) -> policies.WritePolicy:
+    return policies.WritePolicy(namespace=Namespace("shop"), keep=OwnPolicy(completed="30d"))
 
 
 @makes(r.REMOVE_POLICY)
-async def _remove_policy(harness: Harness) -> r.RemovePolicy:
-    return r.RemovePolicy(namespace=Namespace("shop"))
+async def _remove_policy(harness: Harness) -> policies.RemovePolicy:
+    return policies.RemovePolicy(namespace=Namespace("shop"))
 
 
 @makes(r.READ_SWEEPS)
-async def _read_sweeps(harness: Harness) -> r.ReadSweeps:
-    return r.ReadSweeps()
+async def _read_sweeps(harness: Harness) -> sweeps.ReadSweeps:
+    return sweeps.ReadSweeps()
 
 
 @makes(r.SWEEP)
-async def _sweep(harness: Harness) -> r.SweepNow:
-    return r.SweepNow()
+async def _sweep(harness: Harness) -> sweeps.SweepNow:
+    return sweeps.SweepNow()
 
 
 @makes(r.READ_ARCHIVES)
-async def _read_archives(harness: Harness) -> r.ReadArchives:
-    return r.ReadArchives(**(await harness.start_ended()).at)
+async def _read_archives(harness: Harness) -> archives.ReadArchives:
+    return archives.ReadArchives(**(await harness.start_ended()).at)

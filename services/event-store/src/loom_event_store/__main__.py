@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from loom_event_store.app import build_service
 from loom_event_store.levels import measure
 from loom_event_store.settings import EventStoreSettings
@@ -9,6 +11,9 @@ from loom_event_store.store import open_store
 from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.process.standalone import run_service, serve_until_stopped
 from loom_servicekit.replicas.leadership import new_owner
+
+RETENTION_BY_PORT = {7300: "http://127.0.0.1:7303"}
+"""Retention's default address. Beside an event store on another port, it may belong to another installation."""
 
 
 def main() -> None:
@@ -18,6 +23,7 @@ def main() -> None:
 
 async def serve(settings: EventStoreSettings) -> None:
     """Open the store and the bus, and serve until SIGINT or SIGTERM."""
+    settings = replace(settings, retention_url=settings.retention_url or RETENTION_BY_PORT.get(settings.port))
     async with (
         open_store(settings) as (store, checks),
         open_bus(settings.kafka, service="event-store") as (bus, bus_checks),

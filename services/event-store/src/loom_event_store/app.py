@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from typing import Protocol
 
+from loom.retention.paths import PATHS as FORWARDED
 from loom.stores.event_store import EventStore, Outbox
 from loom.wire.paths import PATHS
 from loom_event_store.backlogs import BacklogWatch
 from loom_event_store.console import routes as console
 from loom_event_store.console.links import PAGES
 from loom_event_store.end_hints import EndHints
+from loom_event_store.forwarding import Forwarder
 from loom_event_store.longpolls import LongPolls
 from loom_event_store.overheard import NotifyingStore
 from loom_event_store.relay import Relay
@@ -34,32 +36,36 @@ def build_service(
     bus: MessageBus,
     owner: str | None = None,
     overheard: NotifyingStore | None = None,
+    forwards: bool = True,
 ) -> Service:
     """Build the service over `store`. The caller closes the store after the service has stopped.
 
     `owner` names this process in leader leases and in the fleet, at random by default. If all services run in this
     process, pass the `overheard` store that they write to. Their writes then wake the relay and long polls, as those of
-    the routes do, and the relay doesn't poll for the writes of other processes.
+    the routes do, and the relay doesn't poll for the writes of other processes. Turn `forwards` off if this process
+    serves retention's routes itself.
     """
     owner = owner or new_owner()
     relay = Relay(store, store, bus, owner, is_alone=overheard is not None)
     polls, ends = LongPolls(store, bus), EndHints(bus)
+    forwarder = Forwarder(settings.retention_url)
 
     on_write = Wakeups(polls, ends, relay).on_write
     if overheard is not None:
         overheard.on_write = on_write
     return Service(
         name="event-store",
-        routes=routes(store, settings.limits, polls, on_write),
+        routes=(*routes(store, settings.limits, polls, on_write), *(forwarder.routes if forwards else ())),
         routers=(console.router(store),),
         background=(
             polls,
             ends,
             relay,
+            forwarder,
             Heartbeats(store, "event-store", owner, requires_store=False),
             BacklogWatch(store, owner),
         ),
-        schemas=schemas_of(PATHS, settings.limits),
+        schemas=schemas_of(FORWARDED if forwards else ()) | schemas_of(PATHS, settings.limits),
         pages=PAGES,
         body_bytes=settings.body_bytes,
         bodies_bytes=settings.bodies_bytes,

@@ -13,7 +13,7 @@ from loom_servicekit.http.bodies import BODIES_BYTES
 from loom_servicekit.observing.logs import LogFormat
 from loom_servicekit.observing.metric_export import MetricsSettings
 from loom_servicekit.observing.span_export import TracingSettings
-from loom_servicekit.settings import Pooler, Port
+from loom_servicekit.settings import Pooler, Port, ServiceUrl
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,7 +22,8 @@ class EventStoreSettings:
 
     `data`: the folder of the SQLite file. Not used if `db_url` is set, the URL of a Postgres database for the
     application's role. `db_pooler`: the mode of the pooler in front of that database. `dev`: require no API key, on
-    loopback only. `bodies_bytes`: the size of all request bodies in memory at the same time.
+    loopback only. `bodies_bytes`: the size of all request bodies in memory at the same time. `retention_url`: the
+    service to which retention's calls are forwarded.
     """
 
     host: str = "127.0.0.1"
@@ -30,6 +31,7 @@ class EventStoreSettings:
     data: Path = Path("loom-data")
     db_url: DatabaseUrl | None = field(default=None, repr=False)
     db_pooler: Pooler = "session"
+    retention_url: ServiceUrl | None = None
     kafka: KafkaSettings = field(default_factory=KafkaSettings)
     access: AccessSettings = field(default_factory=AccessSettings)
     tracing: TracingSettings = field(default_factory=TracingSettings)

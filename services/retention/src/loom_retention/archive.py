@@ -19,7 +19,7 @@ from typing import Any
 import zstandard
 
 from loom.errors import NotFound
-from loom.ids import Incarnation, Instant, lenient_dataclass
+from loom.ids import Instant
 from loom.ids import Sequence as Seq
 from loom.kernel.calls import (
     ListTranscripts,
@@ -36,6 +36,7 @@ from loom.kernel.parks import Edge
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.records import Meta, NewTranscript
 from loom.kernel.values import list_digests
+from loom.retention.archives import Manifest
 from loom.stores.event_store import EventStore
 
 FORMAT = 1
@@ -55,25 +56,6 @@ Row = Head | Event | Edge | InboxMessage | Meta | NewTranscript | LargeValue
 
 class Incomplete(Exception):
     """Rows are missing from what the store returned, so the log isn't archived and must not be deleted."""
-
-
-@lenient_dataclass
-class Manifest:
-    """The contents of an archived log. `sha256` is the compressed file's digest, `file` its path in the archive."""
-
-    format: int
-    namespace: str
-    execution_id: str
-    incarnation: Incarnation
-    final_status: str
-    last_seq: Seq
-    events: int
-    edges: int
-    messages: int
-    bytes: int
-    sha256: str
-    archived_at: Instant
-    file: str
 
 
 class FolderArchive:

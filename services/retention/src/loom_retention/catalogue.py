@@ -6,9 +6,10 @@ from collections.abc import Collection
 from typing import Protocol
 
 from loom.ids import ExecutionId, Namespace
-from loom_retention.archive import Manifest
-from loom_retention.policy import Policies, RetentionPolicy
-from loom_retention.reports import Report
+from loom.retention.archives import Manifest
+from loom.retention.policies import RetentionPolicy
+from loom.retention.sweeps import Report
+from loom_retention.policy import Policies
 
 
 class Catalogue(Protocol):

@@ -3,51 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field
 
 from loom.errors import Invalid
-from loom.ids import Instant, strict_dataclass
+from loom.ids import Instant
 from loom.kernel.durations import FORMS, parse_duration
 from loom.kernel.forms import GREATEST
 from loom.kernel.heads import Status
 from loom.kernel.prose.times import show_duration
+from loom.retention.policies import ENDINGS, INHERIT, OwnPolicy, RetentionPolicy
 
-DAY_MS = 24 * 3600 * 1000
 SHORT_MS = 60_000  # a shorter time was probably meant in another unit
-INHERIT = "default"
-
-_MS = {"unit": "ms"}  # so that the settings accept units
-
-
-@strict_dataclass
-class RetentionPolicy:
-    """The time to keep executions after they have ended, in milliseconds, by final status. None means forever."""
-
-    completed: int | None = field(default=30 * DAY_MS, metadata=_MS)
-    failed: int | None = field(default=90 * DAY_MS, metadata=_MS)
-    cancelled: int | None = field(default=30 * DAY_MS, metadata=_MS)
-    continued: int | None = field(default=30 * DAY_MS, metadata=_MS)
-
-    def ms_of(self, ending: Status) -> int | None:
-        """Return how many milliseconds executions with this final status are kept. None means forever."""
-        ms: int | None = getattr(self, ending.value)
-        return ms
-
-
-ENDINGS = tuple(Status(field.name) for field in fields(RetentionPolicy))
-
-
-@strict_dataclass
-class OwnPolicy:
-    """A namespace's times by final status: milliseconds, a duration such as `30d`, or null for forever.
-
-    A status that is left out, or is `default`, follows the service's setting, also when that changes later.
-    """
-
-    completed: int | str | None = INHERIT
-    failed: int | str | None = INHERIT
-    cancelled: int | str | None = INHERIT
-    continued: int | str | None = INHERIT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

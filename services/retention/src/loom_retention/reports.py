@@ -3,39 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import Literal
 
-from loom.ids import ExecutionRef, Instant, lenient_dataclass
+from loom.ids import Instant
 from loom.kernel.heads import Head
+from loom.retention.sweeps import Disposition, Finding, Report
 
 ITEMS_MAX = 1_000
-
-Disposition = Literal["deleted", "would-go", "kept", "failed"]
-
-
-@lenient_dataclass
-class Finding:
-    """One execution past its retention time.
-
-    `fate` is `deleted`, `would-go` in a dry run, `kept` if something still needs it, or `failed` if archiving or
-    deleting it raised an error, so that it is kept as well.
-    """
-
-    execution: ExecutionRef
-    final_status: str
-    fate: Disposition
-    why: str
-
-
-@lenient_dataclass
-class Report:
-    """Counts of all candidates, and the first ITEMS_MAX of them. `finished` is false if another replica took over."""
-
-    started_at: Instant
-    dry_run: bool
-    finished: bool
-    counts: dict[str, int]
-    items: tuple[Finding, ...]
 
 
 class ReportBuilder:

@@ -6,10 +6,12 @@ import logging
 from dataclasses import asdict, replace
 from typing import Any
 
-from loom_retention import calls as c
+from loom.retention import paths
+from loom.retention.archives import Manifests, ReadArchives
+from loom.retention.policies import INHERIT, PolicyTable, ReadPolicies, RemovePolicy, RetentionPolicy, WritePolicy
+from loom.retention.sweeps import ReadSweeps, Report, Reports, SweepNow
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import INHERIT, RetentionPolicy, list_warnings, read_times
-from loom_retention.reports import Report
+from loom_retention.policy import list_warnings, read_times
 from loom_retention.sweep import SweepSchedule
 from loom_servicekit.api.routes import Route, routes_of
 from loom_servicekit.api.schemas import schemas_of
@@ -25,12 +27,12 @@ def routes(catalogue: Catalogue, schedule: SweepSchedule, default: RetentionPoli
     return routes_of(
         "retention",
         {
-            c.READ_POLICIES: handlers.read_policies,
-            c.WRITE_POLICY: handlers.write_policy,
-            c.REMOVE_POLICY: handlers.remove_policy,
-            c.READ_SWEEPS: handlers.read_sweeps,
-            c.SWEEP: handlers.sweep,
-            c.READ_ARCHIVES: handlers.read_archives,
+            paths.READ_POLICIES: handlers.read_policies,
+            paths.WRITE_POLICY: handlers.write_policy,
+            paths.REMOVE_POLICY: handlers.remove_policy,
+            paths.READ_SWEEPS: handlers.read_sweeps,
+            paths.SWEEP: handlers.sweep,
+            paths.READ_ARCHIVES: handlers.read_archives,
         },
     )
 
@@ -40,7 +42,7 @@ def describe_bodies(default: RetentionPolicy) -> dict[str, Any]:
 
     Generated clients may also send a RetentionPolicy, and fill in its defaults. So these must be the service's own.
     """
-    schemas = schemas_of(c.PATHS)
+    schemas = schemas_of(paths.PATHS)
     for name, ms in asdict(default).items():
         schemas["RetentionPolicy"]["properties"][name]["default"] = ms
         for form in schemas["OwnPolicy"]["properties"][name]["anyOf"]:
@@ -59,16 +61,16 @@ class _Handlers:
         self._schedule = schedule
         self._default = default
 
-    async def read_policies(self, call: c.ReadPolicies | None = None) -> c.PolicyTable:
+    async def read_policies(self, call: ReadPolicies | None = None) -> PolicyTable:
         policies = await self._catalogue.read_policies(self._default)
-        return c.PolicyTable(
+        return PolicyTable(
             default=policies.default,
             namespaces=policies.by_namespace,
             inherited=policies.inherited,
             warnings=tuple(list_warnings(policies)),
         )
 
-    async def write_policy(self, call: c.WritePolicy) -> c.PolicyTable:
+    async def write_policy(self, call: WritePolicy) -> PolicyTable:
         own = read_times(call.keep)
         inherited = asdict(self._default).keys() - own.keys()
         await self._catalogue.write_policy(call.namespace, replace(self._default, **own), inherited)
@@ -77,15 +79,15 @@ class _Handlers:
             log.warning(warning)
         return table
 
-    async def remove_policy(self, call: c.RemovePolicy) -> c.PolicyTable:
+    async def remove_policy(self, call: RemovePolicy) -> PolicyTable:
         await self._catalogue.remove_policy(call.namespace)
         return await self.read_policies()
 
-    async def read_sweeps(self, call: c.ReadSweeps) -> c.Reports:
-        return c.Reports(items=await self._catalogue.read_sweeps(call.limit))
+    async def read_sweeps(self, call: ReadSweeps) -> Reports:
+        return Reports(items=await self._catalogue.read_sweeps(call.limit))
 
-    async def sweep(self, call: c.SweepNow) -> Report:
+    async def sweep(self, call: SweepNow) -> Report:
         return await self._schedule.sweep(dry_run=call.dry_run)
 
-    async def read_archives(self, call: c.ReadArchives) -> c.Manifests:
-        return c.Manifests(items=await self._catalogue.read_archives(call.namespace, call.execution_id))
+    async def read_archives(self, call: ReadArchives) -> Manifests:
+        return Manifests(items=await self._catalogue.read_archives(call.namespace, call.execution_id))

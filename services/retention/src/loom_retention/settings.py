@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from loom_retention.policy import ENDINGS, RetentionPolicy
+from loom.retention.policies import ENDINGS, RetentionPolicy
 from loom_servicekit.access.settings import AccessSettings, why_closed
 from loom_servicekit.database.urls import DatabaseUrl
 from loom_servicekit.observing.logs import LogFormat

@@ -12,9 +12,10 @@ from loom.ids import ExecutionId, Namespace
 from loom.kernel.forms import GREATEST
 from loom.kernel.raw_json import encode
 from loom.old_spellings import respell_record
-from loom_retention.archive import Manifest
-from loom_retention.policy import Policies, RetentionPolicy
-from loom_retention.reports import Report
+from loom.retention.archives import Manifest
+from loom.retention.policies import RetentionPolicy
+from loom.retention.sweeps import Report
+from loom_retention.policy import Policies
 from loom_servicekit.database.tables import Tables
 
 SWEEPS_KEPT = 100

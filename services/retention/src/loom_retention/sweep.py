@@ -12,11 +12,13 @@ from loom.errors import Contended, ExecutionGone, ExecutionPinned, IllegalTransi
 from loom.ids import Instant
 from loom.kernel.calls import Delete, ListExecutions, ListNamespaces, MarkArchived, ReadStore
 from loom.kernel.heads import Head
+from loom.retention.policies import ENDINGS, RetentionPolicy
+from loom.retention.sweeps import Disposition, Report
 from loom.stores.event_store import EventStore
 from loom_retention.archive import FolderArchive
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import ENDINGS, RetentionPolicy, ended_before
-from loom_retention.reports import Disposition, Report, ReportBuilder
+from loom_retention.policy import ended_before
+from loom_retention.reports import ReportBuilder
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.replicas.leadership import Leadership
 

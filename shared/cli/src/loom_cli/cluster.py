@@ -66,7 +66,9 @@ async def open_cluster(
             build_supervisor(supervisor, store=overheard, timers=rows, bus=bus, owner=OWNER),
             build_timers(timers, store=overheard, timers=rows, bus=bus, redrivers=redrivers, owner=OWNER),
             build_retention(retention, store=overheard, catalogue=SqlCatalogue(retention_tables), owner=OWNER),
-            build_event_store(event_store, store=store, bus=bus, owner=OWNER, overheard=overheard),
+            build_event_store(
+                event_store, store=store, bus=bus, owner=OWNER, overheard=overheard, forwards="retention" not in only
+            ),
         )
         checks = (*store_checks, *timer_checks, *retention_checks)
         gauges = (*measure_store(event_store, store, OWNER), *measure_timers(timers, store, rows, OWNER))

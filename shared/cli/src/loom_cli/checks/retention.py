@@ -7,9 +7,10 @@ from contextlib import suppress
 
 from loom.errors import Contended
 from loom.kernel.prose.times import show_duration
+from loom.retention.policies import ENDINGS, RetentionPolicy
 from loom_cli.checks.findings import Finding, skip, warn
 from loom_cli.checks.settings import DoctorSettings
-from loom_retention.policy import ENDINGS, Policies, RetentionPolicy, list_warnings
+from loom_retention.policy import Policies, list_warnings
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
 from loom_servicekit.database.postgres import open_pool

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from loom_retention.policy import RetentionPolicy
+from loom.retention.policies import RetentionPolicy
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.database.urls import SCHEME

@@ -12,14 +12,17 @@ from loom.client.http import ATTEMPTS, HttpClient
 from loom.client.polls import Polls, is_poll
 from loom.client.transport import Transport
 from loom.kernel.calls import Call, ReadEvents
+from loom.retention.paths import PATHS as FORWARDED
 from loom.stores.surfaces import Surface
 from loom.wire.paths import BY_CALL
 
 A = TypeVar("A")
 
+_PATH_OF = BY_CALL | {path.call: path for path in FORWARDED}
+
 
 class HttpEventStore:
-    """An `EventStore` that calls the REST API at `url`.
+    """An `EventStore` that calls the REST API at `url`. It also makes retention's calls, which that API forwards.
 
     `key`: an API key. Defaults to LOOM_API_KEY, or to the content of the file in LOOM_API_KEY_FILE. `transport`: sends
     the requests instead of the network, for example to an ASGI application in tests.
@@ -50,7 +53,7 @@ class HttpEventStore:
             loop = asyncio.get_running_loop()
             polls = self._polls.get(loop) or self._polls.setdefault(loop, Polls(self._http))
             return cast(A, await polls.ask(call))
-        return await self._http.ask(BY_CALL[type(call)], call)
+        return await self._http.ask(_PATH_OF[type(call)], call)
 
     async def read_surfaces(self) -> tuple[Surface, ...]:
         """Return the kinds of writes for which the store checks credentials."""

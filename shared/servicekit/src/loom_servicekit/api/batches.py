@@ -69,7 +69,7 @@ def _request_of(call: BatchedCall, batch: Request) -> Request:
         raise Invalid(f"{raw_path[:60]!a} can't be in a batch: write the percent-encoded path of a call")
     if len(call.method) > METHOD_CHARS or sum(map(len, call.headers.values())) > HEADERS_CHARS:
         raise Invalid("the method or the headers of a call are too long for a batch: send this call alone")
-    headers = [(b"content-type", JSON)]
+    headers = [(b"content-type", JSON), *(header for header in batch.headers if header[0] == b"authorization")]
     for name, value in call.headers.items():
         if (key := name.lower()) not in _OWN_HEADERS:
             raise Invalid(f"{name[:60]!a} can't be a header of a call in a batch")

@@ -1,0 +1,21 @@
+"""The table of retention's REST paths."""
+
+from __future__ import annotations
+
+from loom.retention.archives import ReadArchives
+from loom.retention.policies import ReadPolicies, RemovePolicy, WritePolicy
+from loom.retention.sweeps import ReadSweeps, SweepNow
+from loom.wire.paths import Path
+from loom.wire.scopes import Scope
+
+_POLICY = "/v1/policies/{namespace}"
+_ARCHIVES = "/v1/namespaces/{namespace}/executions/{execution_id}/archives"
+
+READ_POLICIES = Path(ReadPolicies, Scope.READ, "GET", "/v1/policies", "Read how long ended executions are kept")
+WRITE_POLICY = Path(WritePolicy, Scope.ADMIN, "PUT", _POLICY, "Set a namespace's policy")
+REMOVE_POLICY = Path(RemovePolicy, Scope.ADMIN, "DELETE", _POLICY, "Remove a namespace's policy")
+READ_SWEEPS = Path(ReadSweeps, Scope.READ, "GET", "/v1/sweeps", "Read the reports of the newest sweeps")
+SWEEP = Path(SweepNow, Scope.ADMIN, "POST", "/v1/sweeps", "Sweep now; by default, a dry run")
+READ_ARCHIVES = Path(ReadArchives, Scope.READ, "GET", _ARCHIVES, "List an execution's archived logs")
+
+PATHS = (READ_POLICIES, WRITE_POLICY, REMOVE_POLICY, READ_SWEEPS, SWEEP, READ_ARCHIVES)
