@@ -42,6 +42,7 @@ def _declare_start(parser: ArgumentParser) -> None:
     parser.add_argument("--recreate", action="store_true", help="use the ID of a deleted execution again")
     parser.add_argument("--delay", type=duration, metavar="DURATION", help="wait this long before the first run")
     parser.add_argument("--timeout", type=duration, metavar="DURATION", help="request cancellation after this time")
+    parser.add_argument("--subject", type=filled_text, help="whose data it holds, such as a customer")
     parser.add_argument("-w", "--wait", action="store_true", help="wait for the execution to end and print its result")
     declare_codec(parser)
     declare_server(parser)
@@ -51,7 +52,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
     output, workflow = session.output, workflow_ref(args.workflow)
     given, codec = _choose_input(args, output), load_codec(args.codec, output.warn)
     async with session.connect(args.url) as server:
-        input = await Values(server.store.ask, args.namespace, codec).write_packed(given)
+        input = await Values(server.store.ask, args.namespace, codec, args.subject).write_packed(given)
         call = c.Start(
             namespace=args.namespace,
             execution_id=make_id(workflow.name) if args.id is None else args.id,
@@ -65,6 +66,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
             recreate=args.recreate,
             delay_ms=args.delay,
             timeout_ms=args.timeout,
+            subject=args.subject,
         )
         started = await ask_with_notes(server.store, call)
         if args.wait:
@@ -122,17 +124,20 @@ def _declare_send(parser: ArgumentParser) -> None:
         "--arg-file", action="append", metavar="FILE", help="with --start: JSON file with a further argument"
     )
     parser.add_argument("--queue", default="default", help="with --start: queue (default: default)")
+    parser.add_argument("--subject", type=filled_text, help="with --start: whose data the execution holds")
     declare_codec(parser)
 
 
 async def _send(args: Namespace, session: Session) -> Exit:
     if (args.arg or args.arg_file) and args.start is None:
         raise Invalid("--arg and --arg-file are for the workflow to start: add --start WORKFLOW, or leave them out")
+    if args.subject and args.start is None:
+        raise Invalid("--subject is for the workflow to start: add --start WORKFLOW, or leave it out")
     payload, codec = _choose_payload(args, session.output), load_codec(args.codec, session.output.warn)
     given = read_arguments(args.arg or (), args.arg_file, session.output.warn)
     async with session.connect(args.url) as server:
-        values = Values(server.store.ask, args.namespace, codec)
-        written = await values.write_packed(payload)
+        values = Values(server.store.ask, args.namespace, codec, args.subject)
+        written = await (await values.for_receiver(args.execution, args.subject)).write_packed(payload)
         call = c.Send(
             namespace=args.namespace,
             execution_id=args.execution,
@@ -169,7 +174,12 @@ async def _plan_start(args: Namespace, given: Packed, values: Values) -> c.Start
     """Return how to start the receiver if it doesn't exist."""
     ref, input = workflow_ref(args.start), await values.write_packed(given)
     return c.StartIfAbsent(
-        workflow=ref.name, code_version=ref.version, queue=args.queue, input=input.json, types=input.types
+        workflow=ref.name,
+        code_version=ref.version,
+        queue=args.queue,
+        input=input.json,
+        types=input.types,
+        subject=args.subject,
     )
 
 

@@ -159,6 +159,7 @@ def format_head(head: Head, meta: Meta | None = None) -> FieldsBlock:
         ("own status", meta and meta.meta and str(encode(read_status(meta.meta)))),
         ("tags", meta and ", ".join(meta.tags)),
         ("note", head.note),
+        ("subject", head.subject),
         ("workflow", head.workflow_key),
         ("queue", head.queue or "none; workers never get it"),
         ("token", head.token.display),

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from time import monotonic
 
 from loom.client.values import Codec, Values
-from loom.errors import Gone, LoomError
+from loom.errors import Gone, LoomError, Shredded
 from loom.ids import ExecutionId, Sequence
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
@@ -75,7 +75,7 @@ async def _read_outcome(result: WaitResult, values: Values, output: Output) -> R
         return result.payload
     try:
         return (await values.read_event(result.last_event)).payload
-    except LoomError:
+    except (LoomError, Shredded):
         raise
     except Exception as error:  # a codec may raise anything
         output.warn(f"the result is printed as it is stored; pass its worker's codec as --codec FILE:NAME ({error})")

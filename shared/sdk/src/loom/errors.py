@@ -14,7 +14,7 @@
 
 Errors inside workflows are a tree of their own: WorkflowError (StepFailed, ChildFailed, ExecutionFailed,
 MessageTimeout, Fatal, NotReplaySafe, NonDeterminism). Detached is a signal, not an error. UnsupportedValue is raised
-wherever a value is sent or received.
+wherever a value is sent or received, and so is Shredded.
 """
 
 from __future__ import annotations
@@ -277,6 +277,17 @@ class UnsupportedValue(TypeError, ValueError):
         place = "".join(f"[{key}]" if isinstance(key, int) else f".{key}" for key in self.path).removeprefix(".")
         where = ", at ".join(filter(None, (self.subject, place)))
         return f"{where}: {self.reason}" if where else self.reason
+
+
+class Shredded(Exception):
+    """A codec's key for `subject` was destroyed. An execution that needs this key fails, without another attempt."""
+
+    def __init__(self, subject: str | None) -> None:
+        super().__init__(subject)
+        self.subject = subject
+
+    def __str__(self) -> str:
+        return f"the key of {self.subject or 'the codec'} was destroyed, so its values can't be read or written"
 
 
 class NotReplaySafe(WorkflowError):

@@ -139,6 +139,7 @@ def prepare_start(
             {**described, "input": call.input, "parent": None, "cancel": False, **encode_trace_length(current_length())}
         ),
         types=call.types,
+        subject=call.subject,
         delay_ms=call.delay_ms,
         timeout_ms=call.timeout_ms,
         batch_id=call.batch_id,

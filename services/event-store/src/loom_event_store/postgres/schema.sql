@@ -53,6 +53,7 @@ CREATE TABLE event_store.heads (
     lease_ms            bigint,
     delay_ms            bigint,
     rules               integer,
+    subject             text,
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)

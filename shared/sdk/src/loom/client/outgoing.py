@@ -26,10 +26,10 @@ class Outgoing:
 
     async def build_start(self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any) -> c.Start:
         """Return the call for `Client.start`. Large arguments are stored first."""
-        options = workflow.read_options("id", "key", "queue", "delay", "timeout", "if_exists", "recreate")
+        options = workflow.read_options("id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject")
         key = options.get("key") or secrets.token_hex(16)
         packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter)
-        input = await self._values.write_packed(packed)
+        input = await self._values.for_subject(options.get("subject")).write_packed(packed)
         return c.Start(
             namespace=self._namespace,
             execution_id=ExecutionId(options.get("id") or f"{workflow.name}-{digest_value(key)[:16]}"),
@@ -43,6 +43,7 @@ class Outgoing:
             recreate=options.get("recreate", False),
             delay_ms=ms_of(options.get("delay")),
             timeout_ms=ms_of(options.get("timeout")),
+            subject=options.get("subject"),
         )
 
     async def build_send(
@@ -58,8 +59,9 @@ class Outgoing:
         args: tuple[Any, ...],
     ) -> c.Send:
         """Return the call for `Client.send`. Large values are stored first."""
-        message = await self._values.write_packed(self._converter.pack(payload, f"the message {name}"))
         how = None if start is None else as_ref(start).describe_start(args, self._converter, DEFAULT_QUEUE)
+        values = await self._values.for_receiver(execution_id, how.subject if how else None)
+        message = await values.write_packed(self._converter.pack(payload, f"the message {name}"))
         return c.Send(
             namespace=self._namespace,
             execution_id=ExecutionId(execution_id),

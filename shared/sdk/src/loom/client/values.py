@@ -11,12 +11,14 @@ from typing import Any, Protocol, TypeVar
 from loom.client.payloads.converter import Packed
 from loom.client.payloads.plain import escape_look_alikes
 from loom.errors import NotFound, StoreUnavailable
-from loom.ids import Namespace
+from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.events import Event, NewEvent
+from loom.kernel.heads import Status
 from loom.kernel.kinds import EventKind, kind_of
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.values import REFERENCE, has_references
+from loom.subjects import KeyedCodec
 
 INLINE_BYTES = 256 << 10
 """Larger values are stored apart from events, because the logs of parents get copies of results."""
@@ -69,6 +71,8 @@ class Codec(Protocol):
 
     Pass the same codec to all workers and clients. Values that were written without one stay readable. `encode` must
     not return different bytes for a retried request, so derive a nonce from the data.
+
+    For a key for each customer, subclass `loom.subjects.KeyedCodec`.
     """
 
     def encode(self, data: bytes) -> bytes: ...
@@ -86,13 +90,32 @@ class Values:
     """Converts the values of one namespace: `write` before they go to the store, `read` after they come back.
 
     A coded or large value is replaced by a *marker*. Users' data that looks like one stays data: `write` escapes it.
+
+    `subject`: whose values are written. Those that are read name their own.
     """
 
-    def __init__(self, ask: Asker, namespace: Namespace, codec: Codec | None = None) -> None:
+    def __init__(
+        self, ask: Asker, namespace: Namespace, codec: Codec | None = None, subject: str | None = None
+    ) -> None:
         self._ask = ask
         self._namespace = namespace
         self._codec = codec
+        self.subject = subject
         self._latest: tuple[str, RawJson] | None = None  # the last value stored, which a worker reads at once
+
+    def for_subject(self, subject: str | None) -> Values:
+        """Return the same conversion for the values of this subject."""
+        return Values(self._ask, self._namespace, self._codec, subject)
+
+    async def for_receiver(self, execution_id: str, subject_if_absent: str | None = None) -> Values:
+        """Return the conversion for a message, which gets the key of its receiver and so lasts as long as that."""
+        if not isinstance(self._codec, KeyedCodec):
+            return self
+        try:
+            head = await self._ask(c.ReadHead(namespace=self._namespace, execution_id=ExecutionId(execution_id)))
+        except NotFound:
+            return self.for_subject(subject_if_absent)
+        return self.for_subject(subject_if_absent if head.status is Status.DELETED else head.subject)
 
     # Writing.
 
@@ -106,7 +129,7 @@ class Values:
 
     async def write_start(self, start: c.StartIfAbsent) -> c.StartIfAbsent:
         """Return the start with what stands for its input in a call."""
-        input = await self.write_packed(Packed(start.input, start.types))
+        input = await self.for_subject(start.subject).write_packed(Packed(start.input, start.types))
         return replace(start, input=input.json, types=input.types)
 
     async def write(self, value: RawJson, inline_bytes: int = INLINE_BYTES) -> RawJson:
@@ -116,7 +139,7 @@ class Values:
             return value
         data = value.encode()
         if self._codec is not None:
-            coded = self._codec.encode(data)
+            coded = self._encode(data)
             if len(coded) <= inline_bytes // 2:  # base64 makes it longer
                 return _mark_coded(coded)
             data = _CODED_BYTES + coded
@@ -148,12 +171,17 @@ class Values:
     def code_checkpoint(self, data: bytes) -> bytes:
         """Return the bytes to store for a checkpoint."""
         if self._codec is not None:
-            return _CODED_BYTES + self._codec.encode(data)
+            return _CODED_BYTES + self._encode(data)
         return _PLAIN_BYTES + data if data.startswith((_CODED_BYTES, _PLAIN_BYTES)) else data
 
     def _code(self, form: Any) -> Any:
+        return _mark_coded(self._encode(RawJson.of(form).encode())).parse()
+
+    def _encode(self, data: bytes) -> bytes:
         assert self._codec is not None
-        return _mark_coded(self._codec.encode(RawJson.of(form).encode())).parse()
+        return (
+            self._codec.encode(data, self.subject) if isinstance(self._codec, KeyedCodec) else self._codec.encode(data)
+        )
 
     # Reading.
 

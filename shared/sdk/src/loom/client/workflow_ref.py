@@ -27,6 +27,7 @@ class StartOptions(TypedDict, total=False):
     timeout: Duration
     if_exists: Literal["raise", "return"]
     recreate: bool
+    subject: str
     on_parent_close: Close
     scope: Scope
 
@@ -66,6 +67,7 @@ class WorkflowRef(Generic[P, R]):
         - `id`: the execution's id, by default a random one
         - `if_exists`: with `return` you get the execution that already has the id, if it has the same workflow
         - `recreate`: start it although the execution with this id was deleted. The `start` of a message has it, too
+        - `subject`: whose data it holds, such as a customer. Children inherit it, and a `KeyedCodec` gets it
 
         Only for children:
 
@@ -99,7 +101,7 @@ class WorkflowRef(Generic[P, R]):
 
     def describe_start(self, args: Sequence[Any], converter: Converter, queue: str | None = None) -> StartIfAbsent:
         """Return the start for a message whose receiver doesn't exist. `queue` is the default for that option."""
-        options = self.read_options("queue", "delay", "timeout", "recreate")
+        options = self.read_options("queue", "delay", "timeout", "recreate", "subject")
         input = self.pack_input(self.arrange_input(args, {}), converter)
         return StartIfAbsent(
             workflow=self.name,
@@ -110,6 +112,7 @@ class WorkflowRef(Generic[P, R]):
             recreate=options.get("recreate", False),
             delay_ms=ms_of(options.get("delay")),
             timeout_ms=ms_of(options.get("timeout")),
+            subject=options.get("subject"),
         )
 
     def read_result_type(self, converter: Converter) -> Any:

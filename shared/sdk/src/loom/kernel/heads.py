@@ -50,7 +50,7 @@ class Head:
     """The current state of an execution. Each execution has one head, and every write is checked against it (law 1).
 
     `display_status` is the `status` for people. It is `runnable` if the execution waits for a worker, and `blocked` if
-    it waits for an operator.
+    it waits for an operator. `subject`: whose data the execution holds.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -97,6 +97,7 @@ class Head:
     note: str | None = None  # written by operators, for operators
     replay: int = 1  # the number that a worker must know to claim this log (`loom.kernel.features`)
     rules: int | None = None  # < replay; the rules that the log began with, if `replay` was raised since
+    subject: str | None = None
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease

@@ -16,7 +16,7 @@ BEGIN
                 (SELECT jsonb_build_object(
                             'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
                             'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
-                            'rules', rules
+                            'rules', rules, 'subject', subject
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -28,7 +28,7 @@ BEGIN
                 not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at,
                 cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
                 final_status, result_digest, traceparent, replay, note, failures, failure, quarantined_at,
-                lease_ms, delay_ms, rules
+                lease_ms, delay_ms, rules, subject
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
                 excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
@@ -39,7 +39,7 @@ BEGIN
                 excluded.cancel_deadline, excluded.claims_without_progress, excluded.archived_seq, excluded.log_bytes,
                 excluded.created_at, excluded.status_at, excluded.ended_at, excluded.final_status, excluded.result_digest,
                 excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
-                excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules
+                excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject
             );
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
                 PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);

@@ -1,7 +1,7 @@
 -- The functions that make calls. `:calls` is an array of the function's type, and each row has its call's `item`.
 
 -- name: make_starts
-SELECT * FROM own.start_v3(:calls);
+SELECT * FROM own.start_v4(:calls);
 
 -- name: make_children
 SELECT * FROM own.start_children_v3(:calls);

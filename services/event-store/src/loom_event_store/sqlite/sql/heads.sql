@@ -64,14 +64,14 @@ INSERT INTO heads (
     not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at, cancel_seq,
     cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at, final_status,
     result_digest, traceparent, replay, note, failures, failure, quarantined_at, lease_ms,
-    delay_ms, rules
+    delay_ms, rules, subject
 ) VALUES (
     :head, :namespace, :execution_id, :incarnation, :chain, :link, :unfenced, :token, :grant_hash, :owner,
     :lease_until, :status, :last_seq, :last_position, :park_seq, :waits, :wake_at, :unknown_tail, :workflow,
     :code_version, :queue, :not_before, :deadline_at, :parent_head, :parent_incarnation, :parent_key, :root,
     :cancel_requested_at, :cancel_seq, :cancel_deadline, :claims_without_progress, :archived_seq, :log_bytes, :created_at,
     :status_at, :ended_at, :final_status, :result_digest, :traceparent, :replay, :note, :failures, :failure, :quarantined_at,
-    :lease_ms, :delay_ms, :rules
+    :lease_ms, :delay_ms, :rules, :subject
 )
 ON CONFLICT (head) DO UPDATE SET
     namespace = excluded.namespace, execution_id = excluded.execution_id, incarnation = excluded.incarnation,
@@ -89,7 +89,7 @@ ON CONFLICT (head) DO UPDATE SET
     ended_at = excluded.ended_at, final_status = excluded.final_status, result_digest = excluded.result_digest,
     traceparent = excluded.traceparent, replay = excluded.replay, note = excluded.note,
     failures = excluded.failures, failure = excluded.failure, quarantined_at = excluded.quarantined_at,
-    lease_ms = excluded.lease_ms, delay_ms = excluded.delay_ms, rules = excluded.rules;
+    lease_ms = excluded.lease_ms, delay_ms = excluded.delay_ms, rules = excluded.rules, subject = excluded.subject;
 
 -- name: blocked
 SELECT * FROM heads INDEXED BY heads_blocked

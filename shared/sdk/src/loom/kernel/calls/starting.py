@@ -44,6 +44,8 @@ class Start(Call[Started]):
     this queue. A version for which no worker has polled for ten minutes only counts if there is no other.
 
     `types`: notes on the types of the values in `input`. The store only keeps them, with the first event.
+
+    `subject`: whose data the execution holds, such as a customer. Its children and its next links inherit it.
     """
 
     namespace: Namespace
@@ -58,6 +60,7 @@ class Start(Call[Started]):
     recreate: bool = False
     delay_ms: int | None = None
     timeout_ms: int | None = None
+    subject: str | None = None
 
 
 @strict_dataclass
@@ -65,7 +68,8 @@ class StartIfAbsent:
     """The start of a message's receiver or of a claimed execution, if it doesn't exist. A message needs the chain `*`.
 
     Without a `code_version` it gets the newest one, as with `start`. `recreate`: also start it if the execution with
-    this id was deleted, unless the same message or grant secret had started that one.
+    this id was deleted, unless the same message or grant secret had started that one. `subject`: whose data the
+    execution holds.
     """
 
     workflow: str
@@ -76,6 +80,7 @@ class StartIfAbsent:
     recreate: bool = False
     delay_ms: int | None = None
     timeout_ms: int | None = None
+    subject: str | None = None
 
 
 @lenient_dataclass

@@ -288,7 +288,9 @@ def _check_deletable(view: View, head: Head, call: c.Delete, tx: TxContext) -> N
 
 def _leave_tombstone(changes: ChangeBuilder) -> Change:
     head = changes.head
-    changes.update_head(status=Status.DELETED, last_position=None, log_bytes=0, archived_seq=None, note=None)
+    changes.update_head(
+        status=Status.DELETED, last_position=None, log_bytes=0, archived_seq=None, note=None, subject=None
+    )
     for edge in changes.edges_of_child():
         if edge.consumed_at_seq is None:
             changes.write_edge(replace(edge, status="removed", outcome=None, types=None))

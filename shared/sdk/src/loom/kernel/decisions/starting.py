@@ -6,7 +6,7 @@ import json
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import AlreadyExists, Deleted, IllegalTransition, Invalid, LimitReached
+from loom.errors import AlreadyExists, Deleted, FleetBehind, IllegalTransition, Invalid, LimitReached
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.change import Change, TxContext
@@ -16,7 +16,7 @@ from loom.kernel.decisions.repeats import first_event, named_head
 from loom.kernel.decisions.sizes import check_payload_size
 from loom.kernel.digests import child_id, digest_of, digest_of_text, recreated_incarnation
 from loom.kernel.events import Event, TraceLength
-from loom.kernel.features import replay_of
+from loom.kernel.features import REPLAY_5, replay_of
 from loom.kernel.guards import authorize_writer, check_own, is_of_chain, of_chain
 from loom.kernel.heads import EDGE_STATUS, Head, Status
 from loom.kernel.kinds import EventKind
@@ -123,7 +123,7 @@ def open_head(
     *,
     address: tuple[Namespace, ExecutionId],
     queue: str | None,
-    root: Incarnation | None = None,
+    parent: Head | None = None,
     incarnation: Incarnation | None = None,
 ) -> ChangeBuilder:
     """Begin a change that creates a head. If `existing` is a tombstone, reuse its row and continue its token (I19)."""
@@ -145,12 +145,22 @@ def open_head(
         not_before=_add_delay(now, call.delay_ms),
         delay_ms=call.delay_ms,
         deadline_at=_add_delay(now, call.timeout_ms),
-        root=incarnation if root is None else root,
+        root=incarnation if parent is None else parent.root,
+        subject=_choose_subject(call, parent, tx),
         created_at=now,
         status_at=now,
         replay=replay_of(tx.features),
     )
     return ChangeBuilder(view, tx, head)
+
+
+def _choose_subject(call: Opening, parent: Head | None, tx: TxContext) -> str | None:
+    """Raises FleetBehind while an older event store may run, which would start the next link without the subject."""
+    if isinstance(call, c.StartChild):
+        return None if parent is None else parent.subject
+    if call.subject is not None and REPLAY_5 not in tx.features:
+        raise FleetBehind(f"a subject needs the feature gate {REPLAY_5}: finish the upgrade, then turn the gate on")
+    return call.subject
 
 
 def _add_delay(now: Instant, ms: int | None) -> Instant | None:
@@ -287,7 +297,7 @@ def _add_new_child(changes: ChangeBuilder, call: c.StartChild) -> tuple[ChangeBu
             f"{existing.execution_id} exists and is not a child of this parent", execution_id=existing.execution_id
         )
     queue = call.queue or parent.queue
-    child = open_head(changes.view, changes.tx, call, existing, address=address, queue=queue, root=parent.root)
+    child = open_head(changes.view, changes.tx, call, existing, address=address, queue=queue, parent=parent)
     child.update_head(parent_head=parent.row_id, parent_incarnation=parent.incarnation, parent_key=call.child_key)
     record_start(child, call, parent=describe_parent(parent.ref, call.child_key))
     edge = Edge(

@@ -96,7 +96,7 @@ class OwnedLog:
         self.pending: c.PendingWork | None = None  # the last report
         self.has_unchecked_work = True  # until `take_pending_work`
         self.wake = asyncio.Event()  # set by each report, and when a step ends
-        self.values = Values(self._ask, claimed.credential.namespace, codec)
+        self.values = Values(self._ask, claimed.credential.namespace, codec, claimed.head.subject)
         self._store = store
         self._instance = instance
         self._spent: dict[str, str] = {}  # steps whose end is recorded, with their checkpoints; for the next append

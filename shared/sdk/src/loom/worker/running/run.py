@@ -26,6 +26,7 @@ from loom.errors import (
     NotReplaySafe,
     OwnershipLost,
     Refused,
+    Shredded,
     StepFailed,
     TooLarge,
     UnsupportedValue,
@@ -194,6 +195,8 @@ class Run:
             return await self._fail(error.__cause__ or error)
         except TooLarge as error:  # of a value, perhaps only for a proxy
             return await self._fail(error)
+        except Shredded as error:
+            return await self._fail_shredded(error)
 
     async def _replay(self) -> None:
         """Replay the event log. The trace begins afterwards, so replayed work gets no spans."""
@@ -330,9 +333,11 @@ class Run:
         try:
             if (start := request.start) is not None:
                 start = await self._log.values.write_start(replace(start, queue=start.queue or self._queue))
-            request = replace(request, payload=await self._log.values.write_packed(request.payload), start=start)
+            values = await self._log.values.for_receiver(request.execution_id, start.subject if start else None)
+            request = replace(request, payload=await values.write_packed(request.payload), start=start)
             await self._log.ask(request.call(self._own, self._effect_key(command)))
-        except (Refused, Invalid) as error:
+        except (Refused, Invalid, Shredded) as error:
+            self._raise_if_shredded(error)
             await self._record_end(command, event_factory.step_failed(command, error, self._now()))
         else:
             await self._log.record(event_factory.step_completed(command, self._now()))
@@ -440,6 +445,7 @@ class Run:
         error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
         if error is None:
             return await self._result_of(running, now)
+        self._raise_if_shredded(error)
         if self._is_left_open(running, error):
             return None
         if running.task.cancelled():
@@ -482,6 +488,7 @@ class Run:
             packed = await self._log.values.write_packed(check_size(packed, self._runtime.limits.value_bytes))
             return event_factory.step_completed(running.command, now, packed)
         except RAISED_BY_USERS as error:  # encoding may call user code
+            self._raise_if_shredded(error)
             if self._is_left_open(running, error):
                 return None
             if isinstance(error, UnsupportedValue) and self._blocks_on_bug and self._is_needed(running.command):
@@ -678,6 +685,19 @@ class Run:
         """Fail the execution, or block it if the error is a bug."""
         bug = self._locate_bug(error)
         return await (self._end(error) if bug is None else self._block_for(bug))
+
+    def _raise_if_shredded(self, error: BaseException) -> None:
+        """Raise the error if this execution's own key is gone. The workflow function must not catch that."""
+        if isinstance(error, Shredded) and error.subject == self._log.values.subject:
+            raise error
+
+    async def _fail_shredded(self, error: Shredded) -> RunResult:
+        """Fail the execution with one event that needs no key. Blocked, it would pin others for ever."""
+        await in_callback(self._instance.loop.detach)
+        self._attempts.end_all("detached")
+        while self._log.withdraw():
+            pass
+        return await self._end(Shredded(error.subject))
 
     async def _drain(self) -> RunResult:
         await in_callback(self._instance.loop.detach)

@@ -1,0 +1,54 @@
+"""Codecs with a key for each subject, such as a customer. Destroying a key makes all copies of its data unreadable."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+
+from loom.errors import Shredded
+
+_LABEL = b"loom.subject\n"  # followed by the subject, a NUL and the codec's bytes
+
+
+class KeyedCodec(ABC):
+    """A codec that gets the subject of each value: `await client.start(order.options(subject="customer-17"), cart)`.
+
+    ```python
+    class PerCustomer(KeyedCodec):
+        def encode_for(self, subject: str | None, data: bytes) -> bytes:
+            return self.cipher_of(subject).encrypt(data, None)
+
+        def decode_for(self, subject: str | None, data: bytes) -> bytes:
+            return self.cipher_of(subject).decrypt(data, None)
+    ```
+
+    Pass it wherever a `loom.Codec` goes, whose rules apply. The subject is None for an execution without one, and for
+    the values that an ordinary codec has written.
+
+    Raise `Shredded(subject)` if the key was destroyed, and the execution fails for good. Raise anything else if you
+    only can't get the key now.
+    """
+
+    @abstractmethod
+    def encode_for(self, subject: str | None, data: bytes) -> bytes:
+        """Return the bytes to store for a value of this subject."""
+
+    @abstractmethod
+    def decode_for(self, subject: str | None, data: bytes) -> bytes:
+        """Return the value from the bytes that `encode_for` has returned for this subject."""
+
+    def encode(self, data: bytes, subject: str | None = None) -> bytes:
+        """Return the coded value with a label that names its subject, because other executions may get a copy."""
+        coded = self.encode_for(subject, data)
+        if subject is None and not coded.startswith(_LABEL):
+            return coded
+        return _LABEL + f"{subject or ''}\0".encode("utf-8", "surrogatepass") + coded
+
+    def decode(self, data: bytes) -> bytes:
+        """Return the value, decoded for the subject on its label."""
+        if not data.startswith(_LABEL):
+            return self.decode_for(None, data)
+        subject, _, coded = data.removeprefix(_LABEL).partition(b"\0")
+        return self.decode_for(subject.decode() or None, coded)
+
+
+__all__ = ["KeyedCodec", "Shredded"]
