@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import sqlite3
 import time
 from collections.abc import Iterator, Mapping
@@ -20,6 +21,7 @@ from loom.wire.codec import body_of, headers_of, url_of
 from loom.wire.ends import ENDS
 from loom.wire.paths import PATHS, Path
 from loom.wire.scopes import Scope, parse_scope
+from loom_event_store.clients.routes import OPERATIONS
 from loom_servicekit.access.gate import ANYWHERE, SCOPES
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
@@ -96,7 +98,7 @@ class Strangers:
             "a wrong key": good[:-1] + ("a" if good[-1] != "a" else "b"),
             "an expired key": expired,
         }
-        needed = {path.scope for path in TABLES.values()}
+        needed = {path.scope for path in (*TABLES.values(), *OPERATIONS)}
         without = {scope: keys.make(Allowance(ALL & ~scope)) for scope in needed}
         own, foreign = keys.make(Allowance(ALL, OWN)), keys.make(Allowance(ALL, FOREIGN))
         return cls({**nobodies, **wrong}, foreign, own, without)
@@ -179,7 +181,8 @@ def cells_of(route: Route, strangers: Strangers) -> Iterator[Cell]:
 
 def _requests_of(route: Route) -> Iterator[tuple[str, httpx.Request]]:
     if route.path is None:
-        yield "", httpx.Request(route.method, route.url + route.template)
+        address = re.sub(r"\{\w+\}", "a", route.template.replace("{namespace}", OWN))
+        yield "", httpx.Request(route.method, route.url + address)
         return
     for place, call in calls_of(route.path.call):
         body, headers = body_of(route.path, call), headers_of(route.path, call)

@@ -17,6 +17,7 @@ from loom.wire.ends import ENDS
 from loom.wire.paths import Path
 from loom_conformance.harness import Harness
 from tools.drills.fuzz.calls import MAKERS
+from tools.drills.fuzz.clients import CLIENT_MAKERS
 
 HELD_MS = 20
 _MAKERS = {f"{path.method} {path.template}": (path, make) for path, make in MAKERS.items()}
@@ -48,6 +49,9 @@ async def draft(operation: str, harness: Harness) -> Draft:
         return Draft({}, {}, {}, {"calls": [{"method": "GET", "path": "/v1/namespaces"}]})
     if operation == f"POST {ENDS.template}":
         return Draft({"namespace": "shop"}, {}, {}, {"items": [{"execution_id": "a"}]})
+    if operation in CLIENT_MAKERS:
+        names, body = await CLIENT_MAKERS[operation](harness)
+        return Draft(names, {}, {}, body)
     if operation not in _MAKERS:
         return Draft({}, {}, {}, {})
     path, make = _MAKERS[operation]
@@ -75,3 +79,5 @@ def shorten_polls(case: Case[Any]) -> None:
     for members in (case.query, case.body):
         if isinstance(members, dict) and "wait_ms" in members:
             members["wait_ms"] = HELD_MS
+    if "wait" in (case.query or {}):
+        case.query["wait"] = f"{HELD_MS}ms"

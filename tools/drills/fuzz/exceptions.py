@@ -27,6 +27,11 @@ INEXPRESSIBLE_RULES = (
         r"should be a number of 63 bits, written as a decimal string",
     ),
     InexpressibleRule(
+        "a `delay` or `timeout` of more than 100 years",
+        "a pattern can't add up the parts of a duration",
+        r"/workflows/\S+: (delay|timeout)_ms: must be 0 to",
+    ),
+    InexpressibleRule(
         "waits of a park with the same id",
         "JSON Schema can only compare whole items, not one of their fields",
         r"the waits of a park need distinct ids",

@@ -8,6 +8,8 @@ from loom.retention.paths import PATHS as FORWARDED
 from loom.stores.event_store import EventStore, Outbox
 from loom.wire.paths import PATHS
 from loom_event_store.backlogs import BacklogWatch
+from loom_event_store.clients import routes as clients
+from loom_event_store.clients.backend import Backend
 from loom_event_store.console import routes as console
 from loom_event_store.console.links import PAGES
 from loom_event_store.end_hints import EndHints
@@ -53,9 +55,14 @@ def build_service(
     on_write = Wakeups(polls, ends, relay).on_write
     if overheard is not None:
         overheard.on_write = on_write
+    backend = Backend(store, settings.limits, polls, on_write)
     return Service(
         name="event-store",
-        routes=(*routes(store, settings.limits, polls, on_write), *(forwarder.routes if forwards else ())),
+        routes=(
+            *clients.routes(backend),
+            *routes(store, settings.limits, polls, on_write),
+            *(forwarder.routes if forwards else ()),
+        ),
         routers=(console.router(store),),
         background=(
             polls,
@@ -65,7 +72,7 @@ def build_service(
             Heartbeats(store, "event-store", owner, requires_store=False),
             BacklogWatch(store, owner),
         ),
-        schemas=schemas_of(FORWARDED if forwards else ()) | schemas_of(PATHS, settings.limits),
+        schemas=schemas_of(FORWARDED if forwards else ()) | schemas_of(PATHS, settings.limits) | clients.SCHEMAS,
         pages=PAGES,
         body_bytes=settings.body_bytes,
         bodies_bytes=settings.bodies_bytes,

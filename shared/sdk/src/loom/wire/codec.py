@@ -216,13 +216,17 @@ def _unquote(name: str, value: str) -> str:
         raise Invalid(f"{name} is not UTF-8") from None
 
 
-def _from_query(path: Path, query: bytes) -> dict[str, RawJson]:
+def split_query(query: bytes) -> list[tuple[str, str]]:
+    """Return the names and texts in a query. Raises Invalid if it is malformed."""
     try:
-        pairs = parse_qsl(query.decode("ascii"), keep_blank_values=True, strict_parsing=True, errors="strict")
+        return parse_qsl(query.decode("ascii"), keep_blank_values=True, strict_parsing=True, errors="strict")
     except ValueError:
         raise Invalid("the query is malformed: write name=value&name=value, in UTF-8") from None
+
+
+def _from_query(path: Path, query: bytes) -> dict[str, RawJson]:
     values: dict[str, list[str]] = {}
-    for name, text in pairs:
+    for name, text in split_query(query):
         if name not in _layout_of(path).query:
             raise Invalid(f"{name[:60]!a} is not a query parameter of this call")
         values.setdefault(name, []).append(text)

@@ -169,6 +169,16 @@ def admit_call(caller: Caller | None, call: Any, names: Mapping[str, str]) -> No
         raise
 
 
+def admit_scope(caller: Caller | None, scope: Scope, namespace: str) -> None:
+    """Check a further scope that an admitted request needs. Without access control, there is no caller to check."""
+    try:
+        if caller is not None:
+            judge(caller, scope, namespace)
+    except LoomError as error:
+        metrics.ACCESS_DENIED.add(code=error.code)
+        raise
+
+
 def allows(request: Request, scope: Scope, namespace: str) -> bool:
     """Return whether the caller has any of `scope` in a namespace. Without access control every caller has."""
     caller: Caller | None = request.scope.get(_CALLER)

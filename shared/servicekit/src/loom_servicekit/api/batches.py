@@ -84,6 +84,7 @@ def _request_of(call: BatchedCall, batch: Request) -> Request:
         caller=batch.caller,
         receive=batch.receive,
         may_wait=batch.may_wait,
+        take_room=batch.take_room,
     )
 
 

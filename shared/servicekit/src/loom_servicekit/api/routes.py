@@ -25,6 +25,7 @@ from loom_servicekit.access.gate import Need
 from loom_servicekit.access.judge import Caller
 from loom_servicekit.api.schemas import LIMITS, operation
 from loom_servicekit.http.headers import JSON, Headers, read_header, read_single_header
+from loom_servicekit.http.origins import refuse_other_origins
 
 _MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)  # of files that programs on Windows have saved
 
@@ -42,16 +43,21 @@ class Request:
     caller: Caller | None  # None: unknown, or access control is off
     receive: Receive  # returns when the client has hung up
     may_wait: Callable[[], bool]  # whether there is room to hold the request open
+    take_room: Callable[[int], Awaitable[None]]  # counts the bytes of a large response; raises Busy
     names: Mapping[str, str] = field(default_factory=dict)  # the values in the path, once the route is found
 
     def read_json(self) -> bytes:
         """Return the body in UTF-8, without a byte order mark.
 
-        Its media type must be JSON, which browsers send to other origins only with permission.
+        Its media type must be JSON, which browsers send to other origins only with permission. They need none
+        for a POST without a body, so its origin is checked.
         """
         kind = read_header(self.headers, b"content-type") or b""
-        if self.body and kind.partition(b";")[0].strip().lower() != JSON:
-            raise Invalid("the body should be sent with the header Content-Type: application/json")
+        if kind.partition(b";")[0].strip().lower() != JSON:
+            if self.body:
+                raise Invalid("the body should be sent with the header Content-Type: application/json")
+            if self.method == "POST":
+                refuse_other_origins(self.headers)
         if not self.body.startswith(_MARKS):
             return self.body
         try:

@@ -36,6 +36,13 @@ def may_wait(scope: Scope) -> bool:
     return body.set_aside()
 
 
+async def take_room(scope: Scope, size: int) -> None:
+    """Count this many bytes of a response with the large bodies, until it is sent. Raises Busy if there is no room."""
+    body: _Body = scope[_COUNTED]
+    await body.response_room.take(size, patience_s=PATIENCE_S)
+    body.response_size += size
+
+
 def free_room(scope: Scope) -> None:
     """Stop counting the body of this request. The caller must limit its memory in another way."""
     body: _Body = scope[_COUNTED]
@@ -75,7 +82,7 @@ class BodyLimit:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             return await self._app(scope, receive, send)
-        body = scope[_COUNTED] = _Body(receive, self._waiting)
+        body = scope[_COUNTED] = _Body(receive, self._waiting, self._large)
         try:
             size = self._read_length(scope["headers"])
             if size and self._knows is not None and not await self._knows(scope):
@@ -92,6 +99,8 @@ class BodyLimit:
             await _refuse(error, scope, body, send)
         finally:
             body.free()
+            if body.response_size:
+                self._large.free(body.response_size)
             scope.pop(BODY, None)  # the server keeps the scope while the connection is idle
             del scope[_COUNTED]
 
@@ -135,6 +144,8 @@ class _Body:
 
     receive: Receive
     waiting_room: Room
+    response_room: Room
+    response_size: int = 0
     room: Room | None = None
     size: int = 0
     more: bool = True

@@ -1,0 +1,31 @@
+"""The event store as the routes for clients use it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TypeVar
+
+from loom.kernel import calls as c
+from loom.kernel.limits import Limits
+from loom.stores.event_store import EventStore
+from loom_event_store.longpolls import LongPolls
+from loom_event_store.overheard import OnWrite
+
+A = TypeVar("A")
+
+
+@dataclass(frozen=True, slots=True)
+class Backend:
+    """The store, and the polls of this process."""
+
+    store: EventStore
+    limits: Limits
+    polls: LongPolls
+    on_write: OnWrite
+
+    async def ask(self, call: c.Call[A], /) -> A:
+        """Make a call. If it is a write, wake the polls that wait for it."""
+        answer = await self.store.ask(call)
+        if not isinstance(call, c.Query):
+            self.on_write(call, answer)
+        return answer

@@ -1,0 +1,109 @@
+"""The declaration of a route for clients, from which come both the reading of its requests and its OpenAPI."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from starlette.responses import Response
+
+from loom.kernel.raw_json import encode
+from loom.wire.scopes import Scope
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.parameters import EXECUTION_ID, NAMESPACE, Parameter
+from loom_event_store.clients.requests import ClientRequest
+from loom_servicekit.access.gate import Need
+from loom_servicekit.api.routes import Request, Route
+from loom_servicekit.api.schemas import responses_of
+from loom_servicekit.http.addresses import root_of
+from loom_servicekit.http.headers import JSON
+from loom_servicekit.http.long_responses import PiecewiseResponse
+from loom_servicekit.http.origins import refuse_other_origins
+
+TAG = "clients"
+
+Schema = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Operation:
+    """A route for clients. Unless it is a GET, it refuses requests from pages of other origins.
+
+    - `template` is below the namespace. `parameters` has all but `namespace` and `execution_id`.
+    - `act` returns a Response, or a document that is sent with the status 200. Its name is the operation's id.
+    - `body` is the schema of the body, if there is one. `responses` has a description and a schema for each status.
+    """
+
+    method: str
+    template: str
+    scope: Scope
+    act: Callable[[Backend, ClientRequest], Awaitable[Any]]
+    summary: str
+    description: str
+    parameters: Sequence[Parameter[Any]] = ()
+    body: Schema | None = None
+    responses: Mapping[int, tuple[str, Schema]]
+
+    @property
+    def full_template(self) -> str:
+        return "/v1/namespaces/{namespace}" + self.template
+
+    def make_route(self, backend: Backend) -> Route:
+        """Return the route that carries the operation out with this backend."""
+        in_path = (NAMESPACE, EXECUTION_ID) if "{execution_id}" in self.template else (NAMESPACE,)
+        parameters = (*in_path, *self.parameters)
+
+        async def act(call: None, request: Request) -> Any:
+            if self.method != "GET":
+                refuse_other_origins(request.headers)
+            return await self.act(backend, ClientRequest(request, parameters, backend.limits))
+
+        return Route(
+            method=self.method,
+            template=self.full_template,
+            need=Need(self.scope),
+            act=act,
+            operation=self._describe(parameters),
+        )
+
+    def _describe(self, parameters: Sequence[Parameter[Any]]) -> dict[str, Any]:
+        problems = {status: problem for status, problem in responses_of({}).items() if status != "200"}
+        own = {str(status): _describe_content(*response) for status, response in self.responses.items()}
+        described = {
+            "tags": [TAG],
+            "operationId": self.act.__name__,
+            "summary": self.summary,
+            "description": self.description,
+            "parameters": [parameter.describe() for parameter in parameters],
+            "responses": {**problems, **own},
+        }
+        if self.body is not None:
+            described["requestBody"] = _describe_content(self.body["description"], self.body)
+        return described
+
+
+def respond(document: Any, status: int) -> Response:
+    """Return a response with this document."""
+    return PiecewiseResponse(encode(document).encode(), status, [(b"content-type", JSON)])
+
+
+def respond_later(document: Any, request: ClientRequest, address: str) -> Response:
+    """Return a 202 whose Location leads to this address below the namespace."""
+    response = respond(document, 202)
+    response.headers["Location"] = f"{root_of(request.http.raw_path)}v1/namespaces/{request.namespace}{address}"
+    return response
+
+
+def refer_to(name: str) -> Schema:
+    """Return the reference to one of the `SCHEMAS` in `routes.py`."""
+    return {"$ref": f"#/components/schemas/{name}"}
+
+
+def describe_text(description: str) -> Schema:
+    """Return the schema of a member that is a text."""
+    return {"type": "string", "description": description}
+
+
+def _describe_content(description: str, schema: Schema) -> dict[str, Any]:
+    return {"description": description, "content": {"application/json": {"schema": schema}}}

@@ -1,0 +1,82 @@
+"""The parameters of the routes for clients. Each is defined once, for reading it and for OpenAPI."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any, Generic, Literal, TypeVar
+
+from loom.kernel import calls as c
+from loom.kernel.durations import FORMS, parse_duration
+from loom.kernel.forms import TextForm, text_form
+from loom.wire.codec import KEY_HEADER
+
+T = TypeVar("T")
+Place = Literal["path", "query", "header"]
+
+WAIT_MAX_MS = 300_000  # then the client asks again, and its access is checked again
+
+_DURATION = r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d))+$"
+_DURATION_CHARS = 40
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Parameter(Generic[T]):
+    """A value in the path, the query or a header. `parse` raises ValueError with what the text must be."""
+
+    name: str
+    description: str
+    schema: Mapping[str, Any]
+    parse: Callable[[str], T]
+    place: Place = "query"
+
+    def describe(self) -> dict[str, Any]:
+        """Return the parameter as OpenAPI has it."""
+        head = {"name": self.name, "in": self.place, "required": self.place == "path"}
+        return {**head, "description": self.description, "schema": self.schema}
+
+
+def text(name: str, description: str, form: TextForm, place: Place = "query") -> Parameter[str]:
+    """Return a parameter that is a text of this form, such as `text_form(c.Start, "queue")`."""
+    is_valid = form.compile().match
+
+    def parse(given: str) -> str:
+        if not is_valid(given):
+            raise ValueError(form.rule)
+        return given
+
+    schema = {"type": "string", "pattern": f"^({form.pattern})$", "minLength": form.shortest, "maxLength": form.longest}
+    return Parameter(name, description, schema, parse, place)
+
+
+def duration(name: str, description: str) -> Parameter[int]:
+    """Return a parameter that is a duration such as `30s`. Its value is in milliseconds."""
+
+    def parse(given: str) -> int:
+        ms = parse_duration(given) if len(given) <= _DURATION_CHARS else None
+        if ms is None:
+            raise ValueError(f"must be a duration with its unit, such as {FORMS}")
+        return ms
+
+    return Parameter(name, description, {"type": "string", "pattern": _DURATION, "maxLength": _DURATION_CHARS}, parse)
+
+
+def flag(name: str, description: str) -> Parameter[bool]:
+    """Return a parameter that is `true` or `false`."""
+
+    def parse(given: str) -> bool:
+        if given not in ("true", "false"):
+            raise ValueError("must be true or false")
+        return given == "true"
+
+    return Parameter(name, description, {"type": "boolean"}, parse)
+
+
+def idempotency_key(description: str) -> Parameter[str]:
+    """Return the header Idempotency-Key."""
+    return text(KEY_HEADER, description, text_form(c.Start, "batch_id"), "header")
+
+
+NAMESPACE = text("namespace", "The namespace, such as `default`.", text_form(c.ReadHead, "namespace"), "path")
+EXECUTION_ID = text("execution_id", "The id of the execution.", text_form(c.ReadHead, "execution_id"), "path")
+WAIT = duration("wait", f"How long to wait for the result, such as `30s`. More than {WAIT_MAX_MS // 60_000}m is cut.")

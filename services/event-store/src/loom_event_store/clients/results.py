@@ -1,0 +1,142 @@
+"""The result of an execution as a small document, and the route that waits for it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from starlette.responses import Response
+
+from loom.client.failures import read_failure
+from loom.client.values import CODED
+from loom.errors import Gone
+from loom.ids import ExecutionId
+from loom.kernel import calls as c
+from loom.kernel.events import Event
+from loom.kernel.guards import require_not_deleted
+from loom.kernel.heads import Status
+from loom.stores.event_store import is_enough
+from loom.wire.scopes import Scope
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond, respond_later
+from loom_event_store.clients.parameters import WAIT
+from loom_event_store.clients.requests import ClientRequest
+from loom_event_store.clients.values import show_value
+from loom_event_store.clients.waiting import Wait
+
+
+async def read_result(backend: Backend, request: ClientRequest) -> Response:
+    """Wait for the execution that has the id now, and for its further runs."""
+    wait = Wait(backend, request, request.get(WAIT) or 0)
+    call = c.ReadEvents(namespace=request.namespace, execution_id=request.execution_id, from_seq=c.END)
+    log = first = await backend.ask(call)
+    while not is_enough(log) and wait.left_ms:
+        log = await wait.poll(call)
+        check_chain(log, first.chain, call.execution_id)
+    return await respond_with_state(backend, request, call.execution_id, log)
+
+
+def check_chain(log: c.Log, chain: int | None, execution_id: ExecutionId) -> None:
+    """Raise Gone if the id was given to another execution during the wait. Its result would be a wrong one."""
+    if log.chain != chain:
+        raise Gone(f"{execution_id} now belongs to another chain", execution_id=execution_id)
+
+
+async def respond_with_state(
+    backend: Backend, request: ClientRequest, execution_id: ExecutionId, log: c.Log
+) -> Response:
+    """Respond with the end in the log, or else with what the execution waits for. Raises Deleted."""
+    if log.end is not None:
+        return respond(await describe_end(backend, request, execution_id, log.end), 200)
+    why = await backend.ask(c.ReadWhy(namespace=request.namespace, execution_id=execution_id))
+    if require_not_deleted(why.head).ended:  # just now; a 202 never has the status of an end
+        return respond_unfinished(request, execution_id, status=Status.RUNNING)
+    return respond_unfinished(request, execution_id, status=why.head.display_status, why=why.sentence, next=why.next)
+
+
+def respond_unfinished(request: ClientRequest, execution_id: ExecutionId, **members: Any) -> Response:
+    """Return a 202 that leads to the result."""
+    return respond_later({"id": execution_id, **members}, request, f"/executions/{execution_id}/result")
+
+
+async def describe_end(backend: Backend, request: ClientRequest, execution_id: str, end: Event) -> dict[str, object]:
+    """Return the document for a terminal event. The caller must have the scope `read`."""
+    status = Status(end.kind.removeprefix("EXECUTION_").lower())
+    document: dict[str, object] = {"id": execution_id, "status": status}
+    if status is Status.COMPLETED:
+        return document | await show_value(backend, request, "result", end.payload)
+    if status is Status.CONTINUED:
+        return document
+    return document | (_show_failure if status is Status.FAILED else _show_cancellation)(end.payload.parse())
+
+
+def _show_failure(form: Any) -> dict[str, object]:
+    type_name, message, details, _ = read_failure(form)
+    is_coded = isinstance(details, dict) and details.keys() == {CODED}
+    return {"failure": {"type": type_name, "message": message, "details": details}} | (
+        {"coded": True} if is_coded else {}
+    )
+
+
+def _show_cancellation(form: Any) -> dict[str, object]:
+    details = form if isinstance(form, dict) else {}
+    message = f"by {details.get('by')}: {details.get('reason') or 'no reason given'}"
+    return {"failure": {"type": "cancelled", "message": message, "details": details}}
+
+
+ID = describe_text("The id of the execution.")
+
+SCHEMAS = {
+    "Result": {
+        "type": "object",
+        "description": "How an execution has ended.",
+        "required": ["id", "status"],
+        "properties": {
+            "id": ID,
+            "status": describe_text("`completed`, `failed` or `cancelled`. `continued` for the id of an earlier run."),
+            "result": {"description": "What the workflow has returned, if it has completed."},
+            "failure": {**refer_to("ResultFailure"), "description": "The cause, if it has failed or was cancelled."},
+            "coded": {
+                "type": "boolean",
+                "description": "True if the result or the failure's details went through the workers' codec. They are "
+                'then `{"loom.coded": BASE64}`.',
+            },
+        },
+    },
+    "ResultFailure": {
+        "type": "object",
+        "description": "Why an execution has no result.",
+        "required": ["type", "message", "details"],
+        "properties": {
+            "type": describe_text("The name of the exception's class, or `cancelled`."),
+            "message": describe_text("The exception's message, or who has cancelled the execution and why."),
+            "details": {"description": "The exception's attribute `details`, or null."},
+        },
+    },
+    "Unfinished": {
+        "type": "object",
+        "description": "An execution whose result you get later, at the address in the header Location.",
+        "required": ["id", "status"],
+        "properties": {
+            "id": ID,
+            "status": describe_text("`pending`, `runnable`, `running`, `parked` or `blocked`."),
+            "why": describe_text("What the execution is waiting for, in words. A start only has it with `wait`."),
+            "next": describe_text("How the execution continues, or what you have to do. It comes with `why`."),
+        },
+    },
+}
+
+RESPONSES = {
+    200: ("The execution has ended, with a result or a failure", refer_to("Result")),
+    202: ("The execution goes on", refer_to("Unfinished")),
+}
+
+RESULT = Operation(
+    method="GET",
+    template="/executions/{execution_id}/result",
+    scope=Scope.READ,
+    act=read_result,
+    summary="Get the result of an execution",
+    description="Get the result or the failure. If the execution continues as new, this is the end of its last run.",
+    parameters=(WAIT,),
+    responses=RESPONSES,
+)

@@ -1,0 +1,105 @@
+"""The route that starts a workflow by its name, and may wait for its result."""
+
+from __future__ import annotations
+
+import re
+import secrets
+
+from starlette.responses import Response
+
+from loom.client.payloads.former import digest_value
+from loom.errors import Contended
+from loom.ids import ExecutionId
+from loom.kernel import calls as c
+from loom.kernel.forms import NEW_ID, TextForm, text_form
+from loom.kernel.heads import Status
+from loom.stores.event_store import is_enough
+from loom.wire.scopes import Scope
+from loom_event_store.clients import results
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.operations import Operation
+from loom_event_store.clients.parameters import WAIT, duration, idempotency_key, text
+from loom_event_store.clients.requests import ClientRequest
+from loom_event_store.clients.values import write_value
+from loom_event_store.clients.waiting import Wait
+
+FIRST_POLL_MS = 1_000  # each further one takes twice as long; a blocked execution is noticed when one ends
+
+_WORKFLOW_KEY = TextForm(rule="must be a workflow's name, or name@version", pattern=r"[^\x00@]+(@[^\x00]+)?")
+_NOT_IN_IDS = re.compile(r"[^A-Za-z0-9._-]+")
+
+NAME = text("name", "The workflow's name, or `name@version`. By default it gets the newest.", _WORKFLOW_KEY, "path")
+ID = text("id", "The execution's id. By default it derives from the Idempotency-Key, or is random.", NEW_ID)
+QUEUE = text("queue", "The queue of the workers, by default `default`.", text_form(c.Start, "queue"))
+DELAY = duration("delay", "How long to wait before the workflow begins, such as `10m`.")
+TIMEOUT = duration("timeout", "The time after which the execution is cancelled, such as `1h`.")
+KEY = idempotency_key("Any text. If you repeat the request with it, you get the same execution.")
+
+
+async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
+    """Start the execution, and respond at once or after the wait."""
+    wait_ms = request.get(WAIT)
+    if wait_ms is not None:
+        request.require(Scope.READ)
+    call = await _read_start(backend, request)
+    started = await backend.ask(call)
+    if wait_ms is not None:
+        try:
+            return await _await_result(backend, request, started, Wait(backend, request, wait_ms))
+        except Contended:
+            pass  # an error would make the client start a second execution
+    return results.respond_unfinished(request, call.execution_id, status=started.status)
+
+
+async def _read_start(backend: Backend, request: ClientRequest) -> c.Start:
+    workflow, _, version = request[NAME].partition("@")
+    key = request.get(KEY) or secrets.token_hex(16)
+    return c.Start(
+        namespace=request.namespace,
+        execution_id=ExecutionId(request.get(ID) or _derive_id(workflow, key)),
+        batch_id=key,
+        workflow=workflow,
+        code_version=version or None,
+        queue=request.get(QUEUE) or "default",
+        input=await write_value(backend, request, request.read_body()),
+        delay_ms=request.get(DELAY),
+        timeout_ms=request.get(TIMEOUT),
+    )
+
+
+def _derive_id(workflow: str, key: str) -> str:
+    """Return the id that `Client.start` derives. If ids can't contain the name, the digest tells workflows apart."""
+    prefix = _NOT_IN_IDS.sub("_", workflow)[: NEW_ID.longest - 17]
+    return f"{prefix}-{digest_value(key if prefix == workflow else [workflow, key])[:16]}"
+
+
+async def _await_result(backend: Backend, request: ClientRequest, started: c.Started, wait: Wait) -> Response:
+    """Wait until the execution has ended, the time is over, or the execution is blocked and needs an operator."""
+    execution_id, poll_ms = started.execution.execution_id, FIRST_POLL_MS
+    call = c.ReadEvents(namespace=request.namespace, execution_id=execution_id, from_seq=c.END)
+    while True:
+        log = await wait.poll(call, poll_ms)
+        results.check_chain(log, started.chain, execution_id)
+        if is_enough(log) or not wait.left_ms or await _is_blocked(backend, request, execution_id, log):
+            return await results.respond_with_state(backend, request, execution_id, log)
+        poll_ms *= 2
+
+
+async def _is_blocked(backend: Backend, request: ClientRequest, execution_id: ExecutionId, log: c.Log) -> bool:
+    if log.status is not Status.PARKED:
+        return False
+    head = await backend.ask(c.ReadHead(namespace=request.namespace, execution_id=execution_id))
+    return head.display_status == "blocked"
+
+
+START = Operation(
+    method="POST",
+    template="/workflows/{name}",
+    scope=Scope.START,
+    act=start_workflow,
+    summary="Start a workflow",
+    description="Start an execution of the workflow. With `wait`, which also needs the scope `read`, get its result.",
+    parameters=(NAME, WAIT, ID, QUEUE, DELAY, TIMEOUT, KEY),
+    body={"description": "The arguments: a list, or an object that has them by name. Any other value is the only one."},
+    responses=results.RESPONSES,
+)

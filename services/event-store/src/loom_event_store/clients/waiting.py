@@ -1,0 +1,43 @@
+"""The time that a client has asked to wait, which may span many long polls."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from dataclasses import replace
+
+from starlette.types import Message
+
+from loom.kernel import calls as c
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.parameters import WAIT_MAX_MS
+from loom_event_store.clients.requests import ClientRequest
+
+CROWDED_MS = 500  # of a request whose body has no room among those that wait; with more, others would get `busy`
+
+
+class Wait:
+    """The wait of one request. It is over early if the client hangs up or the service stops."""
+
+    def __init__(self, backend: Backend, request: ClientRequest, wait_ms: int) -> None:
+        self._polls = backend.polls
+        self._receive = request.http.receive
+        self._clock = asyncio.get_running_loop().time
+        self._deadline = self._clock() + min(wait_ms, WAIT_MAX_MS if request.http.may_wait() else CROWDED_MS) / 1000
+
+    @property
+    def left_ms(self) -> int:
+        """The time that is left, 0 if the wait is over."""
+        return 0 if self._polls.stopping else max(0, math.ceil((self._deadline - self._clock()) * 1000))
+
+    async def poll(self, call: c.ReadEvents, at_most_ms: int = WAIT_MAX_MS) -> c.Log:
+        """Hold one long poll. It may return without news while time is left, so call this in a loop."""
+        log: c.Log = await self._polls.ask(replace(call, wait_ms=min(self.left_ms, at_most_ms)), self.receive)
+        return log
+
+    async def receive(self) -> Message:
+        """Return the connection's next message, as ASGI does."""
+        message = await self._receive()
+        if message["type"] == "http.disconnect":
+            self._deadline = self._clock()
+        return message

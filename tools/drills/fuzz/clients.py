@@ -1,0 +1,37 @@
+"""A successful request for each route for clients, with the state that it needs."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from loom_conformance.harness import Harness
+from loom_event_store.clients import results, sending, starting
+from loom_event_store.clients.operations import Operation
+
+Parts = tuple[dict[str, str], dict[str, Any]]
+"""The values in the path, and the body."""
+Make = Callable[[Harness], Awaitable[Parts]]
+
+CLIENT_MAKERS: dict[str, Make] = {}
+"""By method and template."""
+
+
+def makes(operation: Operation) -> Callable[[Make], Make]:
+    """Register a function that makes a request for this operation."""
+    return lambda make: CLIENT_MAKERS.setdefault(f"{operation.method} {operation.full_template}", make)
+
+
+@makes(starting.START)
+async def _start(harness: Harness) -> Parts:
+    return {"namespace": "shop", "name": "greet"}, {"name": "Ada"}
+
+
+@makes(results.RESULT)
+async def _result(harness: Harness) -> Parts:
+    return (await harness.start_ended()).at, {}
+
+
+@makes(sending.SEND)
+async def _send(harness: Harness) -> Parts:
+    return {**(await harness.start()).at, "name": "paid"}, {"cents": 500}
