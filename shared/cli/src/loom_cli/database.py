@@ -25,16 +25,20 @@ HIDDEN_HISTORY = (
 
 
 def _declare_database(parser: ArgumentParser) -> None:
-    """Add --database. The default is LOOM_DB_OWNER_URL, or the content of the file in LOOM_DB_OWNER_URL_FILE."""
+    declare_database(parser, "LOOM_DB_OWNER_URL", "URL of the database's owner", required=True)
+
+
+def declare_database(parser: ArgumentParser, variable: str, help: str, *, required: bool) -> None:
+    """Add --database. The default is in `variable`, or in the file that `<variable>_FILE` names."""
     variables = Variables(os.environ)
-    owner = variables.read("LOOM_DB_OWNER_URL")
+    url = variables.read(variable)
     parser.add_argument(
         "--database",
         metavar="URL",
         type=partial(_check_database, variables.faults),
-        default=owner if owner or variables.faults else None,  # argparse only checks a default that is a text
-        required=not (owner or variables.faults),
-        help="URL of the database's owner (default: LOOM_DB_OWNER_URL)",
+        default=url if url or variables.faults else None,  # argparse only checks a default that is a text
+        required=required and not (url or variables.faults),
+        help=f"{help} (default: {variable})",
     )
 
 

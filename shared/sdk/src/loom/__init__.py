@@ -15,6 +15,7 @@ from loom.errors import (
     NotReplaySafe,
     StepFailed,
 )
+from loom.outbox.outbox import Outbox
 from loom.worker.context import ChildHandle, Context
 from loom.worker.registry import workflow
 from loom.worker.retry import Retry
@@ -34,6 +35,7 @@ __all__ = [
     "MessageTimeout",
     "NonDeterminism",
     "NotReplaySafe",
+    "Outbox",
     "Retry",
     "StepFailed",
     "Worker",

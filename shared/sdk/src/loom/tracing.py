@@ -505,6 +505,11 @@ def sweep(execution: ExecutionRef, kind: str) -> Iterator[Span]:
         yield span
 
 
+def outbox_row(traceparent: str | None) -> AbstractContextManager[Span]:
+    """Open the span for delivering a row of an application's outbox, in the trace that has written the row."""
+    return _span("outbox deliver", {}, within=_child_context(traceparent))
+
+
 @contextmanager
 def retention_sweep(candidates: int) -> Iterator[Span]:
     """Open the span for deleting a page of expired executions, in a trace of its own."""

@@ -57,10 +57,17 @@ class Outgoing:
         chain: SeenChain = ANY,
         start: WorkflowRef[..., Any] | str | None,
         args: tuple[Any, ...],
+        subject: str | None = None,
     ) -> c.Send:
-        """Return the call for `Client.send`. Large values are stored first."""
+        """Return the call for `Client.send`. Large values are stored first.
+
+        `subject`: that of the receiver, or empty if it has none. Without it, a keyed codec needs a call to the store.
+        """
         how = None if start is None else as_ref(start).describe_start(args, self._converter, DEFAULT_QUEUE)
-        values = await self._values.for_receiver(execution_id, how.subject if how else None)
+        if subject is None:
+            values = await self._values.for_receiver(execution_id, how.subject if how else None)
+        else:
+            values = self._values.for_subject(subject or None)
         message = await values.write_packed(self._converter.pack(payload, f"the message {name}"))
         return c.Send(
             namespace=self._namespace,

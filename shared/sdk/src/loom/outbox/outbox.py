@@ -1,0 +1,160 @@
+"""The outbox that applications write to."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Coroutine
+from typing import Any, ParamSpec, TypeVar, cast, overload
+
+from loom.client.executions import Client
+from loom.client.outgoing import Outgoing
+from loom.client.payloads.converter import Converter
+from loom.client.values import Values
+from loom.client.workflow_ref import WorkflowRef, as_ref
+from loom.kernel import calls as c
+from loom.kernel.limits import Limits
+from loom.kernel.values import Reference
+from loom.kernel.wellformed import check_wellformed
+from loom.outbox.drivers import AsyncConnection, insert_row
+from loom.outbox.relay import Pool, Relay
+from loom.outbox.table import Entry
+
+P = ParamSpec("P")
+A = TypeVar("A")
+
+
+class Outbox:
+    """Starts a workflow or sends a message exactly if your own Postgres transaction commits.
+
+    ```python
+    outbox = loom.Outbox(client)
+
+    async with connection.transaction():
+        await connection.execute("INSERT INTO orders VALUES (17)")
+        await outbox.start(connection, ship.options(id="order-17"), 17)
+    ```
+
+    The call is a row in the table that `loom outbox sql` creates, until a relay delivers it. `client` has the server,
+    the namespace and the codec. It defaults to `Client()`.
+
+    A `connection` is one of asyncpg, psycopg or Django, or a session or connection of SQLAlchemy. Await the call if the
+    connection is async, and otherwise don't.
+    """
+
+    def __init__(self, client: Client | None = None) -> None:
+        self._client = client or Client()
+
+    @overload
+    def start(  # type: ignore[overload-overlap]  # the connection decides whether there is something to await
+        self, connection: AsyncConnection, workflow: WorkflowRef[P, Any], /, *args: P.args, **kwargs: P.kwargs
+    ) -> Awaitable[str]: ...
+    @overload
+    def start(self, connection: AsyncConnection, workflow: str, /, *args: Any, **kwargs: Any) -> Awaitable[str]: ...
+    @overload
+    def start(self, connection: object, workflow: WorkflowRef[P, Any], /, *args: P.args, **kwargs: P.kwargs) -> str: ...
+    @overload
+    def start(self, connection: object, workflow: str, /, *args: Any, **kwargs: Any) -> str: ...
+    def start(self, connection: object, workflow: Any, /, *args: Any, **kwargs: Any) -> Awaitable[str] | str:
+        """Start an execution after the commit, and return its id: `await outbox.start(connection, ship, 17)`.
+
+        The other arguments are those of `Client.start`. Raises Invalid and UnsupportedValue for a start that no store
+        would accept, and TypeError for a pool, an engine or a connection of an unknown driver.
+        """
+        return self._write(connection, lambda outgoing: outgoing.build_start(as_ref(workflow), args, kwargs))
+
+    @overload
+    def send(  # type: ignore[overload-overlap]
+        self,
+        connection: AsyncConnection,
+        execution_id: str,
+        name: str,
+        payload: Any = None,
+        *,
+        key: str | None = None,
+        id: str | None = None,
+        start: WorkflowRef[..., Any] | str | None = None,
+        args: tuple[Any, ...] = (),
+        subject: str | None = None,
+    ) -> Awaitable[str]: ...
+    @overload
+    def send(
+        self,
+        connection: object,
+        execution_id: str,
+        name: str,
+        payload: Any = None,
+        *,
+        key: str | None = None,
+        id: str | None = None,
+        start: WorkflowRef[..., Any] | str | None = None,
+        args: tuple[Any, ...] = (),
+        subject: str | None = None,
+    ) -> str: ...
+    def send(
+        self,
+        connection: object,
+        execution_id: str,
+        name: str,
+        payload: Any = None,
+        *,
+        key: str | None = None,
+        id: str | None = None,
+        start: WorkflowRef[..., Any] | str | None = None,
+        args: tuple[Any, ...] = (),
+        subject: str | None = None,
+    ) -> Awaitable[str] | str:
+        """Send a message after the commit: `await outbox.send(connection, "order-17", "paid", 500)`.
+
+        The other arguments are those of `Client.send`. The result and the errors are those of `start`. With a
+        `KeyedCodec`, pass the `subject` of the receiver, or an empty text if it has none.
+        """
+        return self._write(
+            connection,
+            lambda outgoing: outgoing.build_send(
+                execution_id, name, payload, key=key, id=id, start=start, args=args, subject=subject
+            ),
+        )
+
+    async def relay(self, pool: Pool) -> None:
+        """Deliver the committed calls of this namespace until you cancel it: `asyncio.create_task(outbox.relay(pool))`.
+
+        `pool` is a pool of asyncpg. Without one, run `loom outbox relay`. Any number of relays may run. Failures of the
+        database or of Loom are logged, and the relay tries again.
+        """
+        await Relay(pool, self._client.store, self._client.namespace).run()
+
+    def _write(
+        self, connection: object, build: Callable[[Outgoing], Coroutine[Any, Any, c.Start | c.Send]]
+    ) -> Awaitable[str] | str:
+        namespace, codec, large = self._client.namespace, self._client.codec, _LargeValues()
+        outgoing = Outgoing(namespace, Converter(has_codec=codec is not None), Values(large.keep, namespace, codec))
+        call = _finish(build(outgoing))
+        check_wellformed(call, Limits())
+        inserting = insert_row(connection, Entry(call, tuple(large.kept)).encode())
+        return call.execution_id if inserting is None else _return_after(inserting, call.execution_id)
+
+
+class _LargeValues:
+    """Stands in for the store while a call is built, so that a transaction never waits for Loom."""
+
+    def __init__(self) -> None:
+        self.kept: list[bytes] = []
+
+    async def keep(self, call: c.Call[A]) -> A:
+        if not isinstance(call, c.PutValue):
+            raise TypeError("the outbox can't look up whose key a message needs: pass the receiver's `subject`")
+        self.kept.append(call.data)
+        return cast(A, c.ValueStored(payload=Reference(digest=call.digest, size=len(call.data)).payload))
+
+
+def _finish(building: Coroutine[Any, Any, A]) -> A:
+    """Run a coroutine that waits for nothing. A loop on another thread would leave Django's transaction."""
+    try:
+        building.send(None)
+    except StopIteration as done:
+        return cast(A, done.value)
+    raise AssertionError("building a call must not wait")
+
+
+async def _return_after(inserting: Awaitable[object], execution_id: str) -> str:
+    await inserting
+    return execution_id

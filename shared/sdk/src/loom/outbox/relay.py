@@ -1,0 +1,156 @@
+"""The relay of an outbox: makes the calls of committed rows, and then deletes the rows.
+
+A relay that dies in between leaves rows whose calls were made. The store recognises them when they come again.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections import defaultdict
+from collections.abc import Iterable
+from contextlib import AbstractAsyncContextManager
+from dataclasses import dataclass, field
+from random import SystemRandom
+from typing import Any, Protocol
+
+from loom import tracing
+from loom.errors import NO_ROUTE, PREFIXED_ROUTE, Forbidden, InboxFull, Invalid, Refused, Unauthenticated
+from loom.ids import Namespace
+from loom.kernel.backoff import full_jitter_ms
+from loom.kernel.pages import PAGE_BYTES
+from loom.outbox.table import Entry, Row
+from loom.stores.event_store import EventStore
+
+POLL_S = 0.1
+BACKOFF_CAP_MS = 5_000
+ROUND_ROWS = 100
+ROUND_S = 20  # for the calls of one round; must stay below the timeout in _TAKE_TURN
+FULL_INBOX_S = 5  # until the relay tries the calls for a receiver again
+
+# One relay of a namespace works at a time. If it freezes, Postgres ends its session, and another one goes on.
+_TAKE_TURN = """
+SELECT pg_try_advisory_xact_lock(hashtextextended('loom_outbox/' || $1, 0)),
+       set_config('idle_in_transaction_session_timeout', '30s', true)
+"""
+# There is no cursor, because rows don't commit in the order of their ids.
+_READ_NEXT = """
+SELECT id, namespace, execution_id, kind, call, large_values, traceparent FROM (
+    SELECT *, sum(bytes) OVER (ORDER BY id) - bytes AS bytes_before FROM (
+        SELECT *, octet_length(call) + octet_length(large_values) AS bytes FROM loom_outbox
+         WHERE namespace = $1 AND error IS NULL AND execution_id <> ALL ($2::text[]) ORDER BY id LIMIT $3
+    ) AS oldest
+) AS counted WHERE bytes_before < $4 ORDER BY id
+"""
+_DELETE = "DELETE FROM loom_outbox WHERE id = ANY ($1::bigint[])"
+_REJECT = "UPDATE loom_outbox SET error = $2 WHERE id = $1"
+
+logger = logging.getLogger(__name__)
+
+
+class Pool(Protocol):
+    """A pool of asyncpg."""
+
+    def acquire(self) -> AbstractAsyncContextManager[Any]: ...
+
+
+@dataclass(slots=True)
+class _Round:
+    """The fate of some rows, by their ids. `failure` has kept others from being delivered."""
+
+    delivered: list[int] = field(default_factory=list)
+    rejected: dict[int, str] = field(default_factory=dict)
+    failure: Exception | None = None
+
+
+class Relay:
+    """Delivers the rows of one namespace. Those for one execution keep their order, and others don't wait for them."""
+
+    def __init__(self, pool: Pool, store: EventStore, namespace: Namespace) -> None:
+        self._pool = pool
+        self._store = store
+        self._namespace = namespace
+        self._full: dict[str, float] = {}  # the loop's time at which to try again, by execution
+
+    async def run(self) -> None:
+        """Deliver rows until the task is cancelled."""
+        failures, rng = 0, SystemRandom()
+        while True:
+            try:
+                has_worked = await self.deliver_some()
+            except Exception as error:
+                logger.warning("could not relay the outbox, retrying: %s", explain_failure(error))
+                await asyncio.sleep(full_jitter_ms(failures, rng, cap_ms=BACKOFF_CAP_MS) / 1000)
+                failures += 1
+            else:
+                failures = 0
+                await asyncio.sleep(0 if has_worked else POLL_S)
+
+    async def deliver_some(self) -> bool:
+        """Deliver the oldest rows, and return whether there were any. Raises an error that has stopped all of them."""
+        async with self._pool.acquire() as connection, connection.transaction(isolation="read_committed"):
+            if not await connection.fetchval(_TAKE_TURN, self._namespace):
+                return False
+            found = await connection.fetch(_READ_NEXT, self._namespace, self._list_full(), ROUND_ROWS, PAGE_BYTES)
+            if not found:
+                return False
+            done = await self._deliver((id, Row(*columns)) for id, *columns in found)
+            await connection.execute(_DELETE, done.delivered)
+            await connection.executemany(_REJECT, done.rejected.items())
+        if done.failure and not (done.delivered or done.rejected):
+            raise done.failure
+        return True
+
+    def _list_full(self) -> list[str]:
+        now = asyncio.get_running_loop().time()
+        self._full = {execution_id: until for execution_id, until in self._full.items() if until > now}
+        return list(self._full)
+
+    async def _deliver(self, rows: Iterable[tuple[int, Row]]) -> _Round:
+        by_execution: dict[str, list[tuple[int, Row]]] = defaultdict(list)
+        for id, row in rows:
+            by_execution[row.execution_id].append((id, row))
+        done = _Round()
+        try:
+            async with asyncio.timeout(ROUND_S):
+                await asyncio.gather(*(self._deliver_in_order(each, done) for each in by_execution.values()))
+        except TimeoutError:
+            done.failure = TimeoutError(f"Loom didn't respond within {ROUND_S} seconds")
+        return done
+
+    async def _deliver_in_order(self, rows: list[tuple[int, Row]], done: _Round) -> None:
+        """Deliver the rows of one execution. Stop at one that may succeed later, so that none overtakes it."""
+        for id, row in rows:
+            try:
+                await self._make_calls(row)
+            except InboxFull as error:
+                logger.warning("outbox row %d waits: %s", id, error)
+                self._full[row.execution_id] = asyncio.get_running_loop().time() + FULL_INBOX_S
+                return
+            except Exception as error:
+                if not _is_rejection(error):
+                    done.failure = error
+                    return
+                logger.error("outbox row %d was rejected, and stays in the table: %s", id, error)
+                done.rejected[id] = str(error)
+            else:
+                done.delivered.append(id)
+
+    async def _make_calls(self, row: Row) -> None:
+        with tracing.outbox_row(row.traceparent):
+            for call in Entry.decode(row).list_calls():
+                await self._store.ask(call)
+
+
+def _is_rejection(error: Exception) -> bool:
+    """Return whether the row is at fault. A wrong key or URL of the relay must not reject every row."""
+    if isinstance(error, Unauthenticated | Forbidden) or not isinstance(error, Invalid | Refused):
+        return False
+    return error.detail not in (NO_ROUTE, PREFIXED_ROUTE)
+
+
+def explain_failure(error: Exception) -> str:
+    """Return the error's text, with the remedy if the table is missing."""
+    if getattr(error, "sqlstate", None) == "42P01":
+        return f"{error}: create it with the statements that `loom outbox sql` prints"
+    return f"{type(error).__name__}: {error}"

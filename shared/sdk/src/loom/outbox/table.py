@@ -1,0 +1,84 @@
+"""The table of an outbox, and the form in which a call waits there. Rows of every release must stay readable."""
+
+from __future__ import annotations
+
+import hashlib
+from base64 import b64decode, b64encode
+from dataclasses import dataclass, fields
+from typing import NamedTuple
+
+from loom import tracing
+from loom.errors import Invalid
+from loom.kernel import calls as c
+from loom.kernel.limits import Limits
+from loom.kernel.raw_json import Encoders
+from loom.wire.members import carried_in
+from loom.wire.scanner import scan
+from loom.wire.shapes import parse_request
+
+CREATE = """\
+CREATE TABLE IF NOT EXISTS loom_outbox (
+    id           bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    namespace    text NOT NULL,
+    execution_id text NOT NULL,
+    kind         text NOT NULL,
+    call         text NOT NULL,
+    large_values text NOT NULL,
+    traceparent  text,
+    created_at   timestamptz NOT NULL DEFAULT now(),
+    error        text
+);
+CREATE INDEX IF NOT EXISTS loom_outbox_waiting ON loom_outbox (namespace, id) WHERE error IS NULL;
+"""
+
+_KINDS: dict[str, type[c.Start | c.Send]] = {"start": c.Start, "send": c.Send}
+_BRIEF = Encoders(lambda cls: {field.name: (field.default,) for field in fields(cls)})  # for older relays
+
+
+class Row(NamedTuple):
+    """The columns that an application writes. `call` is JSON, and `large_values` has a line of base64 for each."""
+
+    namespace: str
+    execution_id: str
+    kind: str
+    call: str
+    large_values: str
+    traceparent: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A call, and the large values to which it refers."""
+
+    call: c.Start | c.Send
+    large_values: tuple[bytes, ...]
+
+    def encode(self) -> Row:
+        """Return the row, with the trace that is current."""
+        kind = type(self.call)
+        return Row(
+            namespace=self.call.namespace,
+            execution_id=self.call.execution_id,
+            kind=c.name_of(kind),
+            call=_BRIEF[kind](self.call),
+            large_values="\n".join(b64encode(data).decode() for data in self.large_values),
+            traceparent=tracing.current(),
+        )
+
+    @classmethod
+    def decode(cls, row: Row) -> Entry:
+        """Return the entry in a row. Raises Invalid if it has anything that this version doesn't know."""
+        try:
+            kind = _KINDS[row.kind]
+            call = parse_request(kind, scan(row.call.encode(), Limits(), carried=carried_in(kind)), Limits())
+            return cls(call, tuple(map(b64decode, row.large_values.split())))
+        except (KeyError, ValueError):
+            raise Invalid("the relay can't read this row: upgrade it to the application's version of Loom") from None
+
+    def list_calls(self) -> list[c.PutValue | c.Start | c.Send]:
+        """Return the calls to make, in order. Each may be repeated."""
+        values = (
+            c.PutValue(namespace=self.call.namespace, digest=hashlib.sha256(data).hexdigest(), data=data)
+            for data in self.large_values
+        )
+        return [*values, self.call]

@@ -1,0 +1,334 @@
+"""`loom.Outbox` on a real Postgres, through each driver, and its relay."""
+# ruff: noqa: D103 - workflows and fixtures are named by what they do
+
+import asyncio
+import re
+import zlib
+from dataclasses import dataclass
+from decimal import Decimal
+from types import SimpleNamespace
+
+import asyncpg
+import psycopg
+import pytest
+import sqlalchemy
+from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
+from sqlalchemy.orm import Session
+
+import loom
+from loom import tracing
+from loom.clock import SystemClock
+from loom.errors import NO_ROUTE, Forbidden, Invalid, NotFound, StoreUnavailable
+from loom.kernel import calls as c
+from loom.kernel.limits import Limits
+from loom.outbox import relay as relay_module
+from loom.outbox.relay import Relay
+from loom.stores.memory import MemoryEventStore
+from loom.subjects import KeyedCodec
+from tests.fixtures.paths import ROOT
+from tests.fixtures.served_store import run_worker
+from tests.fixtures.spans import record_spans
+
+
+@loom.workflow
+async def ship(ctx: loom.Context, order: int) -> list[int]:
+    return [order, await ctx.receive("paid", type=int)]
+
+
+@loom.workflow
+async def echo(ctx: loom.Context, text: str, price: Decimal) -> tuple[str, Decimal]:
+    return text, price
+
+
+class Compressed:
+    encode, decode = staticmethod(zlib.compress), staticmethod(zlib.decompress)
+
+
+class RolledBack(Exception):
+    pass
+
+
+@dataclass
+class Shop:
+    """An application's database with an outbox, and the store behind it."""
+
+    url: str
+    pool: asyncpg.Pool
+    client: loom.Client
+
+    @property
+    def outbox(self):
+        return loom.Outbox(self.client)
+
+    def relay(self, store=None):
+        return Relay(self.pool, store or self.client.store, self.client.namespace)
+
+    async def drain(self, relay=None):
+        relay = relay or self.relay()
+        while await relay.deliver_some():
+            pass
+
+    async def rows(self):
+        return [tuple(row) for row in await self.pool.fetch("SELECT execution_id, error FROM loom_outbox ORDER BY id")]
+
+    async def ids(self):
+        return sorted([head.execution_id async for head in self.client.list()])
+
+    async def inbox(self, id):
+        inbox = await self.client.store.ask(c.ReadInbox(namespace="default", execution_id=id))
+        return [message.payload.parse() for message in inbox.items]
+
+
+@pytest.fixture
+async def shop(postgres, shell):
+    name = await postgres.create_database()
+    url = postgres.database_url(name)
+    async with asyncpg.create_pool(url, min_size=0, max_size=4) as pool:
+        await pool.execute((await shell("outbox", "sql")).out + "CREATE TABLE orders (id integer)")
+        yield Shop(url, pool, loom.Client(MemoryEventStore(SystemClock(), limits=Limits(inbox_waiting=3))))
+    await postgres.drop_database(name)
+
+
+async def through_asyncpg(shop, write):
+    async with shop.pool.acquire() as connection, connection.transaction():
+        await write(connection)
+
+
+async def through_psycopg(shop, write):
+    with psycopg.connect(shop.url) as connection:
+        await write(connection)
+
+
+async def through_async_psycopg(shop, write):
+    async with await psycopg.AsyncConnection.connect(shop.url) as connection:
+        await write(connection)
+
+
+def make_engine(shop, create=sqlalchemy.create_engine, driver="psycopg"):
+    return create(shop.url.replace("postgresql:", f"postgresql+{driver}:"), poolclass=sqlalchemy.NullPool)
+
+
+async def through_session(shop, write):
+    with Session(make_engine(shop)) as session, session.begin():
+        await write(session)
+
+
+async def through_async_session(shop, write):
+    async with AsyncSession(make_engine(shop, create_async_engine, "asyncpg")) as session, session.begin():
+        await write(session)
+
+
+async def through_engine(shop, write):
+    with make_engine(shop).begin() as connection:
+        await write(connection)
+
+
+@pytest.mark.parametrize(
+    ("through", "is_async"),
+    [
+        (through_asyncpg, True),
+        (through_psycopg, False),
+        (through_async_psycopg, True),
+        (through_session, False),
+        (through_async_session, True),
+        (through_engine, False),
+    ],
+)
+async def test_only_a_committed_start_runs(shop, through, is_async):
+    """Its arguments arrive whole, also text that looks like a parameter of a statement."""
+    text, ids = "100% :kind $1 \\ \0 \N{SNOWMAN}", []
+
+    async def write(connection):
+        started = shop.outbox.start(connection, echo, text, Decimal("1.10"))
+        ids.append(await started if is_async else started)
+        if len(ids) == 1:
+            raise RolledBack
+
+    with pytest.raises(RolledBack):
+        await through(shop, write)
+    await through(shop, write)
+    await shop.drain()
+
+    assert (await shop.ids(), await shop.rows()) == (ids[1:], [])
+    async with run_worker(shop.client, [echo]):
+        assert await shop.client.result(ids[1], type=tuple[str, Decimal]) == (text, Decimal("1.10"))
+
+
+@pytest.mark.parametrize("example", ["with_asyncpg", "with_sqlalchemy"])
+async def test_the_examples_of_the_manual_run(shop, example):
+    """With the relay as a task of the application."""
+    names = {"loom": loom, "client": shop.client, "ship": ship, "text": sqlalchemy.text}
+    exec(re.findall(r"```python\n(.*?)```", (ROOT / "docs/outbox.md").read_text("utf-8"), re.DOTALL)[0], names)
+    relaying = asyncio.create_task(shop.outbox.relay(shop.pool))
+
+    if example == "with_asyncpg":
+        async with shop.pool.acquire() as connection:
+            await names[example](connection)
+    else:
+        with Session(make_engine(shop)) as session:
+            names[example](session)
+    while await shop.rows():  # noqa: ASYNC110 - the relay tells nobody
+        await asyncio.sleep(0.01)
+    relaying.cancel()
+
+    async with run_worker(shop.client, [ship]):
+        assert await shop.client.result("order-17") == [17, 500]
+
+
+@pytest.mark.parametrize("codec", [None, Compressed()])
+async def test_a_large_value_waits_in_the_row(shop, codec):
+    """The transaction doesn't call Loom, and the relay needs no codec."""
+    shop.client = loom.Client(shop.client.store, codec=codec)
+    text = "".join(f"{number * 2654435761 % 2**32:x}" for number in range(100_000))
+    offline = loom.Outbox(loom.Client(SimpleNamespace(ask=None), codec=codec))
+
+    async with shop.pool.acquire() as connection:
+        id = await offline.start(connection, echo, text, Decimal(1))
+    await shop.drain()
+
+    async with run_worker(shop.client, [echo]):
+        assert (await shop.client.result(id))[0] == text
+
+
+async def test_a_keyed_codec_needs_the_subject_of_a_receiver(shop):
+    """Under another key, the message would outlive its customer."""
+
+    class Labelled(KeyedCodec):
+        def encode_for(self, subject, data):
+            subjects.append(subject)
+            return data
+
+        decode_for = encode_for
+
+    outbox, subjects = loom.Outbox(loom.Client(shop.client.store, codec=Labelled())), []
+
+    async with shop.pool.acquire() as connection:
+        with pytest.raises(TypeError, match="subject"):
+            outbox.send(connection, "order", "paid", 1)
+        await outbox.start(connection, ship.options(id="order", subject="ada"), 1)
+        await outbox.send(connection, "order", "paid", 1, subject="ada")
+
+    assert subjects == ["ada", "ada"]
+
+
+async def test_mistakes_are_raised_in_the_transaction(shop):
+    """A pool or an engine would commit the row on its own."""
+    for wrong in (shop.pool, make_engine(shop), make_engine(shop, create_async_engine)):
+        with pytest.raises(TypeError, match="bypass your transaction"):
+            shop.outbox.start(wrong, ship, 17)
+    with pytest.raises(TypeError, match="as the first argument"):
+        shop.outbox.start(ship, "ship")
+    async with shop.pool.acquire() as connection:
+        with pytest.raises(Invalid, match="execution_id"):
+            shop.outbox.start(connection, ship.options(id="a~b"), 17)
+
+    assert await shop.rows() == []
+
+
+async def test_a_row_that_commits_late_is_delivered(shop):
+    """It has a lower id than a row that was delivered before."""
+    relay = shop.relay()
+    async with shop.pool.acquire() as slow, shop.pool.acquire() as quick, slow.transaction():
+        await shop.outbox.start(slow, ship.options(id="slow"), 1)
+        await shop.outbox.start(quick, ship.options(id="quick"), 2)
+        await shop.drain(relay)
+        assert await shop.ids() == ["quick"]
+
+    await shop.drain(relay)
+
+    assert await shop.ids() == ["quick", "slow"]
+
+
+async def test_a_rejected_row_stays_and_holds_back_nothing(shop, shell):
+    """`loom outbox list` shows it, and it is delivered when its error is cleared."""
+    async with shop.pool.acquire() as connection:
+        await shop.outbox.send(connection, "order", "paid", 1)
+        await shop.outbox.start(connection, ship.options(id="newer"), 1)
+        await connection.execute("UPDATE loom_outbox SET call = '{\"more\":1,' || substr(call, 2) WHERE id = 2")
+        await shop.outbox.start(connection, ship.options(id="order"), 1)
+
+    await shop.drain()
+
+    listed = await shell("outbox", "list", "--database", shop.url)
+    assert (listed.exit, listed.out.splitlines()[-1]) == (1, "0 waiting, 2 rejected")
+    assert "upgrade it" in listed.out
+    await shop.pool.execute("UPDATE loom_outbox SET error = NULL WHERE id = 1")
+    await shop.drain()
+    assert (await shop.ids(), await shop.inbox("order")) == (["order"], [1])
+
+
+@pytest.mark.parametrize("error", [StoreUnavailable("down"), Forbidden("no scope"), NotFound(NO_ROUTE)])
+async def test_rows_wait_in_order_while_the_relay_is_at_fault(shop, error):
+    """Even if the first call took effect before its error, it has no second one."""
+
+    async def fail_the_first(call):
+        answer = await shop.client.store.ask(call)
+        if call.payload == "1":
+            raise error
+        return answer
+
+    async with shop.pool.acquire() as connection:
+        for number in (1, 2):
+            await shop.outbox.send(connection, "order", "paid", number, start=ship, args=(17,))
+
+    with pytest.raises(type(error)):
+        await shop.relay(SimpleNamespace(ask=fail_the_first)).deliver_some()
+
+    assert await shop.rows() == [("order", None)] * 2
+    await shop.drain()
+    assert await shop.inbox("order") == [1, 2]
+
+
+async def test_a_full_inbox_only_delays_its_own_messages(shop, monkeypatch):
+    """They are more than one round reads."""
+    monkeypatch.setattr(relay_module, "ROUND_ROWS", 2)
+    async with shop.pool.acquire() as connection:
+        for number in range(8):
+            await shop.outbox.send(connection, "busy", "note", number, start=ship, args=(17,))
+        await shop.outbox.start(connection, ship.options(id="other"), 1)
+
+    await shop.drain()
+
+    assert (await shop.ids(), await shop.inbox("busy")) == (["busy", "other"], [0, 1, 2])
+    assert await shop.rows() == [("busy", None)] * 5
+
+
+async def test_one_relay_works_at_a_time_and_only_on_its_namespace(shop):
+    """The second one has no work while the first one waits for the store."""
+    has_asked, may_answer = asyncio.Event(), asyncio.Event()
+
+    async def ask_slowly(call):
+        has_asked.set()
+        await may_answer.wait()
+        return await shop.client.store.ask(call)
+
+    async with shop.pool.acquire() as connection:
+        await shop.outbox.start(connection, ship.options(id="ours"), 1)
+        await loom.Outbox(loom.Client(shop.client.store, namespace="other")).start(connection, ship.options(id="x"), 1)
+    first = asyncio.create_task(shop.drain(shop.relay(SimpleNamespace(ask=ask_slowly))))
+    await has_asked.wait()
+
+    assert not await shop.relay().deliver_some()
+
+    may_answer.set()
+    await first
+    assert await shop.rows() == [("x", None)]
+
+
+async def test_the_execution_continues_the_trace_of_the_transaction(shop):
+    """Through the span of the delivery."""
+    with record_spans() as spans:
+        async with shop.pool.acquire() as connection:
+            with tracing.step("checkout", "0/checkout/0", 1):
+                await shop.outbox.start(connection, ship.options(id="order"), 1)
+        await shop.drain()
+
+        assert spans.one("outbox deliver").parent.span_id == spans.all[0].context.span_id
+
+
+async def test_the_command_names_a_missing_table_and_a_missing_url(shop, shell):
+    """Both are mistakes of the setup."""
+    await shop.pool.execute("DROP TABLE loom_outbox")
+
+    assert "loom outbox sql" in (await shell("outbox", "list", "--database", shop.url)).err
+    assert "--database URL" in (await shell("outbox", "relay")).err
