@@ -51,6 +51,7 @@ CALLS = {
         1000, NULL)::event_store.start_children_call_v3])""",
     "claim": "claim_v2(ARRAY[('n', 'pending100001', NULL, TOKEN, 'mine', 'me', 1000)::event_store.claim_call_v2])",
     "claims": "claims_v1('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
+    "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,)"}'))""",
     "append": APPEND.replace("STATUS", "NULL"),
     "complete": APPEND.replace("STATUS", "'completed'"),
     "consume": "consume_v1(ARRAY[(OWNED, 'b', 'd', NULL, 'first', 'w', 1000, NULL)::event_store.consume_call_v1])",

@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.hints import ChildDone, Hint, NotifyResume
 from loom.kernel.kinds import TERMINAL_KINDS
 from loom.stores.event_store import EventStore, is_enough
+from loom_event_store.offers import HandsOver, Offers
 from loom_servicekit.bus.port import MessageBus, Subscription
 
 HELD_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
@@ -62,11 +63,14 @@ class LongPolls:
 
     Hints wake the polls. In each queue of polls, the first one also asks the store every `look_again_s`, in case a hint
     was lost. Polls for pending work don't: the next renewal of the lease returns what they missed.
+
+    While a poll for claims waits, a store that hands work over may claim for it in the transaction of a write.
     """
 
     def __init__(self, store: EventStore, bus: MessageBus, *, look_again_s: float = LOOK_AGAIN_S) -> None:
         self._store = store
         self._bus = bus
+        self._offers = store.offers if isinstance(store, HandsOver) else Offers()
         self._look_again_s = look_again_s
         self._queues: defaultdict[_Place, defaultdict[Hashable, _PollQueue]] = defaultdict(
             lambda: defaultdict(_PollQueue)
@@ -177,11 +181,13 @@ class LongPolls:
         served = True  # unless the store says otherwise; if it fails, the next poll must ask
         try:
             found: _Found = await self._store.ask(call)
-            while not is_enough(found) and not self.stopping and await self._wait_for_turn(own_queue, waiter, deadline):
-                if hung_up.done():
+            while not is_enough(found) and not self.stopping:
+                async with self._offers.open(call, waiter) as offer:
+                    is_turn = await self._wait_for_turn(own_queue, waiter, deadline)
+                if not (is_turn or waiter.is_set()) or hung_up.done():
                     break
                 waiter.clear()
-                found = await self._store.ask(call)
+                found = await (offer.collect() if offer and offer.collect else self._store.ask(call))
             served = is_enough(found)
             return found
         finally:

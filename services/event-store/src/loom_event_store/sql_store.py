@@ -76,7 +76,7 @@ class SqlEventStore:
             await self._count_refusal(decision)
             raise decision.error
         if isinstance(call, c.ClaimRunnable):
-            wait_s = 0 if decision.answer.items else RECORD_WAIT_S  # an execution should reach its worker at once
+            wait_s = 0 if decision.answer.items or call.wait_ms else RECORD_WAIT_S  # work must not wait for this
             await self._run_beside(self._record_polls(call), wait_s=wait_s)
         if decision.writes:
             self._refusals.forget(write.head for write in decision.writes if isinstance(write, RemoveRows))

@@ -6,7 +6,7 @@ recognises a retry, or handles a case that the function doesn't cover.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
@@ -46,6 +46,7 @@ class FunctionCall(Generic[A]):
     is_recognised: bool
     incarnations: tuple[Incarnation, ...] = ()  # of the executions that it starts
     size: int = 0  # of its payloads
+    work: Mapping[str, str | None] | None = None  # the executions that it may make runnable, with their queue if known
 
 
 def is_recognised(call: c.Call[Any]) -> bool:
@@ -84,10 +85,11 @@ def _make(
     read: Callable[[Row], A],
     incarnations: tuple[Incarnation, ...] = (),
     size: int = 0,
+    work: Mapping[str, str | None] | None = None,
     **parameters: Any,
 ) -> FunctionCall[A]:
     address = {"namespace": call.namespace, "execution_id": call.execution_id}
-    return FunctionCall(statement, {**address, **parameters}, read, is_recognised(call), incarnations, size)
+    return FunctionCall(statement, {**address, **parameters}, read, is_recognised(call), incarnations, size, work)
 
 
 def identify_writer(call: c.Append | c.Park) -> _Parameters:
@@ -133,6 +135,7 @@ def prepare_start(
         lambda row: _build_started(call, incarnation),
         (incarnation,),
         size=size_of(call.input, call.types),
+        work={call.execution_id: call.queue} if call.queue else None,
         incarnation=incarnation,
         **described,
         payload=encode(
@@ -199,6 +202,7 @@ def _start_all(
         read,
         taken,
         size=sum(size_of(child.input, child.types) for child in children),
+        work={ref.execution_id: child.queue or None for child, ref in zip(children, refs, strict=True)},
         **_grant(own),
         children=[_describe_child(child, ref, own.execution) for child, ref in zip(children, refs, strict=True)],
         room=limits.log_events - limits.log_reserved,
@@ -281,6 +285,7 @@ def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> Funct
         "make_resumes",
         call,
         lambda row: c.Resumed(resumed_seq=row["resumed_seq"], token=Token(row["token"])),
+        work={call.execution_id: None},
         **(unowned if shown is None else _grant(shown)),
         park_seq=call.park_seq,
         wait=call.wait,
@@ -357,6 +362,7 @@ def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionC
         call,
         lambda row: c.Sent(inbox_seq=row["inbox_seq"], resumed=row["resumed"]),
         size=size_of(call.payload, call.types),
+        work={call.execution_id: None},
         chain=_number_or_none(call.chain),
         message_id=call.message_id,
         name=call.name,

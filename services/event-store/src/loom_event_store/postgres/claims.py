@@ -6,6 +6,7 @@ Once in a while, a poll first frees the executions of owners whose lease has exp
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterable
 
 from loom.kernel import calls as c
 from loom.kernel.decisions.claiming import add_logs, choose_short_logs, claim_from, free
@@ -39,7 +40,12 @@ async def claim_runnable(connection: Connection, call: c.ClaimRunnable) -> c.Cla
         replay=call.replay,
         quarantined=call.quarantined,
     )
-    claimed = [build_claimed(head, claim_from(call, head)) for head in found]
+    return await build_claims(statements, call, found)
+
+
+async def build_claims(statements: Statements, call: c.ClaimRunnable, heads: Iterable[Head]) -> c.Claims:
+    """Return the response to a poll for which these heads were claimed."""
+    claimed = [build_claimed(head, claim_from(call, head)) for head in heads]
     short = choose_short_logs(call, claimed)
     return add_logs(claimed, await read_logs(statements, short) if short else {})
 

@@ -13,9 +13,11 @@ from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.decisions.starting import VERSION_SEEN_MS
 from loom.kernel.limits import Limits
+from loom_event_store.offers import Offers
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.calls import FunctionCall, prepare, prepare_start
+from loom_event_store.postgres.hand_overs import HandOvers
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import Row
@@ -25,10 +27,11 @@ from loom_servicekit.database.postgres import Connection, Database
 class FrequentCalls:
     """Makes the calls that have an SQL function."""
 
-    def __init__(self, database: Database, limits: Limits, incarnations: Incarnations) -> None:
+    def __init__(self, database: Database, limits: Limits, incarnations: Incarnations, offers: Offers) -> None:
         self._database = database
         self._limits = limits
         self._incarnations = incarnations
+        self._hand_overs = HandOvers(database, offers)
         self._batches_of = cache(lambda statement: Batches(partial(self._make_all, statement)))
 
     async def make(self, call: Any) -> Any:
@@ -68,7 +71,7 @@ class FrequentCalls:
         async def work(connection: Connection) -> list[Row | None]:
             nonlocal runs
             runs += 1
-            return await Statements(connection).make(statement, [call.parameters for call in calls])
+            return await self._hand_overs.make(Statements(connection), statement, calls)
 
         try:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))

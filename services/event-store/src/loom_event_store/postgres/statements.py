@@ -39,9 +39,9 @@ class Statements:
         """Return the only column of the only row."""
         return await self.first(name, lambda row: int(row[0]), **parameters) or 0
 
-    async def make(self, name: str, calls: Sequence[Parameters]) -> list[Row | None]:
+    async def make(self, name: str, calls: Sequence[Parameters], **others: Any) -> list[Row | None]:
         """Run a statement of `calls.sql`. Return the row of each call, or None if the function has left it out."""
-        made = {row["item"]: row for row in await self.connection.fetch(STATEMENTS[name].text, calls)}
+        made = {row["item"]: row for row in await self.all(name, return_row, calls=calls, **others)}
         return [made.get(item) for item in range(1, len(calls) + 1)]
 
 

@@ -20,6 +20,7 @@ from loom.kernel.limits import Limits
 from loom_event_store import rows
 from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
 from loom_event_store.levels import Levels, count_from, levels_from
+from loom_event_store.offers import Offers
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
@@ -60,7 +61,8 @@ class PostgresEventStore(SqlEventStore):
         super().__init__(limits)
         self._database = database
         self._incarnations = Incarnations(rng or SystemRandom())
-        self._frequent = FrequentCalls(database, self._limits, self._incarnations)
+        self.offers = Offers()
+        self._frequent = FrequentCalls(database, self._limits, self._incarnations, self.offers)
         self._turns = Turns(QUEUED_S)
         self._reads = SharedReads(database, self._limits)
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue

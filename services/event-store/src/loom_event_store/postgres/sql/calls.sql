@@ -1,10 +1,14 @@
 -- The functions that make calls. `:calls` is an array of the function's type, and each row has its call's `item`.
+-- Those that make work then claim it for the polls in `:offer`, unless that is null. A condition without columns is
+-- evaluated first, and a function in FROM has ended before its first row is read.
 
 -- name: make_starts
-SELECT * FROM own.start_v4(:calls);
+SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
+  FROM own.start_v4(:calls) WHERE (SELECT own.hurry_for(:offer));
 
 -- name: make_children
-SELECT * FROM own.start_children_v3(:calls);
+SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
+  FROM own.start_children_v3(:calls) WHERE (SELECT own.hurry_for(:offer));
 
 -- name: make_claims
 SELECT item, (claimed).* FROM own.claim_v2(:calls);
@@ -28,7 +32,9 @@ SELECT * FROM own.consume_v1(:calls);
 SELECT * FROM own.park_v2(:calls);
 
 -- name: make_resumes
-SELECT * FROM own.resume_v2(:calls);
+SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
+  FROM own.resume_v2(:calls) WHERE (SELECT own.hurry_for(:offer));
 
 -- name: make_sends
-SELECT * FROM own.send_v3(:calls);
+SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
+  FROM own.send_v3(:calls) WHERE (SELECT own.hurry_for(:offer));

@@ -1,0 +1,86 @@
+"""Polls for claims that wait in this process. A write that makes work borrows them, and claims for them (ADR 16)."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterator, Sequence
+from contextlib import asynccontextmanager, contextmanager
+from itertools import islice
+from typing import Protocol, runtime_checkable
+
+from loom.kernel import calls as c
+
+LENT_MAX = 16
+"""How many polls one write borrows. Each makes its statement longer, and can't return until the statement has ended."""
+
+Collect = Callable[[], Awaitable[c.Claims]]
+
+
+class Offer:
+    """A waiting poll. It wakes when `waiter` is set, and then gets its response from `collect`, or asks the store."""
+
+    def __init__(self, call: c.ClaimRunnable, waiter: asyncio.Event) -> None:
+        self.call = call
+        self.waiter = waiter
+        self.collect: Collect | None = None
+        self.is_back = asyncio.Event()  # no write has it
+        self.is_back.set()
+
+    def serve(self, collect: Collect) -> None:
+        """Wake the poll, because executions have been claimed for it."""
+        self.collect = collect
+        self.waiter.set()
+
+    def doubt(self) -> None:
+        """Wake the poll, because executions may have been claimed for it. It gets them by asking with its secret."""
+        self.waiter.set()
+
+
+class Offers:
+    """The waiting polls of each namespace, in order of arrival."""
+
+    def __init__(self) -> None:
+        self._waiting: dict[str, dict[Offer, None]] = {}
+
+    @asynccontextmanager
+    async def open(self, call: object, waiter: asyncio.Event) -> AsyncIterator[Offer | None]:
+        """Let writes claim for the poll while the block runs. Then wait until no write does.
+
+        If the poll returned earlier, nobody would get what the write claims, and it would wait for a whole lease.
+        Yields None for other polls, and for those that want quarantined executions, which no write makes.
+        """
+        if not isinstance(call, c.ClaimRunnable) or call.quarantined:
+            yield None
+            return
+        offer = Offer(call, waiter)
+        self._waiting.setdefault(call.namespace, {})[offer] = None
+        try:
+            yield offer
+        finally:
+            del self._waiting[call.namespace][offer]
+            if not self._waiting[call.namespace]:
+                del self._waiting[call.namespace]
+        await offer.is_back.wait()
+
+    def __contains__(self, namespace: str) -> bool:
+        return namespace in self._waiting
+
+    @contextmanager
+    def lend(self, namespace: str, queues: Collection[str | None]) -> Iterator[Sequence[Offer]]:
+        """Lend polls for these queues that no other write has, and that aren't about to wake. None means any queue."""
+        free = (each for each in self._waiting.get(namespace, ()) if each.is_back.is_set() and not each.waiter.is_set())
+        lent = list(islice((each for each in free if None in queues or each.call.queue in queues), LENT_MAX))
+        for offer in lent:
+            offer.is_back.clear()
+        try:
+            yield lent
+        finally:
+            for offer in lent:
+                offer.is_back.set()
+
+
+@runtime_checkable
+class HandsOver(Protocol):
+    """A store whose writes claim for the polls in `offers`."""
+
+    offers: Offers

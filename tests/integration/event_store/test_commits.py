@@ -1,0 +1,118 @@
+"""The commits of whole workflows on Postgres, with one event store and one idle worker."""
+
+import asyncio
+
+import asyncpg
+import pytest
+
+import loom
+from loom.clock import SystemClock
+from loom.stores.timer_store import MemoryTimerStore
+from loom_event_store.app import build_service
+from loom_event_store.overheard import NotifyingStore
+from loom_event_store.postgres.store import PostgresEventStore
+from loom_event_store.settings import EventStoreSettings
+from loom_servicekit.background.retries import poll
+from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
+from loom_supervisor.app import build_service as build_supervisor
+from loom_supervisor.settings import SupervisorSettings
+from tests.fixtures.console_server import run_server
+from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.served_store import run_worker
+
+COUNTER = """
+CREATE TABLE public.commits (id xid8 PRIMARY KEY);
+CREATE FUNCTION public.note() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
+BEGIN
+    INSERT INTO public.commits VALUES (pg_current_xact_id()) ON CONFLICT DO NOTHING;
+    RETURN NULL;
+END $$;
+""" + "".join(
+    f"CREATE TRIGGER counted AFTER INSERT OR UPDATE ON event_store.{table} FOR EACH ROW EXECUTE FUNCTION note();"
+    for table in ("heads", "events", "inbox")
+)
+
+
+@loom.step
+async def work() -> None:
+    """Do nothing."""
+
+
+@loom.workflow
+async def three(ctx: loom.Context) -> None:
+    """Run three steps."""
+    for _ in range(3):
+        await work()
+
+
+@loom.workflow
+async def message(ctx: loom.Context) -> None:
+    """Wait for a message, then run a step."""
+    await ctx.receive("go")
+    await work()
+
+
+@loom.workflow
+async def child(ctx: loom.Context) -> None:
+    """Run a step."""
+    await work()
+
+
+@loom.workflow
+async def children(ctx: loom.Context) -> None:
+    """Run five children at once, then a step."""
+    await asyncio.gather(*(ctx.run_child(child) for _ in range(5)))
+    await work()
+
+
+@pytest.fixture
+async def served(postgres):
+    """Yield the URL of an event store with a supervisor, its store, and a connection that counts commits."""
+    async with migrated_database(postgres) as database:
+        owner, store = await asyncpg.connect(database.owner), await PostgresEventStore.open(database.application)
+        await owner.execute(COUNTER)
+        bus, overheard = InProcessBus(), NotifyingStore(store)
+        services = [
+            build_supervisor(
+                SupervisorSettings(dev=True),
+                store=overheard,
+                timers=MemoryTimerStore(SystemClock()),
+                bus=bus,
+                owner="a",
+            ),
+            build_service(EventStoreSettings(dev=True), store=store, bus=bus, overheard=overheard),
+        ]
+        async with run_server(create_app(services)) as server:
+            yield server.url, store, owner
+        await store.close()
+        await owner.close()
+
+
+@pytest.mark.parametrize(
+    ("workflow", "most"), [(three, 5), (message, 5), (children, 9)], ids=["three", "message", "five"]
+)
+async def test_workflow_needs_few_commits(served, workflow, most):
+    """The fewest of some runs count: on a busy machine, the worker's next poll may come after the work."""
+    url, store, owner = served
+
+    async def is_idle(parked=None):
+        is_parked = parked is None or await owner.fetchval("SELECT bool_or(status = 'parked') FROM event_store.heads")
+        return is_parked and "default" in store.offers
+
+    async def count_commits():
+        await owner.execute("TRUNCATE public.commits")
+        assert await poll(is_idle, every_s=0.01, within_s=30)
+        execution = await client.start(workflow)
+        if workflow is message:
+            assert await poll(lambda: is_idle(execution), every_s=0.01, within_s=30)
+            await execution.send("go")
+        await execution.result()
+        return await owner.fetchval("SELECT count(*) FROM public.commits")
+
+    async with loom.Client(url) as client, run_worker(url, (three, message, child, children)):
+        counts = [await count_commits()]
+        while counts[-1] > most and len(counts) < 10:
+            counts.append(await count_commits())
+
+    assert counts[-1] <= most, counts
