@@ -38,6 +38,9 @@ NGINX = @$(call install,PATH="$$PATH:/usr/sbin" command -v nginx >/dev/null || e
 # The tests of the console use Debian's Chromium.
 CHROMIUM = @$(call install,command -v chromium >/dev/null || echo chromium)
 
+# The tests run the manual's worker in JavaScript.
+NODE = @$(call install,command -v node >/dev/null || echo nodejs)
+
 # Restate's server, which `make bench-peers` measures, is an npm package.
 NPM = @$(call install,command -v npm >/dev/null || echo npm)
 
@@ -140,6 +143,7 @@ test-system: $(STAMP) ## Run the tests that start Loom's processes or a browser,
 	$(PGBOUNCER)
 	$(CHROMIUM)
 	$(NGINX)
+	$(NODE)
 	$(KAFKA)
 	$(call pytest,tests/system tests/compatibility)
 
