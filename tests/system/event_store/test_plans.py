@@ -69,6 +69,7 @@ CALLS = {
     "read inbox": "heads_named_v1('{n}', '{running1}') AS h WHERE event_store.short_inbox_v1(h) IS NOT NULL",
     "read last event": "heads_named_v1('{n}', '{running1}') AS h, event_store.last_event_v1(h)",
     "read log": "logs_v1('{1}', ARRAY[TOKEN])",
+    "read tail": "tails_v1('{1}', ARRAY[TOKEN], 64, 1000)",
     "read park": """heads_named_v1('{n}', '{running1}') AS h WHERE event_store.awaited_edges_v1(
         jsonb_populate_record(h, '{"waits": [{"child": {"key": "child"}}]}')) IS NOT NULL""",
     "read end": """heads_named_v1('{n}', '{running1}') AS h,

@@ -7,10 +7,13 @@ import os
 import pickle
 import subprocess
 import sys
+from dataclasses import replace
+from functools import partial
 
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
+from loom.kernel.events import Event
 from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2
 from loom.testing import run_virtually
 from tests.fixtures.sdk.programs import (
@@ -41,6 +44,25 @@ def check_replay(program: list[Op], played: Recording) -> None:
 def test_worker_replay_gives_the_same_result_and_starts_nothing(program: list[Op]):
     """Loop rule 2: a replay can't be distinguished from the first run."""
     check_replay(program, run_virtually(lambda: play(program, seed=1)))
+
+
+def _without_key(event: Event) -> Event:
+    return replace(event, batch_id=None, batch_digest=None)  # each call has a random one
+
+
+def check_cache_changes_nothing(program: list[Op]) -> None:
+    """Play the program with the cache off, on and evicted at random, and compare logs and results."""
+    off, *others = (run_virtually(partial(play, program, seed=1, evicted=share)) for share in (None, 0, 0.5))
+
+    for other in others:
+        assert list(map(_without_key, other.log)) == list(map(_without_key, off.log))
+
+
+@LAWS
+@given(programs)
+def test_warm_executions_write_the_same_log(program: list[Op]):
+    """ADR 17: nobody can see from a log which wakes were warm. All other laws evict at random."""
+    check_cache_changes_nothing(program)
 
 
 def check_replay_elsewhere(drawn: list[list[Op]]) -> None:

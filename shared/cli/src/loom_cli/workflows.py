@@ -20,6 +20,7 @@ from loom.worker.isolation.trial import is_trial
 from loom.worker.leases.names import NameTaken
 from loom.worker.registry import register
 from loom.worker.runner import IncompatibleStore, Worker, WrongLease
+from loom.worker.warm import DEFAULT_WARM, Warm
 from loom_cli.command import Command, Session, declare_log_level, declare_server, duration, start_logging
 from loom_cli.decorated import AnyWorkflow
 from loom_cli.dev_workers import end_with_parent, run_until_change
@@ -65,6 +66,27 @@ def _declare_run(parser: ArgumentParser) -> None:
         default=20_000,
         metavar="DURATION",
         help="time for steps to finish after SIGTERM (default: 20s)",
+    )
+    parser.add_argument(
+        "--warm",
+        type=int,
+        default=DEFAULT_WARM.executions_max,
+        metavar="N",
+        help="parked workflows to keep in memory; 0 replays at every wake (default: 1000)",
+    )
+    parser.add_argument(
+        "--warm-mib",
+        type=int,
+        default=DEFAULT_WARM.bytes_max >> 20,
+        metavar="N",
+        help="memory for them, in MiB (default: 128)",
+    )
+    parser.add_argument(
+        "--warm-for",
+        type=duration,
+        default=DEFAULT_WARM.age_ms,
+        metavar="DURATION",
+        help="time to keep each of them (default: 10m)",
     )
     parser.add_argument("--name", help="worker name; after a crash, a restart with the same name doesn't wait")
     parser.add_argument(
@@ -188,6 +210,7 @@ def _make_worker(args: Namespace, code: _Code) -> Worker:
         ttl_ms=args.lease,
         concurrency=args.concurrency,
         drain_ms=args.drain,
+        warm=Warm(executions_max=args.warm, bytes_max=args.warm_mib << 20, age_ms=args.warm_for),
         poll_wait_ms=_ONE_POLL_MS if args.start else _POLL_MS,
     )
 

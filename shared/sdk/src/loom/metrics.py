@@ -239,5 +239,17 @@ WORKER_STEPS = Counter(
     labels={"outcome": frozenset({"completed", "failed", "cancelled"})},
 )
 WORKER_LOST = Counter("loom_worker_lost_total", "Executions that this worker lost to another one", fed_by=_WORKER)
+WARM_CLAIMS = Counter(
+    "loom_worker_long_logs_total",
+    "Claims of executions with long event logs; warm: the worker still had the workflow, replayed: it read all events",
+    fed_by=_WORKER,
+    labels={"start": frozenset({"warm", "replayed"})},
+)
+WARM_EVICTIONS = Counter(
+    "loom_worker_warm_evictions_total",
+    "Parked workflows that left the worker's cache unused, by the limit reached; outdated: another worker continued",
+    fed_by=_WORKER,
+    labels={"reason": frozenset({"number", "bytes", "age", "outdated"})},
+)
 
 CATALOGUE: tuple[Metric, ...] = tuple(value for value in list(vars().values()) if isinstance(value, Metric))

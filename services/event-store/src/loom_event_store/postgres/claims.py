@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable
+from typing import Any
 
 from loom.kernel import calls as c
 from loom.kernel.decisions.claiming import add_logs, choose_short_logs, claim_from, free
 from loom.kernel.decisions.resuming import build_claimed
+from loom.kernel.decisions.tails import TAIL_EVENTS, choose_tails
 from loom.kernel.digests import grant_hash
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
@@ -46,17 +48,25 @@ async def claim_runnable(connection: Connection, call: c.ClaimRunnable) -> c.Cla
 async def build_claims(statements: Statements, call: c.ClaimRunnable, heads: Iterable[Head]) -> c.Claims:
     """Return the response to a poll for which these heads were claimed."""
     claimed = [build_claimed(head, claim_from(call, head)) for head in heads]
-    short = choose_short_logs(call, claimed)
-    return add_logs(claimed, await read_logs(statements, short) if short else {})
+    return add_logs(claimed, await read_logs(statements, call, claimed))
 
 
-async def read_logs(statements: Statements, heads: tuple[Head, ...]) -> dict[int, list[Event]]:
-    """Return the logs of claimed heads by `row_id`, without those that others have claimed since."""
-    seen = {"heads": [head.row_id for head in heads], "tokens": [int(head.token) for head in heads]}
+async def read_logs(statements: Statements, call: c.ClaimRunnable, claimed: list[c.Claimed]) -> dict[int, list[Event]]:
+    """Return the logs and tails for a poll by `row_id`, without those that others have claimed since."""
+    found: list[Any] = []
+    if short := choose_short_logs(call, claimed):
+        found += await statements.all("claimed_logs", return_row, **_seen(short))
+    long, bytes_max = choose_tails(call, claimed)
+    if long:
+        found += await statements.all("claimed_tails", return_row, **_seen(long), events=TAIL_EVENTS, bytes=bytes_max)
     logs: defaultdict[int, list[Event]] = defaultdict(list)
-    for row in await statements.all("claimed_logs", return_row, **seen):
+    for row in found:
         logs[row["head"]].append(rows.event_from(row))
     return logs
+
+
+def _seen(heads: tuple[Head, ...]) -> dict[str, list[int]]:
+    return {"heads": [head.row_id for head in heads], "tokens": [int(head.token) for head in heads]}
 
 
 async def free_expired(connection: Connection, call: c.ClaimRunnable, contexts: ContextSource) -> None:

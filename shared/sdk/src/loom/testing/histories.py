@@ -52,12 +52,15 @@ def replay(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec: 
 
 
 @contextmanager
-def replay_events(workflow: Workflow[..., Any], head: Head, events: Sequence[Event]) -> Iterator[WorkflowInstance]:
+def replay_events(
+    workflow: Workflow[..., Any], head: Head, events: Sequence[Event], *, is_silent: bool = False
+) -> Iterator[WorkflowInstance]:
     """Yield the workflow function as it is after these events. Raises the errors of `WorkflowInstance.apply`.
 
-    If the function has raised an exception, that is the cause of a NonDeterminism.
+    If the function has raised an exception, that is the cause of a NonDeterminism. `is_silent`: drop its log records.
     """
     instance = WorkflowInstance(workflow, head)
+    instance.loop.is_replaying = is_silent
     try:
         for event in filter(defaults.may_hold, events):
             instance.preview(event)

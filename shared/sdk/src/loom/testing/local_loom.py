@@ -12,12 +12,16 @@ from loom.client.values import Codec
 from loom.kernel.heads import Head
 from loom.kernel.limits import Limits
 from loom.stores.event_store import EventStore
+from loom.testing.checked_cache import CheckedCache
 from loom.testing.crashes import CrashingStore
 from loom.testing.local_store import LocalStore
 from loom.testing.sweeps import sweep
 from loom.testing.virtual_time import VirtualLoop
 from loom.worker.registry import Workflow
 from loom.worker.runner import Worker
+from loom.worker.warm import Warm
+
+_AGELESS = Warm(age_ms=None)  # days pass between the wakes of a test, and each replay would take real time
 
 
 class Loom:
@@ -76,15 +80,21 @@ class Loom:
             store = CrashingStore(store, crash_at)
             self._crashes.append(store)
         client = Client(store, namespace=client.namespace, codec=client.codec)
-        worker = Worker(client, workflows, **{"idle_ms": 10, "rng": Random(3), **options})
+        worker = Worker(client, workflows, **{"idle_ms": 10, "rng": Random(3), "warm": _AGELESS, **options})
+        worker.cache = CheckedCache(worker.cache.limits, self.memory, options.get("codec") or client.codec)
         self._workers[worker] = asyncio.create_task(worker.run())
         return worker
 
     async def stop(self, worker: Worker) -> None:
-        """Stop a worker as a deploy does: it finishes its running steps, and others continue its executions."""
+        """Stop a worker as a deploy does: it finishes its running steps, and others continue its executions.
+
+        Raises NonDeterminism if the worker has kept a workflow warm whose event log can't be replayed.
+        """
         worker.stop()
         self.memory.end_polls(worker.owner)
         await self._workers.pop(worker)
+        assert isinstance(worker.cache, CheckedCache)
+        await worker.cache.check_rest()
 
     async def until(self, execution_id: str, *statuses: str) -> Head:
         """Wait until the execution has one of these statuses, and return its head: `await env.until("o", "parked")`.

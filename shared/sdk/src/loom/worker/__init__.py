@@ -32,7 +32,8 @@ as the first run:
    later, on the worker's loop.
 10. When the function returns, its other tasks are cancelled. The worker waits for running steps up to the drain limit.
 11. Only a cancel request raises an exception in the function. If the execution parks or leaves this worker, its
-    coroutines are closed instead. An exception would run the workflow's cleanup code because of a deploy.
+    coroutines are closed instead, for a warm one when it leaves the cache. An exception would run the workflow's
+    cleanup code because of a deploy.
 12. A step call belongs to the workflow function whose loop is running in the thread. While Python closes or collects a
     coroutine, that can be the loop of another execution or none, so the call is refused.
 13. If a step fails with a bug that at once ends the function, its failure isn't written, and neither are failures of

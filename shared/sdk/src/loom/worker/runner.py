@@ -14,7 +14,7 @@ from typing import Any
 
 from loom.client.executions import UNCHOSEN, Client, open_store
 from loom.client.values import Codec
-from loom.errors import Contended
+from loom.errors import Contended, Invalid
 from loom.ids import GrantSecret
 from loom.kernel import calls as c
 from loom.kernel.backoff import full_jitter_ms
@@ -32,10 +32,13 @@ from loom.worker.leases.watchdog import Watchdog
 from loom.worker.log_records import mark_log_records
 from loom.worker.registry import Workflow, register
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
+from loom.worker.running.gates import Gates
 from loom.worker.running.run import Run, RunResult, WorkerRuntime
+from loom.worker.running.warm_cache import WarmCache
 from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, Seat
 from loom.worker.step_calls.threads import StepThreads
+from loom.worker.warm import DEFAULT_WARM, Warm
 
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll
 WAITING_MAX = 1_000  # executions held in memory beyond `concurrency`: they wait, but can't park yet
@@ -74,6 +77,8 @@ class Worker:
     - `codec`: encrypts or compresses all values, see `loom.Codec`
     - `retry`: the policy for steps if neither they nor their workflow have one. None means one attempt. The default is
       five attempts, which end within three seconds
+    - `warm`: the limits for parked workflows that stay in memory, see `loom.worker.warm.Warm`. None keeps none, so that
+      each wake replays the event log
 
     Raises ValueError for invalid options, a duplicate workflow or none at all, and for a `namespace` or `codec` that
     contradicts the client's.
@@ -94,6 +99,7 @@ class Worker:
         idle_ms: int = 1_000,
         codec: Codec | None = None,
         retry: Retry | None = DEFAULT_RETRY,
+        warm: Warm | None = DEFAULT_WARM,
         rng: Random | None = None,
     ) -> None:
         if concurrency < 1 or ttl_ms < 1:
@@ -113,6 +119,8 @@ class Worker:
         self._rng = rng or SystemRandom()
         self._name = WorkerName(name) if name else None
         self.owner = f"{name or 'worker'}-{secrets.token_hex(8)}"  # differs for each start of the process
+        self.cache = WarmCache(warm)
+        self._gates = Gates(self._store)
         self._runs: dict[asyncio.Task[None], Run] = {}
         self._quarantine: Quarantine | None = None
         self._stopping = asyncio.Event()
@@ -177,6 +185,7 @@ class Worker:
                 await (self._take_over(trial, runtime) if trial else self._work(runtime))
         finally:
             self._why_unready = "stopped"
+            await self.cache.close()
             await renewals.stop()
             threads.shutdown()
             if self._owns_store:
@@ -194,6 +203,8 @@ class Worker:
             store=self._store,
             renewals=renewals,
             limits=limits,
+            gates=self._gates,
+            cache=self.cache,
             threads=threads,
             rng=self._rng,
             ttl_ms=self._ttl_ms,
@@ -245,6 +256,7 @@ class Worker:
                 attempt += 1
             else:
                 self._mark_ready()
+                self._gates.note(info)
                 return info.limits
         return None
 
@@ -296,8 +308,12 @@ class Worker:
         attempt = 0
         while True:
             try:
+                await self._gates.refresh()
                 claims = await self._store.ask(call)
             except Exception as error:
+                if isinstance(error, Invalid) and call.tails_from is not None:  # an older store has come back
+                    self._gates.forget()
+                    call = replace(call, tails_from=None)
                 if self._stopping.is_set():
                     return c.Claims(items=())
                 await self._pause_after(error, attempt)
@@ -307,6 +323,7 @@ class Worker:
                 return claims
 
     def _make_claim_call(self, most: int, wait_ms: int, *, quarantined: bool = False) -> c.ClaimRunnable:
+        wants_tails = self._gates.has_replay_5 and self.cache.limits.executions_max > 0 and not quarantined
         return c.ClaimRunnable(
             namespace=self._namespace,
             queue=self._queue,
@@ -317,10 +334,12 @@ class Worker:
             wait_ms=wait_ms,
             replay=REPLAY,
             quarantined=quarantined,
+            tails_from=self.cache.limits.events_min if wants_tails else None,
         )
 
     async def _dispatch(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat) -> None:
         """Start to run a claimed execution, for which the caller has taken a place."""
+        await self.cache.wait_for_park(claimed.head.incarnation)
         workflow = self._workflows.get(claimed.head.workflow_key)
         if self._stopping.is_set() or workflow is None:
             self._places.put_back()

@@ -84,3 +84,23 @@ BEGIN
     END LOOP;
 END
 $$;
+
+-- The same for the tails of logs: their events from the last answered park on. Leaves out a tail that is too large.
+CREATE OR REPLACE FUNCTION event_store.tails_v1(p_heads bigint[], p_tokens bigint[], p_events integer, p_bytes bigint)
+RETURNS SETOF event_store.events
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+DECLARE
+    park bigint;
+    last bigint;
+BEGIN
+    FOR item IN 1 .. cardinality(p_heads) LOOP
+        SELECT last_seq INTO last FROM heads WHERE head = p_heads[item] AND token = p_tokens[item];
+        SELECT answers_park INTO park FROM events
+         WHERE head = p_heads[item] AND answers_park > last - p_events ORDER BY answers_park DESC LIMIT 1;
+        IF (SELECT sum(size_of(payload, types)) FROM events WHERE head = p_heads[item] AND seq >= park) <= p_bytes THEN
+            RETURN QUERY SELECT * FROM events WHERE head = p_heads[item] AND seq >= park ORDER BY seq;
+        END IF;
+    END LOOP;
+END
+$$;

@@ -41,6 +41,9 @@ SELECT * FROM own.claims_v1(:namespace, :queue, :workflows, :max, :grant_hash, :
 -- name: claimed_logs
 SELECT * FROM own.logs_v1(:heads, :tokens);
 
+-- name: claimed_tails
+SELECT * FROM own.tails_v1(:heads, :tokens, :events, :bytes);
+
 -- name: lock_poll
 -- waits for the same poll if it was sent twice
 SELECT pg_advisory_xact_lock(hashtextextended(:grant_hash, 0));

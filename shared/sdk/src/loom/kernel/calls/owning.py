@@ -24,8 +24,8 @@ from loom.kernel.heads import Head
 class Claimed:
     """A claimed execution. Only the responses to claims contain the grant secret.
 
-    `log`: the whole log, if it came with the response. It is the JSON text that ReadEvents would return, and not a part
-    of this response, because older clients don't read payloads in it.
+    `log`: the whole log or its tail, if it came with the response. It is the JSON text that ReadEvents would return,
+    and not a part of this response, because older clients don't read payloads in it.
     """
 
     credential: Credential
@@ -73,6 +73,9 @@ class ClaimRunnable(Call[Claims]):
 
     `quarantined`: claim only executions whose last claims all ended without progress. Run each in a process of its own,
     because it may have killed its workers. Without this flag they are never claimed.
+
+    `tails_from`: a log with at least this many events comes from its last answered park on, for a worker that keeps
+    parked workflows in memory. Older stores reject it, so wait for the gate `replay-5`.
     """
 
     namespace: Namespace
@@ -85,6 +88,7 @@ class ClaimRunnable(Call[Claims]):
     wait_ms: int = 0
     replay: int | None = None
     quarantined: bool = False
+    tails_from: int | None = None
 
 
 @lenient_dataclass

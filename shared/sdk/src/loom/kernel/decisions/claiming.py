@@ -12,6 +12,7 @@ from loom.kernel.change import Change, TxContext, WriteHead
 from loom.kernel.decisions.owning import claim
 from loom.kernel.decisions.quarantine import clear_lost_owner, shorten_terms
 from loom.kernel.decisions.resuming import build_claimed, is_held
+from loom.kernel.decisions.tails import choose_tails, read_tail, wants_tail
 from loom.kernel.digests import grant_hash
 from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
@@ -80,17 +81,19 @@ def is_still_held(call: c.ClaimRunnable, head: Head, tx: TxContext) -> bool:
 
 
 def build_claims(view: View, call: c.ClaimRunnable, claimed: Iterable[c.Claimed]) -> c.Claims:
-    """Return the response to a poll, with short logs if the worker replays them."""
+    """Return the response to a poll, with short logs and tails if the worker replays them."""
     items = tuple(claimed)
     short = choose_short_logs(call, items)
-    return add_logs(items, {head.row_id: view.events(head.row_id, Sequence(1), head.last_seq) for head in short})
+    long, bytes_max = choose_tails(call, items)
+    logs = {head.row_id: view.events(head.row_id, Sequence(1), head.last_seq) for head in short}
+    return add_logs(items, logs | {head.row_id: read_tail(view, head, bytes_max) for head in long})
 
 
 def choose_short_logs(call: c.ClaimRunnable, claimed: Iterable[c.Claimed]) -> tuple[Head, ...]:
     """Return the claimed heads whose logs fit into the response together. None if the caller doesn't replay logs."""
     chosen: list[Head] = []
     events, size = 0, 0
-    for head in () if call.replay is None else (item.head for item in claimed):
+    for head in () if call.replay is None else (item.head for item in claimed if not wants_tail(call, item.head)):
         if events + head.last_seq <= LOGS_EVENTS and size + head.log_bytes <= LOGS_BYTES:
             events, size = events + head.last_seq, size + head.log_bytes
             chosen.append(head)

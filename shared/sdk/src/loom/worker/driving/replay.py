@@ -35,6 +35,8 @@ from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.received import Received
 from loom.worker.registry import Workflow
 
+EVENT_BYTES = 600  # the memory that an event takes beyond its payload: its share of a command, a future and a task
+
 
 class WorkflowInstance:
     """A running workflow function with its own event loop. Call its methods from plain callbacks of the worker's loop.
@@ -54,7 +56,11 @@ class WorkflowInstance:
         self._uses_cancel_heard = (
             head.replay_rules > 2
         )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
+        self.size_bytes = 0  # an estimate of its memory, from the events
         self._workflow = workflow
+        self._taken: list[Command] = []  # the commands that `take_new_commands` has returned since the last park
+        self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
+        self._closed: list[Command] = []
         self._task: WorkflowTask | None = None
         self._child_requests: dict[str, Command] = {}  # by child key: the command that started or attached it
         self._children: set[str] = set()  # keys of children that are started or attached
@@ -93,6 +99,7 @@ class WorkflowInstance:
         used something that a replay can't repeat. Raises UnsupportedValue if this worker can't restore a value.
         """
         self._index_new_commands()
+        self.size_bytes += EVENT_BYTES + len(event.payload)
         payload = self._parse(event)
         match event.kind:
             case EventKind.EXECUTION_STARTED:
@@ -134,7 +141,25 @@ class WorkflowInstance:
         """Return the commands since the last call, in the order in which they were made, without cancelled ones."""
         self._index_new_commands()
         new_commands, self.commands.new, self._indexed = self.commands.new, [], 0
-        return [command for command in new_commands if command.open]
+        taken = [command for command in new_commands if command.open]
+        self._taken += taken
+        return taken
+
+    def offer_again(self) -> None:
+        """Let `take_new_commands` return all open commands once more, as it does after a replay."""
+        self.commands.new[:0], self._indexed = self._taken, self._indexed + len(self._taken)
+        self._taken = []
+
+    def watch(self, wait: Command) -> None:
+        """Let `take_closed_waits` return this wait, once it has ended or is cancelled."""
+        if wait.id not in self._watched:
+            self._watched.add(wait.id)
+            wait.future.add_done_callback(lambda _: self._closed.append(wait))
+
+    def take_closed_waits(self) -> list[Command]:
+        """Return the watched waits that have closed since the last call."""
+        closed, self._closed = self._closed, []
+        return closed
 
     def has_new_receive(self) -> bool:
         """Return whether `take_new_commands` would return a wait for a message."""
@@ -182,6 +207,8 @@ class WorkflowInstance:
         """Stop the function for good. Break reference cycles, so that memory is freed at once."""
         self.loop.detach()
         self.commands.by_id.clear()
+        self._taken.clear()
+        self.commands.new.clear()
         self.context.forget_children()
         self.commands.context = self.loop.context = None
         del self.loop.call_step

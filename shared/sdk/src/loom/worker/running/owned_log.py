@@ -161,15 +161,18 @@ class OwnedLog:
 
     # Reading.
 
-    async def replay(self) -> None:
-        """Pass the log to the workflow function: the events that came with the claim, and then those that are missing.
+    async def replay(self, first_seq: int = 1) -> None:
+        """Pass the log from `first_seq` on to the workflow function: what came with the claim, and what is missing.
 
         Others may have written events since the claim. The store reports what the worker needs of them as pending work.
         """
         text, self._claimed_log = self._claimed_log, None
-        events = list(_decode_log(text) if text else ())
-        if len(events) < self._claimed_seq:
-            events += [event async for page in self._read_pages(Seq(len(events))) for event in page]
+        self.last_seq = Seq(first_seq - 1)
+        events = [event for event in (_decode_log(text) if text else ()) if event.seq >= first_seq]
+        if events and events[0].seq > first_seq:  # only the tail
+            events = []
+        if (last_seq := Seq(self.last_seq + len(events))) < self._claimed_seq:
+            events += [event async for page in self._read_pages(last_seq) for event in page]
         for event in filter(defaults.may_hold, events):
             self._instance.preview(await self.values.read_event(event))
         if logged := count_logged(events):  # an earlier owner has logged the function's lines for these
@@ -432,6 +435,8 @@ class OwnedLog:
         with tracing.park(own.execution):
             parked = await self._write_call(call)
             tracing.annotate(park_seq=parked.park_seq)
+        if meta is not None:
+            self._board.mark_written(meta)
         self._warn_of_filling(self.last_seq, parked.park_seq)
         return parked
 

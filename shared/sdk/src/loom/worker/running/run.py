@@ -8,6 +8,7 @@ import math
 import secrets
 from collections.abc import Iterable
 from concurrent.futures import Executor
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
@@ -64,9 +65,12 @@ from loom.worker.registry import Workflow
 from loom.worker.retry import Retry, choose_retry
 from loom.worker.running import event_factory
 from loom.worker.running.batches import split_children, split_into_batches
+from loom.worker.running.gates import Gates
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
 from loom.worker.running.run_trace import RunTrace
+from loom.worker.running.segments import TraceLog
+from loom.worker.running.warm_cache import WarmCache, WarmExecution
 from loom.worker.step_calls.places import Seat
 from loom.worker.this_step import Ending
 
@@ -100,6 +104,8 @@ class WorkerRuntime:
     store: EventStore
     renewals: LeaseRenewer
     limits: Limits
+    gates: Gates
+    cache: WarmCache
     threads: Executor
     rng: Random
     ttl_ms: int
@@ -124,10 +130,14 @@ class Run:
         self._blocks_on_bug = workflow.on_bug == "block"
         self._queue = claimed.head.queue
         self._records_last_attempt = claimed.head.replay_rules > 3  # of a step that blocks the execution
-        self._failure = claimed.head.failure
-        self._instance = WorkflowInstance(workflow, claimed.head, has_codec=runtime.codec is not None)
+        self._head = claimed.head
         self._workflow = workflow
-        self._trace = RunTrace(claimed)
+        warm = runtime.cache.take(workflow, claimed.head)
+        self._warm_since = warm.park_seq if warm else None
+        self._is_kept = False  # the cache has the workflow function
+        has_codec = runtime.codec is not None
+        self._instance = warm.instance if warm else WorkflowInstance(workflow, claimed.head, has_codec=has_codec)
+        self._trace = RunTrace(claimed, warm.traces if warm else TraceLog())
         self._log = OwnedLog(
             runtime.store,
             claimed,
@@ -145,7 +155,6 @@ class Run:
         # Derived from the claim. Deadlines of sleeps in the log are on the store's clock, which may differ from ours.
         self._clock_offset_ms = claimed.lease_until - claimed.ttl_ms - _loop_ms()
         self._waits: dict[str, Command] = {}  # open waits, oldest first
-        self._closed: list[Command] = []  # waits that have ended or were cancelled, not yet removed from `_waits`
         self._sleeps = Deadlines()
         self._undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
         self._pauses = Deadlines()  # steps that wait for their next attempt
@@ -177,7 +186,8 @@ class Run:
         finally:
             self._log.close()
             self._attempts.end_all("detached")
-            await in_callback(self._instance.close)
+            if not self._is_kept:
+                await in_callback(self._instance.close)
             self._trace.end(result, loss)
         return result
 
@@ -185,6 +195,8 @@ class Run:
         try:
             try:
                 await self._replay()
+                if self._warm_since:
+                    return await self._advance()
                 await self._log.compare_status()
                 return await self._check_crash_loop() or await self._advance()
             except (NonDeterminism, NotReplaySafe) as error:
@@ -201,7 +213,7 @@ class Run:
     async def _replay(self) -> None:
         """Replay the event log. The trace begins afterwards, so replayed work gets no spans."""
         try:
-            await self._log.replay()
+            await self._log.replay(self._warm_since or 1)
         finally:
             self._trace.begin(self._now())
 
@@ -211,8 +223,8 @@ class Run:
         The sign is a step that several owners in a row started and didn't finish, whatever else they completed.
         """
         lost = self._instance.count_lost_owners(self._own.token)
-        if lost >= BLOCKED_AFTER and self._failure is not None:
-            return await self._block_because(self._failure)
+        if lost >= BLOCKED_AFTER and self._head.failure is not None:
+            return await self._block_because(self._head.failure)
         return RunResult.SUSPECT if lost >= SUSPECT_AFTER and self._runtime.tries_alone else None
 
     async def _back_off(self, cause: BaseException) -> RunResult:
@@ -296,7 +308,7 @@ class Run:
         if not isinstance(command.request, (Sleep, AwaitMessage, AwaitChild, AwaitGroup)):
             return
         self._waits[command.id] = command
-        command.future.add_done_callback(lambda _: self._closed.append(command))
+        self._instance.watch(command)
         self._log.has_unchecked_work = True
         if isinstance(command.request, Sleep):
             due_at = command.wake_at or Instant(self._now() + command.request.delay_ms)
@@ -542,10 +554,8 @@ class Run:
 
     def _forget_closed(self) -> None:
         """Remove the waits that have ended or were cancelled."""
-        closed, self._closed = self._closed, []
-        for command in closed:
-            del self._waits[command.id]
-            if isinstance(command.request, AwaitGroup):
+        for command in self._instance.take_closed_waits():
+            if self._waits.pop(command.id, None) and isinstance(command.request, AwaitGroup):
                 self._children_to_ignore |= {
                     key for key in self._instance.missing_of(command) if not self._instance.locate_watcher(key)
                 }
@@ -596,8 +606,26 @@ class Run:
         if not self._waits and not self._pauses:
             return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
         waits = (wait for command in (*self._waits.values(), *self._pauses) for wait in command.waits)
-        await self._log.park(waits, self._instance.seen_cancel_seq)
+        cache = self._runtime.cache
+        keeps = cache.is_worth_keeping(self._head, self._instance, self._log.last_seq)
+        with cache.expect(self._own.incarnation) if keeps else nullcontext():
+            parked = await self._log.park(waits, self._instance.seen_cancel_seq)
+            if keeps:
+                self._keep_warm(parked.park_seq)
         return RunResult.PARKED
+
+    def _keep_warm(self, park_seq: Sequence) -> None:
+        """Leave the workflow function to the cache. The next run may take it at once, so don't use it afterwards."""
+        self._is_kept = True
+        self._instance.offer_again()
+        warm = WarmExecution(
+            workflow=self._workflow,
+            instance=self._instance,
+            traces=self._trace.log,
+            park_seq=park_seq,
+            token=self._own.token,
+        )
+        self._runtime.cache.keep(self._own.incarnation, warm)
 
     async def _block(self, error: NonDeterminism | NotReplaySafe) -> RunResult:
         kind = type(error).__name__
@@ -640,6 +668,7 @@ class Run:
         terminal = self._terminal()
         if (bug := self._locate_bug(terminal)) is not None:
             return await self._block_for(bug)
+        await self._runtime.cache.check_before_end(self._own.incarnation)
         continuation, new_commands = continuation_in(self._instance.outcome), self._instance.take_new_commands()
         await in_callback(self._instance.cancel_branches)
         await self._start([command for command in new_commands if command.open])

@@ -13,42 +13,50 @@ from loom.worker.running.segments import TraceLog, is_over
 
 
 class RunTrace:
-    """The trace for one claim. Does nothing unless a tracing SDK is installed."""
+    """The trace for one claim. Does nothing unless a tracing SDK is installed.
 
-    def __init__(self, claimed: c.Claimed) -> None:
+    `log`: the traces of the events that the workflow function has. A warm execution keeps them for its next claim.
+    """
+
+    def __init__(self, claimed: c.Claimed, log: TraceLog) -> None:
         head = claimed.head
         self._is_on = tracing.is_on()
         self._segment = tracing.Segment(head.ref, head.workflow, claimed.credential.token)
         self._link = head.link
         self._cause = head.traceparent  # used if the event log can't be read
         self._claimed_ns = time.time_ns()
-        self._log: TraceLog | None = TraceLog()  # None once the segment has begun
+        self.log = log
+        self._seen_before = log.events
+        self._has_begun = False
         self._tally = tracing.Tally(since=Instant(0))
 
     def observe(self, event: Event) -> None:
         """Count an event that the workflow function gets, whether it is replayed or new."""
         if not self._is_on:
             return
-        if self._log is None:
+        if self._has_begun:
             self._tally.events += 1
         else:
-            self._log.observe(event, link=self._link)
+            self.log.observe(event, link=self._link)
 
     def begin(self, now: Instant) -> None:
         """Begin the segment. Call this after the replay, with `now` on the store's clock."""
-        if not self._is_on or self._log is None:
+        if not self._is_on or self._has_begun:
             return
-        origin = self._log.decide_origin(now, tracing.threshold_ms())
-        links = origin.links if self._log.events else (("cause", self._cause),)
+        origin = self.log.decide_origin(now, tracing.threshold_ms())
+        replayed = self.log.events - self._seen_before
+        links = origin.links if replayed else (("cause", self._cause),)
         self._tally = tracing.Tally(since=origin.since, events=origin.events)
-        self._segment.begin(origin.parent, links, self._tally, claimed_ns=self._claimed_ns, replayed=self._log.events)
-        self._log = None
+        self._segment.begin(origin.parent, links, self._tally, claimed_ns=self._claimed_ns, replayed=replayed)
+        self.log.continue_with(tracing.current(), self._tally)
+        self._has_begun = True
 
     def rotate_if_full(self, now: Instant) -> None:
         """Continue in a new trace if this one is full or too old. Call this before each further action."""
         if self._is_on and is_over(self._tally, now):
             self._tally = tracing.Tally(since=now)
             self._segment.renew(self._tally)
+            self.log.continue_with(tracing.current(), self._tally)
 
     def end(self, result: str, loss: OwnershipLost | None) -> None:
         """End the segment with the run's result."""

@@ -73,6 +73,11 @@ class TraceLog:
                 self._traces[trace] = _tally_before(event)
             self._traces[trace].events += 1
 
+    def continue_with(self, traceparent: str | None, tally: Tally) -> None:
+        """Count the events of this trace by `tally`, which a segment keeps for the events that it writes."""
+        if traceparent is not None:
+            self._traces[trace_of(traceparent)] = tally
+
     def decide_origin(self, now: Instant, continue_ms: int) -> Origin:
         """Return the origin of a segment that begins at `now`, on the store's clock.
 

@@ -1,0 +1,56 @@
+"""A cache of warm executions that doesn't hide code which can't be replayed."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from loom.client.values import Codec, Values
+from loom.ids import Incarnation
+from loom.kernel.events import Event
+from loom.kernel.heads import Head
+from loom.kernel.kinds import kind_of
+from loom.stores.memory import MemoryEventStore
+from loom.testing.histories import replay_events
+from loom.worker.registry import Workflow
+from loom.worker.running.owned_log import in_callback
+from loom.worker.running.warm_cache import WarmCache, WarmExecution
+from loom.worker.warm import Warm
+
+
+class CheckedCache(WarmCache):
+    """Replays the log of each execution that skipped a replay: once, before it ends or when the worker stops."""
+
+    def __init__(self, limits: Warm | None, store: MemoryEventStore, codec: Codec | None) -> None:
+        super().__init__(limits)
+        self._store = store
+        self._codec = codec
+        self._unchecked: dict[Incarnation, Workflow[..., Any]] = {}
+
+    def take(self, workflow: Workflow[..., Any], head: Head) -> WarmExecution | None:
+        warm = super().take(workflow, head)
+        if warm is None:
+            self._unchecked.pop(head.incarnation, None)
+        else:
+            self._unchecked[head.incarnation] = workflow
+        return warm
+
+    async def check_rest(self) -> None:
+        """Raise NonDeterminism if the log of an execution doesn't replay whose function hasn't returned here."""
+        for incarnation in list(self._unchecked):
+            await self.check_before_end(incarnation)
+
+    async def check_before_end(self, incarnation: Incarnation) -> None:
+        """Raise NonDeterminism if the log doesn't replay. The worker then blocks the execution, as any other would."""
+        workflow, head = self._unchecked.pop(incarnation, None), self._store.rows.head_of(incarnation)
+        if workflow is None or head is None:
+            return
+        values, log = Values(self._store.ask, head.namespace, self._codec), tuple(self._store.rows.log[head.row_id])
+        events = [await values.read_event(event) if kind_of(event.kind) else event for event in log]
+        await in_callback(partial(_replay, workflow, head, events))
+
+
+def _replay(workflow: Workflow[..., Any], head: Head, events: Sequence[Event]) -> None:
+    with replay_events(workflow, head, events, is_silent=True):
+        pass

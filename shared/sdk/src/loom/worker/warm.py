@@ -1,0 +1,32 @@
+"""The limits within which a worker keeps parked workflows in memory."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Warm:
+    """The limits of a worker's cache of parked workflows, which continue without a replay if it gets them again.
+
+        loom.Worker(url, [chat], warm=Warm(executions_max=10_000, bytes_max=1 << 30))
+
+    - `executions_max`: how many the worker keeps. Those that parked first leave first
+    - `bytes_max`: their size together, estimated from their events. Data that a workflow computes doesn't count
+    - `age_ms`: how long one stays after its park. None: until others need its room
+    - `events_min`: shorter event logs are replayed each time, so that code which can't be replayed shows early
+
+    Raises ValueError if a number is negative.
+    """
+
+    executions_max: int = 1_000
+    bytes_max: int = 128 << 20
+    age_ms: int | None = 600_000
+    events_min: int = 32
+
+    def __post_init__(self) -> None:
+        if min(self.executions_max, self.bytes_max, self.age_ms or 0, self.events_min) < 0:
+            raise ValueError(f"the limits of warm executions can't be negative: {self}")
+
+
+DEFAULT_WARM = Warm()

@@ -1,0 +1,41 @@
+"""Caches of warm executions that are broken on purpose. Each of them must fail a test."""
+
+import pytest
+
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.running import warm_cache
+from tests.fixtures.mutant import always_true, no_op
+from tests.system.sdk import test_replay_laws as laws
+from tests.unit.sdk import test_worker_warm as warm
+
+TWO_WAITS = [("gather", [[("sleep", 60), ("sleep", 60)], [("child", "a"), ("sleep", 10)]])]
+
+MUTANTS = {
+    "warm after another owner": (
+        (warm_cache, "is_next_claim", lambda parked, claimed: claimed.epoch == parked.epoch),
+        warm.test_an_execution_that_another_worker_has_owned_is_replayed,
+    ),
+    "warm in a new epoch": (
+        (warm_cache, "is_next_claim", lambda parked, claimed: claimed.counter == parked.counter + 2),
+        warm.test_an_execution_is_replayed_in_a_new_epoch,
+    ),
+    "warm with other code": (
+        (warm_cache, "is_same_code", always_true),
+        warm.test_an_execution_whose_version_has_changed_is_replayed_with_the_new_code,
+    ),
+    "open waits forgotten": (
+        (WorkflowInstance, "offer_again", no_op),
+        lambda: laws.check_cache_changes_nothing(TWO_WAITS),
+    ),
+}
+
+
+@pytest.mark.parametrize(("fault", "check"), MUTANTS.values(), ids=MUTANTS)
+def test_each_fault_of_the_cache_is_caught(fault, check, monkeypatch):
+    """Negative control for the tests of warm executions."""
+    check()
+
+    monkeypatch.setattr(*fault)
+
+    with pytest.raises((AssertionError, TimeoutError)):
+        check()
