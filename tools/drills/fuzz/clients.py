@@ -8,6 +8,7 @@ from typing import Any
 from loom_conformance.harness import Harness
 from loom_event_store.clients import results, sending, starting
 from loom_event_store.clients.operations import Operation
+from loom_event_store.clients.updates import route as updates
 
 Parts = tuple[dict[str, str], dict[str, Any]]
 """The values in the path, and the body."""
@@ -35,3 +36,8 @@ async def _result(harness: Harness) -> Parts:
 @makes(sending.SEND)
 async def _send(harness: Harness) -> Parts:
     return {**(await harness.start()).at, "name": "paid"}, {"cents": 500}
+
+
+@makes(updates.UPDATES)
+async def _updates(harness: Harness) -> Parts:
+    return (await harness.start_ended()).at, {}

@@ -79,5 +79,5 @@ def shorten_polls(case: Case[Any]) -> None:
     for members in (case.query, case.body):
         if isinstance(members, dict) and "wait_ms" in members:
             members["wait_ms"] = HELD_MS
-    if "wait" in (case.query or {}):
-        case.query["wait"] = f"{HELD_MS}ms"
+    if "wait" in (case.query or {}) or case.path.endswith("/updates"):  # a stream waits by default
+        case.query = {**(case.query or {}), "wait": f"{HELD_MS}ms"}

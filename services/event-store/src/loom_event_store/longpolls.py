@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from operator import attrgetter
 from typing import Any
 
@@ -24,6 +24,7 @@ LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
 _Place = tuple[str, str, str]  # `claims`, `events`, `end` or `news`; the namespace; the queue or execution
 _Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews
 _Found = c.Claims | c.Log | c.News
+_Watcher = Callable[[str], None]  # gets the id of the execution
 _kind = attrgetter("kind")
 _ENDING = (c.Cancel, c.ContinueAsNew, c.Delete, c.Fail, c.Terminate)
 
@@ -103,17 +104,23 @@ class LongPolls:
         """Return the response once it has content, or never will. Claims nothing for a caller that hung up."""
         return await (self._hold(call, receive) if call.wait_ms else self._store.ask(call))
 
-    @contextmanager
-    def watch_ends(self, namespace: str, execution_ids: Iterable[str], on_end: Callable[[str], None]) -> Iterator[None]:
+    def watch_ends(self, namespace: str, ids: Iterable[str], on_end: _Watcher) -> AbstractContextManager[None]:
         """Call `on_end` with the id of each of these executions that may have ended. A lost hint isn't made up for."""
-        places = {("end", namespace, execution_id) for execution_id in execution_ids}
+        return self._watch({("end", namespace, execution_id) for execution_id in ids}, on_end)
+
+    def watch_changes(self, namespace: str, execution_id: str, on_change: _Watcher) -> AbstractContextManager[None]:
+        """Call `on_change` whenever a poll for the execution's events would wake up, also when the service stops."""
+        return self._watch({("events", namespace, execution_id)}, on_change)
+
+    @contextmanager
+    def _watch(self, places: set[_Place], watcher: _Watcher) -> Iterator[None]:
         for place in places:
-            self._watchers.setdefault(place, set()).add(on_end)
+            self._watchers.setdefault(place, set()).add(watcher)
         try:
             yield
         finally:
             for place in places:
-                self._watchers[place].remove(on_end)
+                self._watchers[place].remove(watcher)
                 if not self._watchers[place]:
                     del self._watchers[place]
 

@@ -22,7 +22,7 @@ MEDIA_TYPE = "text/event-stream"
 HEARTBEAT_MS = 10_000  # so that both ends and proxies can tell a quiet connection from a dead one
 STREAM_S = 300.0  # then the browser connects again, and its access is checked again
 
-_ONE_LINE = str.maketrans({"\n": " ", "\r": " ", "\x85": r"\u0085", "\u2028": r"\u2028", "\u2029": r"\u2029"})
+ONE_LINE = str.maketrans({"\n": " ", "\r": " ", "\x85": r"\u0085", "\u2028": r"\u2028", "\u2029": r"\u2029"})
 """Keeps the value of JSON. CR and LF only occur between its parts. The others only occur in strings, and end a line for
 clients that use Python's `splitlines`."""
 _ID = re.compile(r"(\d{1,18})\.(\d{1,18})")
@@ -61,7 +61,7 @@ async def _send_messages(call: c.ReadEvents, log: c.Log, request: Request, polls
             call = replace(call, from_seq=Sequence(seen + 1))
             if log.reports:
                 call = replace(call, after_report=log.reports[-1].number)
-            yield f"id: {seen}.{call.after_report}\ndata: {encode(log).translate(_ONE_LINE)}\n\n"
+            yield f"id: {seen}.{call.after_report}\ndata: {encode(log).translate(ONE_LINE)}\n\n"
         elif log.status in {*ENDED, Status.DELETED}:
             yield "event: end\ndata: null\n\n"
             return

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TypeVar
 
 from loom.kernel import calls as c
 from loom.kernel.limits import Limits
 from loom.stores.event_store import EventStore
+from loom_event_store.clients.capacity import Capacity
 from loom_event_store.longpolls import LongPolls
 from loom_event_store.overheard import OnWrite
 
@@ -22,6 +23,7 @@ class Backend:
     limits: Limits
     polls: LongPolls
     on_write: OnWrite
+    capacity: Capacity = field(default_factory=Capacity)
 
     async def ask(self, call: c.Call[A], /) -> A:
         """Make a call. If it is a write, wake the polls that wait for it."""

@@ -43,7 +43,8 @@ class Operation:
     description: str
     parameters: Sequence[Parameter[Any]] = ()
     body: Schema | None = None
-    responses: Mapping[int, tuple[str, Schema]]
+    responses: Mapping[int, tuple[str, Schema | None]]
+    media_type: str = "application/json"  # of these responses
 
     @property
     def full_template(self) -> str:
@@ -69,7 +70,9 @@ class Operation:
 
     def _describe(self, parameters: Sequence[Parameter[Any]]) -> dict[str, Any]:
         problems = {status: problem for status, problem in responses_of({}).items() if status != "200"}
-        own = {str(status): _describe_content(*response) for status, response in self.responses.items()}
+        own = {
+            str(status): _describe_content(*response, self.media_type) for status, response in self.responses.items()
+        }
         described = {
             "tags": [TAG],
             "operationId": self.act.__name__,
@@ -105,5 +108,5 @@ def describe_text(description: str) -> Schema:
     return {"type": "string", "description": description}
 
 
-def _describe_content(description: str, schema: Schema) -> dict[str, Any]:
-    return {"description": description, "content": {"application/json": {"schema": schema}}}
+def _describe_content(description: str, schema: Schema | None, media_type: str = "application/json") -> dict[str, Any]:
+    return {"description": description} | ({} if schema is None else {"content": {media_type: {"schema": schema}}})

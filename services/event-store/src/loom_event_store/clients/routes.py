@@ -6,17 +6,20 @@ from typing import Any
 
 from loom_event_store.clients import results, sending, starting
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.updates import route as updates
 from loom_servicekit.api.routes import Route
 
 OPERATIONS = (
     starting.START,
     results.RESULT,
     sending.SEND,
+    updates.UPDATES,
 )
 
 SCHEMAS: dict[str, Any] = {
     **results.SCHEMAS,
     **sending.SCHEMAS,
+    **updates.SCHEMAS,
 }
 """The OpenAPI components that the operations refer to."""
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 
-from loom.client.following import Follower
-from loom.errors import Contended, Gone
+from loom.errors import Gone
 from loom.ids import ANY, Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, SeenChain, Sequence
 from loom.kernel import calls as c
 from loom.kernel.events import Event
@@ -46,27 +45,6 @@ async def read_next_run(store: EventStore, run: ExecutionRef, chain: Chain) -> H
     if newest.chain != chain or newest.incarnation == run.incarnation:
         raise Gone(f"{run.execution_id} now belongs to another chain", execution_id=run.execution_id)
     return newest
-
-
-async def await_changes(store: EventStore, run: ExecutionRef, follower: Follower) -> c.Log:
-    """Return the next page for the follower, once it has events or reports, or the run has ended."""
-    call = c.ReadEvents(
-        namespace=run.namespace,
-        execution_id=run.execution_id,
-        incarnation=run.incarnation,
-        from_seq=Sequence(follower.from_seq),
-        after_report=follower.after_report,
-        wait_ms=POLL_WAIT_MS,
-    )
-    while True:
-        try:
-            log = await store.ask(call)
-        except Contended:
-            await asyncio.sleep(PAUSE_CAP_S)
-            continue
-        if log.events or log.reports or log.status in ENDED:
-            return log
-        await asyncio.sleep(PAUSE_S)
 
 
 async def read_between(store: EventStore, run: ExecutionRef, first: int, last: int) -> AsyncIterator[Event]:

@@ -6,21 +6,22 @@ import asyncio
 import os
 import secrets
 from collections.abc import AsyncIterator, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
-from loom.client.event_logs import await_changes, await_end, read_between, read_next_run
+from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.failures import read_failure
 from loom.client.following import Follower, StepUpdate
 from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
+from loom.client.runs import Place, Runs
 from loom.client.status import read_status
 from loom.client.values import Codec, Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import Duration, ms_of
-from loom.errors import ExecutionFailed, Gone
+from loom.errors import ExecutionFailed
 from loom.ids import (
     ANY,
     Chain,
@@ -33,7 +34,8 @@ from loom.ids import (
     Sequence,
 )
 from loom.kernel import calls as c
-from loom.kernel.heads import ENDED, Head, Status
+from loom.kernel.events import Event
+from loom.kernel.heads import Head, Status
 from loom.kernel.raw_json import RawJson
 from loom.stores.event_store import EventStore
 
@@ -66,12 +68,16 @@ class Outcome:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogEvent:
-    """An event of an execution's log. `payload`: a plain JSON value. `recorded_at`: milliseconds since 1970."""
+    """An event of an execution's log. `payload`: a plain JSON value. `recorded_at`: milliseconds since 1970.
+
+    `run` counts the runs from 1. After `continue_as_new`, `seq` begins anew.
+    """
 
     seq: Sequence
     kind: str
     payload: Any
     recorded_at: Instant
+    run: int = field(default=1, compare=False)
 
 
 class Client:
@@ -276,7 +282,9 @@ class Client:
         """Explain what the execution is waiting for, down to its children."""
         return await self.store.ask(c.ReadWhy(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
 
-    async def follow(self, execution_id: str, *, from_seq: int = 1) -> AsyncIterator[StepUpdate]:
+    async def follow(
+        self, execution_id: str, *, from_seq: int = 1, all_runs: bool = False, wait_for_start: bool = False
+    ) -> AsyncIterator[StepUpdate]:
         """Watch the steps of an execution until it ends, beginning with those that have ended already.
 
             async for update in client.follow("chat-17"):
@@ -286,33 +294,47 @@ class Client:
         values begin anew. The last update of a step has its recorded `result`. After a lost connection the next updates
         continue where the last ones ended.
 
-        `from_seq`: leave out steps whose end is an earlier event.
+        - `from_seq`: leave out the steps of the newest run whose end is an earlier event
+        - `all_runs`: begin with the first run that is kept, and miss no step when the workflow continues as new.
+          Otherwise you begin with the newest run, and leave it as soon as there is a newer one
+        - `wait_for_start`: wait if no execution has this id yet, instead of raising NotFound
         """
+        _check_beginning(from_seq, all_runs)
+        runs = Runs(self.store, self.namespace, ExecutionId(execution_id), skips=not all_runs)
+        if wait_for_start:
+            await runs.await_start()
         head = await self.get(execution_id)
-        follower = Follower(from_seq)
-        while True:
-            try:
-                log = await await_changes(self.store, head.ref, follower)
-            except Gone:  # it has continued as new
-                head, follower = await read_next_run(self.store, head.ref, head.chain), Follower(1)
-                continue
-            events = [await self._values.read_event(event) for event in log.events]
-            reports = [replace(report, values=self._values.read_reports(report.values)) for report in log.reports]
-            for update in follower.read(replace(log, events=tuple(events), reports=tuple(reports))):
+        place = Place.before_chain(head) if all_runs else replace(Place.before(head), seq=from_seq - 1)
+        follower = Follower(place.run)
+        async for page in runs.follow(place):
+            follower = follower if follower.run == page.place.run else Follower(page.place.run)
+            events = [await self._values.read_event(event) for event in page.log.events]
+            reports = [replace(report, values=self._values.read_reports(report.values)) for report in page.log.reports]
+            for update in follower.read(events, reports):
                 yield update
-            if log.status in ENDED and follower.from_seq > log.last_seq:
-                return
 
-    async def events(self, execution_id: str, *, from_seq: int = 1) -> AsyncIterator[LogEvent]:
+    async def events(self, execution_id: str, *, from_seq: int = 1, all_runs: bool = False) -> AsyncIterator[LogEvent]:
         """Yield the events of the log from `from_seq` to the newest one.
 
-        async for event in client.events("order-17"):
-            print(event.seq, event.kind, event.payload)
+            async for event in client.events("order-17"):
+                print(event.seq, event.kind, event.payload)
+
+        After `continue_as_new` this is the log of the newest run. With `all_runs`, you get the logs of all runs that
+        are kept, oldest first.
         """
+        _check_beginning(from_seq, all_runs)
         head = await self.get(execution_id)
-        async for event in read_between(self.store, head.ref, from_seq, head.last_seq):
-            payload = (await self._values.read_event(event)).payload.parse()
-            yield LogEvent(seq=event.seq, kind=event.kind, payload=payload, recorded_at=event.recorded_at)
+        if all_runs:
+            async for page in Runs(self.store, self.namespace, head.execution_id).read_up_to(head):
+                for event in page.log.events:
+                    yield await self._read_event(event, page.place.run)
+        else:
+            async for event in read_between(self.store, head.ref, from_seq, head.last_seq):
+                yield await self._read_event(event, head.link)
+
+    async def _read_event(self, event: Event, run: int) -> LogEvent:
+        payload = (await self._values.read_event(event)).payload.parse()
+        return LogEvent(seq=event.seq, kind=event.kind, payload=payload, recorded_at=event.recorded_at, run=run)
 
     async def list(
         self,
@@ -372,6 +394,11 @@ class Execution(Generic[R]):
 
     def __repr__(self) -> str:
         return f"<execution {self.id}@{int(self.incarnation)}>"
+
+
+def _check_beginning(from_seq: int, all_runs: bool) -> None:
+    if all_runs and from_seq != 1:
+        raise ValueError("from_seq can't be combined with all_runs, because each run counts its events from 1")
 
 
 def open_store(store: str | Client | EventStore) -> tuple[EventStore, bool]:

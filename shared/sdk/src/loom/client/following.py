@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
-from loom.kernel import calls as c
+from loom.kernel.events import Event
 from loom.kernel.kinds import EventKind
 from loom.kernel.records import StepReport
 
@@ -19,38 +19,44 @@ class StepUpdate:
     """The state of one step. `values`: everything that its current attempt has reported, in order.
 
     When its end is recorded, `ended` is true, and `result` is the step's result, or None if it failed.
+
+    `run` counts the runs from 1. The names in `step` begin anew after `continue_as_new`, so keep updates apart by `id`.
     """
 
     step: str
     values: tuple[Any, ...]
     ended: bool = False
     result: Any = None
+    run: int = field(default=1, compare=False)
+
+    @property
+    def id(self) -> str:
+        """A text that no other step has in any run of the execution."""
+        return identify_step(self.run, self.step)
+
+
+def identify_step(run: int, command: str) -> str:
+    """Return the id of a step among those of all runs."""
+    return f"{run}:{command}"
 
 
 class Follower:
-    """Turns pages of a log into updates. It keeps the place from which the next page continues."""
+    """Turns the pages of one run's log into updates."""
 
-    def __init__(self, from_seq: int) -> None:
-        self.from_seq = from_seq
-        self.after_report = 0
+    def __init__(self, run: int) -> None:
+        self.run = run
         self._values: dict[str, list[Any]] = {}
 
-    def read(self, log: c.Log) -> Iterator[StepUpdate]:
+    def read(self, events: Iterable[Event], reports: Iterable[StepReport]) -> Iterator[StepUpdate]:
         """Yield an update for each step that has changed. Results come last, because they end the reports."""
-        changed = dict.fromkeys(self._add(report) for report in log.reports)
-        ends = [event for event in log.events if event.kind in _ENDS]
-        for event in log.events:
-            self.from_seq = event.seq + 1
-        for step in changed:
-            yield StepUpdate(step=step, values=tuple(self._values[step]))
-        for event in ends:
-            payload = event.payload.parse()
+        for step in dict.fromkeys(self._add(report) for report in reports):
+            yield StepUpdate(step=step, values=tuple(self._values[step]), run=self.run)
+        for payload in (event.payload.parse() for event in events if event.kind in _ENDS):
             if payload["type"] == "step":
-                values = tuple(self._values.pop(payload["command"], ()))
-                yield StepUpdate(step=payload["command"], values=values, ended=True, result=payload.get("result"))
+                step, values = payload["command"], tuple(self._values.pop(payload["command"], ()))
+                yield StepUpdate(step=step, values=values, ended=True, result=payload.get("result"), run=self.run)
 
     def _add(self, report: StepReport) -> str:
-        self.after_report = report.number
         known = self._values.setdefault(report.step, [])
         known[report.start :] = _parse(report.values)
         return report.step

@@ -1,0 +1,42 @@
+"""The limits that all streams of a process share, so that they can't crowd out workers and other clients."""
+
+from __future__ import annotations
+
+import asyncio
+
+from loom.errors import Busy
+from loom_servicekit.http.memory_budget import Room
+
+STREAMS_MAX = 20_000
+READS_MAX = 8  # at a time; streams that have to wait for their turn get more with each read
+ROOM_BYTES = 128 << 20  # for pages and large values on their way to readers
+SMALL_BYTES = 32 << 10  # these need no room, so that slow readers of large values don't delay the words of a chat
+
+
+class Capacity:
+    """The streams that are open, the memory that they hold, and their turns to read the store."""
+
+    def __init__(self) -> None:
+        self.streams = Room(STREAMS_MAX)
+        self.memory = Room(ROOM_BYTES)
+        self.reads = asyncio.Semaphore(READS_MAX)
+
+
+class Share:
+    """The part of a room that one stream holds, until the end of the `with` block."""
+
+    def __init__(self, room: Room) -> None:
+        self._room = room
+        self._size = 0
+
+    def __enter__(self) -> Share:
+        return self
+
+    def __exit__(self, *exc: object) -> None:
+        self._room.free(self._size)
+
+    def take(self, size: int) -> None:
+        """Hold this much more. Raises Busy at once, because a stream that waited would keep what it has read."""
+        if not self._room.take_if_free(size):
+            raise Busy("this event store sends too many updates at a time: try again, or add a replica")
+        self._size += size

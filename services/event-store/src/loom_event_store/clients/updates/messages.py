@@ -1,0 +1,154 @@
+"""The messages of the stream, and their form as server-sent events."""
+
+from __future__ import annotations
+
+from dataclasses import astuple
+from typing import Literal
+
+from loom.client.runs import Place
+from loom.ids import Chain, Incarnation, Sequence, lenient_dataclass
+from loom.kernel.forms import GREATEST
+from loom.kernel.raw_json import RawJson, encode
+from loom_event_store.streams import ONE_LINE
+
+LAST_ID = "end"
+PLACE_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}"
+
+
+@lenient_dataclass
+class ReportMessage:
+    """The message `report`: a running step has reported values, such as the words of an answer.
+
+    `step`: the id of the step, which no other step has in any run. `name`: the name of the step.
+
+    `start`: the place of the first value among those of this step. Drop the values that you have from this place on,
+    then add the new ones. `values`: the new values, as a list.
+    """
+
+    run: int
+    step: str
+    name: str
+    start: int
+    values: RawJson
+
+
+@lenient_dataclass
+class StepMessage:
+    """The message `step`: a step has ended. Show its result in place of its reports, which are deleted now.
+
+    `step`: the id of the step, as in its reports. `name`: the name of the step. `status`: how the step has ended.
+
+    `result`: its result, if it has completed. `failure`: the `type` and `message` of its exception, if it has failed.
+    """
+
+    run: int
+    step: str
+    name: str
+    status: Literal["completed", "failed"]
+    result: RawJson | None = None
+    failure: RawJson | None = None
+
+
+@lenient_dataclass
+class EmitMessage:
+    """The message `emit`: the workflow has added an event of its own with `ctx.emit`."""
+
+    run: int
+    seq: Sequence
+    kind: str
+    payload: RawJson
+
+
+@lenient_dataclass
+class ApprovalMessage:
+    """The message `approval`: the workflow waits for a decision, until a message `decision`, `continued` or `end`.
+
+    `key`: the key under which you send the decision. `show`: what the workflow shows to those who decide. `schema`: the
+    JSON Schema that a decision must fit. `by`: the names of those who may decide, as a list. It is empty if all may.
+    """
+
+    run: int
+    key: RawJson
+    show: RawJson
+    schema: RawJson
+    by: RawJson
+
+
+@lenient_dataclass
+class DecisionMessage:
+    """The message `decision`: an approval is closed.
+
+    `key`: the key of the approval. `status`: `decided`, `timed-out` or `withdrawn`. `decision`: what was decided, or
+    null. `decided_by`: the name of the key or token that has decided, or null.
+    """
+
+    run: int
+    key: RawJson
+    status: RawJson
+    decision: RawJson
+    decided_by: RawJson
+
+
+@lenient_dataclass
+class StatusMessage:
+    """The message `status`: the present state. Each connection gets it once it has caught up, and after each change.
+
+    `status`: the status of the execution, or `blocked` if it waits for an operator. `value`: the latest value of
+    `ctx.set_status`, or null.
+    """
+
+    run: int
+    status: str
+    value: RawJson
+
+
+@lenient_dataclass
+class ContinuedMessage:
+    """The message `continued`: this run has continued as new. Its open approvals and unfinished steps are over."""
+
+    run: int
+
+
+@lenient_dataclass
+class SkippedMessage:
+    """The message `skipped`: earlier runs were deleted, so their messages are missing.
+
+    `first_run`: the first run with missing messages. `last_run`: the last run with missing messages.
+    """
+
+    first_run: int
+    last_run: int
+
+
+Message = (
+    ReportMessage
+    | StepMessage
+    | EmitMessage
+    | ApprovalMessage
+    | DecisionMessage
+    | StatusMessage
+    | ContinuedMessage
+    | SkippedMessage
+)
+
+
+def type_of(message: type[Message]) -> str:
+    """Return the name by which a browser listens for these messages."""
+    return message.__name__.removesuffix("Message").lower()
+
+
+def format_message(type: str, data: object, id: str | None = None) -> bytes:
+    """Return a server-sent event. Without an `id`, the reader keeps that of the last one."""
+    line = encode(data).translate(ONE_LINE)
+    return (f"event: {type}\n" + (f"id: {id}\n" if id else "") + f"data: {line}\n\n").encode(errors="replace")
+
+
+def format_id(place: Place) -> str:
+    """Return the id of a message, after which a reader is at this place."""
+    return ".".join(str(int(number)) for number in astuple(place))
+
+
+def parse_id(id: str) -> Place:
+    """Return the place that an id of the form PLACE_ID stands for."""
+    chain, run, incarnation, seq, report = (min(int(part), GREATEST) for part in id.split("."))
+    return Place(chain=Chain(chain), run=run, incarnation=Incarnation(incarnation), seq=seq, report=report)

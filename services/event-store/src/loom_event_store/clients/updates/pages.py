@@ -1,0 +1,100 @@
+"""The messages for a page of a log. Users' values keep their text, so that no number loses a digit."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import replace
+
+from loom.client.failures import read_failure
+from loom.client.following import identify_step
+from loom.client.runs import Page, Place
+from loom.kernel.events import Event
+from loom.kernel.heads import ENDED
+from loom.kernel.kinds import EventKind, kind_of
+from loom.kernel.pages import size_of_event, size_of_report
+from loom.kernel.raw_json import NULL, RawJson, encode
+from loom.kernel.records import StepReport
+from loom_event_store.clients.updates import messages as m
+
+_NAME = re.compile(r'\s*[{,]\s*("(?:[^"\\]|\\.)*")\s*:\s*')
+_COMMAND = re.compile(r"[^/]*/(.+)/[0-9]+")
+_skip_value = json.JSONDecoder(parse_int=str, parse_float=str).raw_decode
+
+
+def trim_page(page: Page) -> Page:
+    """Drop the audit events after the end of an earlier run, and reports that are over or would overtake events."""
+    log = page.log
+    for count, event in enumerate(() if page.is_newest else log.events, 1):
+        if event.kind == EventKind.EXECUTION_CONTINUED:
+            log = replace(log, events=log.events[:count], last_seq=event.seq)
+    has_reports = page.is_present and log.status not in ENDED
+    return replace(page, log=log if has_reports else replace(log, reports=()))
+
+
+def size_of_page(page: Page) -> int:
+    """Return the size of the page's payloads in bytes."""
+    return sum(map(size_of_event, page.log.events)) + sum(map(size_of_report, page.log.reports))
+
+
+def list_messages(page: Page, asked: Place) -> Iterator[tuple[m.Message, Place]]:
+    """Yield each message with the place after it. `asked` is the place for which the page was read."""
+    run = page.place.run
+    if run > asked.run:
+        yield m.SkippedMessage(first_run=asked.run, last_run=run - 1), page.place
+    for event in page.log.events:
+        if message := _describe_event(event, run):
+            yield message, replace(page, log=replace(page.log, events=(event,), reports=())).end
+    for report in page.log.reports:
+        yield _describe_report(report, run), replace(page.end, report=report.number)
+
+
+def _describe_event(event: Event, run: int) -> m.Message | None:
+    """Return the message for an event, or None if it is of no use for a page."""
+    match event.kind:
+        case EventKind.STEP_COMPLETED | EventKind.STEP_FAILED:
+            return _describe_step(event, run)
+        case EventKind.EXECUTION_CONTINUED:
+            return m.ContinuedMessage(run=run)
+        case "EXECUTION_APPROVAL_REQUESTED":
+            asked = split_members(event.payload)
+            return m.ApprovalMessage(run=run, **{name: asked[name] for name in ("key", "show", "schema", "by")})
+        case "EXECUTION_APPROVAL_CLOSED":
+            closed, names = split_members(event.payload), ("key", "status", "decision", "decided_by")
+            return m.DecisionMessage(run=run, **{name: closed[name] for name in names})
+    is_emitted = kind_of(event.kind) is None and not event.kernel
+    return m.EmitMessage(run=run, seq=event.seq, kind=event.kind, payload=event.payload) if is_emitted else None
+
+
+def _describe_step(event: Event, run: int) -> m.StepMessage | None:
+    """Return None for the end of a wait, and for an engine's event that has another form than the SDK's."""
+    members = split_members(event.payload)
+    command = members["command"].parse()
+    if members["type"] != '"step"' or not isinstance(command, str):
+        return None
+    step = m.StepMessage(run=run, step=identify_step(run, command), name=_name_of(command), status="completed")
+    if event.kind == EventKind.STEP_COMPLETED:
+        return replace(step, result=members["result"])
+    type_name, message, _, _ = read_failure(members["failure"].parse())
+    return replace(step, status="failed", failure=encode({"type": type_name, "message": message}))
+
+
+def _describe_report(report: StepReport, run: int) -> m.ReportMessage:
+    step, name = identify_step(run, report.step), _name_of(report.step)
+    return m.ReportMessage(run=run, step=step, name=name, start=report.start, values=report.values)
+
+
+def _name_of(command: str) -> str:
+    """Return the name in the id of a command, which the SDK writes as `branch/name/index`."""
+    return found[1] if (found := _COMMAND.fullmatch(command)) else command
+
+
+def split_members(value: RawJson) -> defaultdict[str, RawJson]:
+    """Return the text of each member of a JSON object. Missing ones are null, as are all of any other value."""
+    members, end = defaultdict[str, RawJson](lambda: NULL), 0
+    while name := _NAME.match(value, end):
+        _, end = _skip_value(value, name.end())
+        members[json.loads(name[1])] = RawJson(value[name.end() : end])
+    return members

@@ -1,0 +1,97 @@
+"""The reads of the store for one stream."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from loom.client.runs import Page, Place, Runs
+from loom.client.values import Values
+from loom.errors import NotFound
+from loom.ids import ANY, ExecutionId, Namespace
+from loom.kernel import calls as c
+from loom.kernel.events import Event
+from loom.kernel.guards import of_chain
+from loom.kernel.heads import Head, Status
+from loom.kernel.pages import PAGE_BYTES
+from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.values import read_reference
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.capacity import Share
+from loom_event_store.clients.updates import messages as m
+from loom_event_store.clients.updates.pages import size_of_page, split_members, trim_page
+from loom_event_store.clients.values import KeptCoded
+
+PAGE_EVENTS = 200
+
+
+def may_have_more(page: Page) -> bool:
+    """Return whether the next page may exist already. A log doesn't say whether it has all reports."""
+    return not page.is_present or len(page.log.reports) >= PAGE_EVENTS or size_of_page(page) > PAGE_BYTES // 2
+
+
+class Reader:
+    """Reads one execution, and takes turns with the readers of other streams."""
+
+    def __init__(self, backend: Backend, namespace: Namespace, execution_id: ExecutionId) -> None:
+        self._backend = backend
+        self._turn = backend.capacity.reads
+        self._namespace = namespace
+        self._id = execution_id
+        self._runs = Runs(backend, namespace, execution_id)
+        self._last_status: Status | None = None
+
+    async def locate(self, after: Place | None, *, all_runs: bool) -> Place:
+        """Return the first place of the stream. Raises NotFound, Deleted, or Gone if `after` is in another chain."""
+        async with self._turn:
+            head = of_chain(await self._read_head(), after.chain if after else ANY)
+        return after or (Place.before_chain(head) if all_runs else Place.before(head))
+
+    async def read_page(self, place: Place) -> tuple[Page, m.StatusMessage | None]:
+        """Return the next page. If it reaches the present, also return the status, unless that can't have changed."""
+        async with self._turn:
+            page = trim_page(await self._runs.read(place, limit=PAGE_EVENTS))
+            return page, await self._read_status(page) if page.is_present and self._may_have_changed(page.log) else None
+
+    async def read_end(self, place: Place) -> Event:
+        """Return the terminal event of the run that has ended at this place."""
+        call = c.ReadEvents(
+            namespace=self._namespace, execution_id=self._id, incarnation=place.incarnation, from_seq=c.END
+        )
+        async with self._turn:
+            end = (await self._backend.ask(call)).end
+        assert end is not None
+        return end
+
+    async def resolve(self, message: m.Message, share: Share) -> m.Message:
+        """Return the message with its large value in place of the reference. `share` takes the memory for it."""
+        match message:
+            case m.StepMessage(result=RawJson() as result):
+                return replace(message, result=await self._read_value(result, share))
+            case m.EmitMessage():
+                return replace(message, payload=await self._read_value(message.payload, share))
+        return message
+
+    async def _read_value(self, stored: RawJson, share: Share) -> RawJson:
+        """Keep a reference to nothing or to bytes that aren't text, because no reader could get past an error."""
+        reference = read_reference(stored)
+        if reference is not None and reference.size <= self._backend.limits.value_bytes:
+            share.take(reference.size)
+            with suppress(NotFound, UnicodeDecodeError):
+                async with self._turn:
+                    return await Values(self._backend.ask, self._namespace, KeptCoded()).read(stored)
+        return stored
+
+    def _may_have_changed(self, log: c.Log) -> bool:
+        """Only an owner changes the status without an event. While its reports flow, a later look is enough."""
+        return bool(log.events) or log.status != self._last_status or (log.status is Status.RUNNING and not log.reports)
+
+    async def _read_status(self, page: Page) -> m.StatusMessage:
+        status = self._last_status = page.log.status
+        is_blocked = status is Status.PARKED and (await self._read_head()).display_status == "blocked"
+        meta = await self._backend.ask(c.ReadMeta(namespace=self._namespace, execution_id=self._id))
+        value = split_members(meta.meta or NULL)["status"]
+        return m.StatusMessage(run=page.place.run, status="blocked" if is_blocked else str(status), value=value)
+
+    async def _read_head(self) -> Head:
+        return await self._backend.ask(c.ReadHead(namespace=self._namespace, execution_id=self._id))

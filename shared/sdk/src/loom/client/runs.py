@@ -1,0 +1,181 @@
+"""The runs of an execution that continues as new, read in order as if they had one log."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+from loom.client.event_logs import PAGE, PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS, read_next_run
+from loom.errors import Contended, ExecutionGone, Gone, NotFound
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence
+from loom.kernel import calls as c
+from loom.kernel.digests import ended_link_id
+from loom.kernel.heads import ENDED, Head, Status
+from loom.kernel.kinds import EventKind
+from loom.stores.event_store import EventStore
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Place:
+    """The place of a reader in a chain. It has the events of this run up to `seq`, and its reports up to `report`."""
+
+    chain: Chain
+    run: int  # from 1; the head calls it `link`
+    incarnation: Incarnation
+    seq: int = 0
+    report: int = 0
+
+    @classmethod
+    def before(cls, head: Head) -> Place:
+        """Return the place before the first event of this run."""
+        return cls(chain=head.chain, run=head.link, incarnation=head.incarnation)
+
+    @classmethod
+    def before_chain(cls, head: Head) -> Place:
+        """Return the place before the first run of the chain. An ended run, named by its own id, stands alone."""
+        if head.status is Status.CONTINUED:
+            return cls.before(head)
+        return cls(chain=head.chain, run=1, incarnation=Incarnation(head.chain))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Page:
+    """A part of one run's log, which follows `place`. `is_newest`: the run still has the execution's id."""
+
+    place: Place
+    log: c.Log
+    is_newest: bool
+
+    @property
+    def is_present(self) -> bool:
+        """Whether the page reaches the last event that the execution has so far."""
+        return self.is_newest and self._is_whole
+
+    @property
+    def is_last(self) -> bool:
+        """Whether the execution has ended, and no page follows."""
+        return self.is_present and self.log.status in ENDED
+
+    @property
+    def end(self) -> Place:
+        """The place that the next page follows."""
+        for event in self.log.events if self._is_whole and not self.is_newest else ():
+            if event.kind == EventKind.EXECUTION_CONTINUED:
+                incarnation = Incarnation.parse(event.payload.parse()["next"]["incarnation"])
+                return Place(chain=self.place.chain, run=self.place.run + 1, incarnation=incarnation)
+        report = self.log.reports[-1].number if self.log.reports else self.place.report
+        return replace(self.place, seq=self._last_seq, report=report)
+
+    @property
+    def _is_whole(self) -> bool:
+        return self._last_seq >= self.log.last_seq
+
+    @property
+    def _last_seq(self) -> int:
+        return self.log.events[-1].seq if self.log.events else self.place.seq
+
+
+class Runs:
+    """Reads the runs under one id. With `skips`, a reader leaves a run as soon as a newer one exists.
+
+    Reads raise NotFound or Deleted if the id has no execution any more, and Gone if it belongs to another chain.
+    """
+
+    def __init__(
+        self, store: EventStore, namespace: Namespace, execution_id: ExecutionId, *, skips: bool = False
+    ) -> None:
+        self._store = store
+        self._namespace = namespace
+        self._id = execution_id
+        self._skips = skips
+
+    async def await_start(self) -> None:
+        """Wait until an execution has the id."""
+        call = c.ReadEvents(namespace=self._namespace, execution_id=self._id, limit=1, wait_ms=POLL_WAIT_MS)
+        while True:
+            with suppress(Contended):
+                if (await self._store.ask(call)).status is not None:
+                    return
+            await asyncio.sleep(PAUSE_CAP_S)
+
+    async def follow(self, place: Place) -> AsyncIterator[Page]:
+        """Yield each page after `place` as soon as there is one, until the execution has ended."""
+        while True:
+            try:
+                page = await self.read(place, wait_ms=POLL_WAIT_MS)
+            except Contended:
+                await asyncio.sleep(PAUSE_CAP_S)
+                continue
+            yield page
+            if page.is_last:
+                return
+            if page.end == place:
+                await asyncio.sleep(PAUSE_S)
+            place = page.end
+
+    async def read_up_to(self, head: Head) -> AsyncIterator[Page]:
+        """Yield the pages of the head's chain, from its first run to the head's last event."""
+        place = Place.before_chain(head)
+        while (place.run, place.seq) < (head.link, head.last_seq):
+            page = await self.read(place)
+            yield page
+            place = page.end
+
+    async def read(self, place: Place, *, limit: int = PAGE, wait_ms: int = 0) -> Page:
+        """Return the page after `place`. If that run was deleted, begin the next one that is kept."""
+        while True:
+            with suppress(Gone):
+                return Page(place=place, log=await self._read_log(self._id, place, limit, wait_ms), is_newest=True)
+            if not self._skips and (log := await self._read_ended_run(place, limit)):
+                return Page(place=place, log=log, is_newest=False)
+            place = await self._locate_run_after(place)
+
+    async def _read_ended_run(self, place: Place, limit: int) -> c.Log | None:
+        """Return the next events of a run that has continued, or None if it has no more or was deleted."""
+        try:
+            log = await self._read_log(ended_link_id(self._ref(place)), place, limit)
+        except (ExecutionGone, NotFound):
+            return None
+        return log if log.events else None
+
+    async def _read_log(self, execution_id: ExecutionId, place: Place, limit: int, wait_ms: int = 0) -> c.Log:
+        call = c.ReadEvents(
+            namespace=self._namespace,
+            execution_id=execution_id,
+            incarnation=place.incarnation,
+            from_seq=Sequence(place.seq + 1),
+            after_report=place.report,
+            limit=limit,
+            wait_ms=wait_ms,
+        )
+        log = await self._store.ask(call)
+        if log.status is None:
+            raise NotFound(f"no execution has the id {execution_id} any more", execution_id=execution_id)
+        return log
+
+    async def _locate_run_after(self, place: Place) -> Place:
+        """Search for the next run. Only the log of a run names the next one, and it may have been deleted."""
+        found = await read_next_run(self._store, self._ref(place), place.chain)
+        if not self._skips:
+            async for head in self._list_ended_runs():
+                if head.chain == place.chain and place.run < head.link < found.link:
+                    found = head
+        return Place.before(found)
+
+    async def _list_ended_runs(self) -> AsyncIterator[Head]:
+        """Yield the ended runs whose ids begin with this one. Some may belong to children or to earlier chains."""
+        call = c.ListExecutions(
+            namespace=self._namespace, statuses=(Status.CONTINUED,), id_prefix=f"{self._id}~", limit=PAGE
+        )
+        while True:
+            page = await self._store.ask(call)
+            for head in page.items:
+                yield head
+            if page.cursor is None:
+                return
+            call = replace(call, cursor=page.cursor)
+
+    def _ref(self, place: Place) -> ExecutionRef:
+        return ExecutionRef(namespace=self._namespace, execution_id=self._id, incarnation=place.incarnation)
