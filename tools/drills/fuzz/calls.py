@@ -16,6 +16,7 @@ from loom.retention import paths as r
 from loom.retention.policies import OwnPolicy
 from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule, TimerKey
 from loom.wire.paths import BY_CALL, Path
+from loom_conformance.expiring import read_logs, select_completed
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
 from loom_conformance.waits import message
 
@@ -189,6 +190,38 @@ async def _delete(harness: Harness) -> c.Delete:
 async def _mark_archived(harness: Harness) -> c.MarkArchived:
     execution = await harness.start_ended()
     return c.MarkArchived(**execution.seen, seq=(await execution.head()).last_seq)
+
+
+@makes(c.ListEndedWorkflows)
+async def _list_ended_workflows(harness: Harness) -> c.ListEndedWorkflows:
+    return c.ListEndedWorkflows(namespace=(await harness.start_ended()).ref.namespace)
+
+
+@makes(c.ListEnded)
+async def _list_ended(harness: Harness) -> c.ListEnded:
+    await harness.start_ended()
+    return c.ListEnded(**select_completed(harness), limit=1)
+
+
+@makes(c.CountEnded)
+async def _count_ended(harness: Harness) -> c.CountEnded:
+    return c.CountEnded(**select_completed(harness))
+
+
+@makes(c.DeleteEnded)
+async def _delete_ended(harness: Harness) -> c.DeleteEnded:
+    logs = await read_logs(await harness.start_ended())
+    return c.DeleteEnded(namespace=harness.namespace, items=logs, reason="the default rule")
+
+
+@makes(c.Postpone)
+async def _postpone(harness: Harness) -> c.Postpone:
+    return c.Postpone(namespace=harness.namespace, items=await read_logs(await harness.start_ended()))
+
+
+@makes(c.Purge)
+async def _purge(harness: Harness) -> c.Purge:
+    return c.Purge()
 
 
 @makes(c.SetPin)

@@ -274,6 +274,30 @@ def delete(scenario: Scenario) -> Iterator[Any]:
         yield c.Delete(**driver.seen)
 
 
+def _list_sets(scenario: Scenario) -> Iterator[tuple[c.SeenLog, ...]]:
+    """Yield each execution as a set of its own, and all together."""
+    heads = [driver.head for driver in _everybody(scenario)]
+    logs = tuple(c.SeenLog(execution_id=h.execution_id, incarnation=h.incarnation, last_seq=h.last_seq) for h in heads)
+    yield from ((log,) for log in logs)
+    if len(logs) > 1:
+        yield logs
+
+
+@_offer
+def delete_ended(scenario: Scenario) -> Iterator[Any]:
+    return (c.DeleteEnded(namespace=scenario.namespace, items=logs, reason="a rule") for logs in _list_sets(scenario))
+
+
+@_offer
+def postpone(scenario: Scenario) -> Iterator[Any]:
+    return (c.Postpone(namespace=scenario.namespace, items=logs) for logs in _list_sets(scenario))
+
+
+@_offer
+def purge(scenario: Scenario) -> Iterator[Any]:
+    yield c.Purge()
+
+
 @_offer
 def set_pin(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
@@ -410,3 +434,6 @@ _offer_read_of_store("list_needs")
 _offer_read_of_store("list_queues")
 _offer_read_of_store("read_leader_lease", name=Scenario)
 _offer_read_of_store("read_store")
+_offer_read_of_store("list_ended_workflows", namespace=Scenario)
+for _name in ("list_ended", "count_ended"):
+    _offer_read_of_store(_name, namespace=Scenario, workflow="w", status=Status.COMPLETED, ended_before=2**60)

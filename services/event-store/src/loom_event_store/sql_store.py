@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import asyncio
 from abc import abstractmethod
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any, TypeVar
 
 from loom.errors import Busy, Contended, LoomError, ResumeContended
 from loom.kernel import calls as c
-from loom.kernel.change import Change, Refusal, RemoveRows
+from loom.kernel.change import Change, Refusal, RemoveRows, Write, WriteTombstones
 from loom.kernel.decisions.sweeping import Looked, Unmet
 from loom.kernel.heads import RefusalRow
 from loom.kernel.limits import Limits
@@ -79,7 +79,7 @@ class SqlEventStore:
             wait_s = 0 if decision.answer.items or call.wait_ms else RECORD_WAIT_S  # work must not wait for this
             await self._run_beside(self._record_polls(call), wait_s=wait_s)
         if decision.writes:
-            self._refusals.forget(write.head for write in decision.writes if isinstance(write, RemoveRows))
+            self._refusals.forget(_list_deleted(decision.writes))
         if isinstance(decision.answer, LoomError):
             raise decision.answer
         answer: A = decision.answer
@@ -115,6 +115,14 @@ class SqlEventStore:
         task.add_done_callback(self._records.discard)
         if wait_s:
             await asyncio.wait([task], timeout=wait_s)
+
+
+def _list_deleted(writes: tuple[Write, ...]) -> Iterator[int]:
+    for write in writes:
+        if isinstance(write, RemoveRows):
+            yield write.head
+        elif isinstance(write, WriteTombstones):
+            yield from (head.row_id for head in write.heads)
 
 
 def translate_busy(call: c.Call[Any], error: Busy) -> Busy | ResumeContended:

@@ -9,10 +9,12 @@ from typing import Any, TypeVar
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.parks import Edge, children_of
+from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom_event_store import rows
@@ -66,6 +68,33 @@ class SqlView:
 
     def namespaces(self) -> tuple[Namespace, ...]:
         return self._all("namespaces", lambda row: Namespace(row["name"]))
+
+    # Ended executions.
+
+    def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]:
+        wanted = {"namespace": call.namespace, "after": call.after or "", "limit": call.limit}
+        oldest: dict[str, dict[str, Instant]] = {}
+        for name, ending, at in self._all("ended_workflows", lambda row: (row[0], row[1], row[2]), **wanted):
+            if at is not None:
+                oldest.setdefault(name, {})[ending] = at
+        return tuple(c.EndedWorkflow(workflow=name, oldest_at=times) for name, times in oldest.items())
+
+    def ended(self, call: c.ListEnded) -> tuple[Head, ...]:
+        due_at = GREATEST if call.postponed else self.now()
+        return self._all("ended", rows.head_from, **rows.plain_row(call), due_at=due_at)
+
+    def count_ended(self, call: c.CountEnded, limit: int) -> c.EndedCount:
+        (found,) = self._all("count_ended", _count_from, **rows.plain_row(call), limit=limit)
+        return found
+
+    def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
+        return {
+            h.row_id: Ties(self.edges_of_child(h.ref), self.edges_of_parent(h.ref), self.pins(h.row_id)) for h in heads
+        }
+
+    def has_more(self, tombstones: ForgetTombstones, values: ForgetValues) -> bool:
+        times = {"deleted_before": tombstones.before, "unused_before": values.before}
+        return bool(self._number("has_more_to_purge", **times, tombstones=tombstones.limit, values=values.limit))
 
     # Executions that need attention.
 
@@ -252,6 +281,10 @@ class SqlView:
 
 def _instant_from(row: Row) -> Instant:
     return Instant(row["created_at"])
+
+
+def _count_from(row: Row) -> c.EndedCount:
+    return c.EndedCount(count=row["count"], postponed_since=row["postponed_since"])
 
 
 def _number_from(row: Row) -> int:

@@ -23,6 +23,7 @@ from loom.kernel.change import (
     Write,
     WriteEdge,
     WriteHead,
+    WriteTombstones,
 )
 from loom.kernel.decide import decide
 from loom.kernel.digests import child_id
@@ -106,8 +107,10 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), store=True)
         case c.AcquireLeadership() | c.ResignLeadership():
             return Locks(frozenset(), leader_lease=call.name)
-        case c.PutValue():
+        case c.PutValue() | c.Purge():
             return Locks(frozenset())
+        case c.DeleteEnded() | c.Postpone():
+            return Locks(frozenset((call.namespace, item.execution_id) for item in call.items))
         case c.AppendBatch():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items), call=call)
         case c.RenewBatch():
@@ -258,5 +261,7 @@ def _edges_written(writes: Iterable[Write], view: View) -> frozenset[EdgeKey]:
                 made.add(parent.incarnation)
             case RemoveRows(parent=parent):
                 edges.extend(view.edges_of_parent(parent))
+            case WriteTombstones():
+                edges.extend(write.edges)
     before = (edge for edge in edges if edge.parent.incarnation not in made)
     return frozenset((int(edge.parent.incarnation), edge.child_key) for edge in before)

@@ -54,6 +54,8 @@ CREATE TABLE event_store.heads (
     delay_ms            bigint,
     rules               integer,
     subject             text,
+    postponed_until     bigint,
+    deletion            text,
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)
@@ -95,6 +97,10 @@ CREATE INDEX heads_without_message ON event_store.heads (status_at, head)
     WHERE status = 'parked' AND waits @? '$[*].message';
 -- heartbeat: tombstones that are old enough to be deleted
 CREATE INDEX heads_deleted ON event_store.heads (status_at) WHERE status = 'deleted';
+-- list_ended: the executions that have expired, without tombstones
+CREATE INDEX heads_expiring ON event_store.heads (
+    namespace, workflow, status, ended_at, head, coalesce(postponed_until, 0)
+) WHERE status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL;
 -- retention: executions by the time they ended
 CREATE INDEX heads_ended ON event_store.heads (namespace, ended_at, head) WHERE ended_at IS NOT NULL;
 

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
+from loom.kernel.heads import Head, Pin
 from loom.kernel.pages import PAGE_BYTES
 from loom.kernel.parks import Edge
+from loom.kernel.pins import Ties
 from loom.kernel.records import Meta
 from loom.kernel.view import PendingItems
 from loom_event_store import rows
@@ -86,6 +88,18 @@ class PostgresView(SqlView):
     def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]:
         found = self._all("heads_of", rows.head_from, incarnations=tuple(map(int, incarnations)))
         return {head.incarnation: head for head in found}
+
+    def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
+        wanted = {head.row_id: head.incarnation for head in heads}
+        pins: dict[int, list[Pin]] = defaultdict(list)
+        for row_id, pin in self._all("pins_of", lambda row: (row["head"], rows.pin_from(row)), heads=tuple(wanted)):
+            pins[row_id].append(pin)
+        above: dict[Incarnation, list[Edge]] = defaultdict(list)
+        below: dict[Incarnation, list[Edge]] = defaultdict(list)
+        for edge in self._all("edges_around", rows.edge_from, heads=tuple(wanted), incarnations=tuple(wanted.values())):
+            above[edge.child.incarnation].append(edge)
+            below[edge.parent.incarnation].append(edge)
+        return {row: Ties(tuple(above[each]), tuple(below[each]), tuple(pins[row])) for row, each in wanted.items()}
 
     def pending_items(self, heads: Iterable[Head]) -> dict[int, PendingItems]:
         return dict(self._all("unheard", unheard_from, heads=tuple(head.row_id for head in heads)))

@@ -54,8 +54,8 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("remove_reports", {"head": head, "step": step})
         case k.UseValues():
             return _row("use_values", rows.plain_row(write))
-        case k.ForgetValues(before=before):
-            return _row("forget_values", {"before": before})
+        case k.ForgetValues():
+            return _row("forget_values", rows.plain_row(write))
         case k.WriteHint():
             return _row("hint", rows.hint_row(write))
         case k.WriteGrant(head=head, grant=grant):
@@ -64,16 +64,18 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("pin", {"head": head, **rows.plain_row(pin)})
         case k.RemovePinRow(head=head, owner=owner):
             return _row("remove_pin", {"head": head, "owner": owner})
-        case k.RemoveRows(head=head, parent=parent):
-            return _row("remove_rows", {"head": head, "parent_incarnation": parent.incarnation})
+        case k.RemoveRows(head=head):
+            return _row("remove_rows", {"head": head})
+        case k.WriteTombstones(heads=heads):
+            return _row("tombstones", {"heads": [head.row_id for head in heads], "deletion": heads[0].deletion})
         case k.WriteLeaderLease(leader_lease=leader_lease):
             return _row("leader_lease", rows.plain_row(leader_lease))
         case k.WriteNode(node=node):
             return _row("node", rows.plain_row(node))
         case k.ForgetNodes(since=since):
             return _row("forget_nodes", {"since": since})
-        case k.ForgetTombstones(before=before):
-            return _row("forget_tombstones", {"before": before})
+        case k.ForgetTombstones():
+            return _row("forget_tombstones", rows.plain_row(write))
         case k.WriteFeatures(features=features):
             return _row("features", {"features": features})
         case _:

@@ -54,8 +54,8 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             for digest in digests:
                 statements.run("use_value", head=head, namespace=namespace, digest=digest)
                 statements.run("mark_value_used", namespace=namespace, digest=digest)
-        case k.ForgetValues(before=before):
-            statements.run("forget_values", before=before)
+        case k.ForgetValues():
+            statements.run("forget_values", **rows.plain_row(write))
         case k.WriteHint():
             statements.run("write_hint", **rows.hint_row(write))
         case k.WriteGrant(head=head, grant=grant):
@@ -67,14 +67,17 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             statements.run("remove_pin", head=head, owner=owner)
         case k.RemoveRows():
             _remove_rows(statements, write)
+        case k.WriteTombstones(heads=heads):
+            for head in heads:
+                apply(statements, (k.WriteHead(head), k.RemoveRows(head.row_id, head.ref, head.status_at)))
         case k.WriteLeaderLease(leader_lease=leader_lease):
             statements.run("write_leader_lease", **rows.plain_row(leader_lease))
         case k.WriteNode(node=node):
             statements.run("write_node", **{**rows.plain_row(node), "features": json.dumps(node.features)})
         case k.ForgetNodes(since=since):
             statements.run("forget_nodes", since=since)
-        case k.ForgetTombstones(before=before):
-            statements.run("forget_tombstones", before=before)
+        case k.ForgetTombstones():
+            statements.run("forget_tombstones", **rows.plain_row(write))
         case k.WriteFeatures(features=features):
             statements.run("write_features", features=json.dumps(features))
         case _:

@@ -132,9 +132,10 @@ class UseValues:
 
 @dataclass(frozen=True, slots=True)
 class ForgetValues:
-    """Delete some of the values that no execution has used since `before`."""
+    """Delete up to `limit` values that no execution has used since `before`."""
 
     before: Instant
+    limit: int = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -202,6 +203,17 @@ class RemoveRows:
 
 
 @dataclass(frozen=True, slots=True)
+class WriteTombstones:
+    """Write these tombstones, and remove their rows as RemoveRows does. `edges`: those to their children.
+
+    All have the same `status_at` and `deletion`.
+    """
+
+    heads: tuple[Head, ...]
+    edges: tuple[Edge, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class WriteLeaderLease:
     leader_lease: LeaderLease
 
@@ -222,9 +234,10 @@ class ForgetNodes:
 
 @dataclass(frozen=True, slots=True)
 class ForgetTombstones:
-    """Delete some of the tombstones of executions that were deleted before `before`."""
+    """Delete up to `limit` tombstones of executions that were deleted before `before`."""
 
     before: Instant
+    limit: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -252,6 +265,7 @@ JsonWrite = (
     | WritePin
     | RemovePinRow
     | RemoveRows
+    | WriteTombstones
     | WriteLeaderLease
     | WriteNode
     | ForgetNodes

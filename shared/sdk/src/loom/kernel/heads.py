@@ -51,6 +51,8 @@ class Head:
 
     `display_status` is the `status` for people. It is `runnable` if the execution waits for a worker, and `blocked` if
     it waits for an operator. `subject`: whose data the execution holds.
+
+    `deletion`: what deleted the execution, such as a rule of retention or a request.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -98,11 +100,13 @@ class Head:
     replay: int = 1  # the number that a worker must know to claim this log (`loom.kernel.features`)
     rules: int | None = None  # < replay; the rules that the log began with, if `replay` was raised since
     subject: str | None = None
+    deletion: str | None = None
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease
     delay_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last `not_before`
     grant_hash: str | None = field(default=None, metadata={"hidden": True})  # of the owner's grant secret
+    postponed_until: Instant | None = field(default=None, metadata={"hidden": True})  # sweeps skip it until then
     parent_head: int | None = field(default=None, metadata={"hidden": True})  # the parent's `row_id`
 
     @property

@@ -6,7 +6,7 @@ from loom.ids import lenient_dataclass
 
 YEAR_MS = 365 * 24 * 3600 * 1000
 FILLING_PERCENTS = (50, 80)  # workers and `loom why` warn when a log has reached these shares of its limit
-TOGETHER_MAX = 1_000  # executions in one call about a worker's leases
+TOGETHER_MAX = 1_000  # executions in one call about several, such as a worker's leases
 
 
 @lenient_dataclass

@@ -3,10 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 
 from loom.ids import Instant
 from loom.kernel.heads import LIVE, Head, Pin
 from loom.kernel.parks import Edge
+
+AUDIT_OWNER = "loom-audit"
+"""The owner of the pin that an open finding sets."""
+
+
+@dataclass(frozen=True, slots=True)
+class Ties:
+    """The rows that may pin an execution: the edges to its parents and to its children, and its pins."""
+
+    as_child: tuple[Edge, ...] = ()
+    as_parent: tuple[Edge, ...] = ()
+    pins: tuple[Pin, ...] = ()
 
 
 def is_pinning(edge: Edge, parent: Head | None) -> bool:
@@ -33,6 +46,11 @@ def why_pinned(
         if not edge.ended and edge.on_parent_close != "abandon":
             return f"its child {edge.child.execution_id} has not ended yet (on_parent_close: {edge.on_parent_close})"
     for pin in pins:
-        if pin.expiry is None or pin.expiry > now:
+        if is_in_force(pin, now):
             return f"{pin.owner}: {pin.reason}"
     return None
+
+
+def is_in_force(pin: Pin, now: Instant) -> bool:
+    """Return whether the pin has not expired."""
+    return pin.expiry is None or pin.expiry > now

@@ -8,9 +8,11 @@ from typing import Protocol
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
+from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow
 from loom.kernel.parks import Edge
+from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 
 
@@ -104,6 +106,12 @@ class View(Protocol):
 
     def pins(self, head: int) -> tuple[Pin, ...]: ...
 
+    def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
+        """Return the rows that may pin each head, by `row_id`, in a few reads. Edges may lack their outcomes."""
+
+    def has_more(self, tombstones: ForgetTombstones, values: ForgetValues) -> bool:
+        """Return whether these writes would leave something behind because of their limits."""
+
     def leader_lease(self, name: str) -> LeaderLease | None: ...
 
     def fleet(self) -> tuple[Node, ...]:
@@ -178,6 +186,13 @@ class View(Protocol):
 
     def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
         """Return the heads that the call asks for, newest first, with a `row_id` below `before`."""
+
+    def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]: ...
+
+    def ended(self, call: c.ListEnded) -> tuple[Head, ...]:
+        """Return the heads that the call asks for, ordered by `ended_at` and `row_id`."""
+
+    def count_ended(self, call: c.CountEnded, limit: int) -> c.EndedCount: ...
 
     def counts(self, namespace: Namespace, limit: int) -> dict[str, int]:
         """Count up to `limit` executions in each status, including tombstones."""

@@ -42,6 +42,7 @@ from loom.kernel.change import (
     WriteNode,
     WritePin,
     WriteReport,
+    WriteTombstones,
     WriteTranscript,
     WriteValue,
 )
@@ -57,6 +58,7 @@ from loom.kernel.kinds import TERMINAL_KINDS, kind_of
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.parks import ChildWait, Edge, GroupWait, MessageWait, OperatorWait, Wait, children_of
+from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
@@ -207,6 +209,14 @@ class Rows:
     def pins(self, head: int) -> tuple[Pin, ...]:
         return tuple(sorted(self.pin_rows[head].values(), key=lambda pin: pin.owner))
 
+    def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
+        return {
+            h.row_id: Ties(self.edges_of_child(h.ref), self.edges_of_parent(h.ref), self.pins(h.row_id)) for h in heads
+        }
+
+    def has_more(self, tombstones: ForgetTombstones, values: ForgetValues) -> bool:
+        return False  # `apply` ignores the limits
+
     def leader_lease(self, name: str) -> LeaderLease | None:
         return self.leader_leases.get(name)
 
@@ -296,6 +306,37 @@ class Rows:
         return tuple(
             head for head in newest_first if _matches(head, call) and matches_meta(self.meta(head.row_id), call)
         )[:limit]
+
+    def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]:
+        oldest: dict[str, dict[str, Instant]] = defaultdict(dict)
+        for ended_at, head in self._list_by_end(call.namespace):
+            oldest[head.workflow].setdefault(head.status.value, ended_at)
+        names = sorted(name for name in oldest if name > (call.after or ""))[: call.limit]
+        return tuple(c.EndedWorkflow(workflow=name, oldest_at=oldest[name]) for name in names)
+
+    def ended(self, call: c.ListEnded) -> tuple[Head, ...]:
+        later = (
+            head
+            for head in self._list_ended(call)
+            if (head.ended_at or 0, head.row_id) > (call.ended_since, call.after)
+        )
+        return tuple(head for head in later if call.postponed or (head.postponed_until or 0) <= self.now())[
+            : call.limit
+        ]
+
+    def count_ended(self, call: c.CountEnded, limit: int) -> c.EndedCount:
+        found = self._list_ended(call)[:limit]
+        since = next((head.ended_at for head in found if head.postponed_until is not None), None)
+        return c.EndedCount(count=len(found), postponed_since=since)
+
+    def _list_ended(self, call: c.ListEnded | c.CountEnded) -> list[Head]:
+        early = (head for ended_at, head in self._list_by_end(call.namespace) if ended_at < call.ended_before)
+        return [head for head in early if (head.workflow, head.status) == (call.workflow, call.status)]
+
+    def _list_by_end(self, namespace: Namespace) -> list[tuple[Instant, Head]]:
+        ended = (head for head in self.heads.values() if head.namespace == namespace and head.ended)
+        found = [(head.ended_at, head) for head in ended if head.ended_at is not None]
+        return sorted(found, key=lambda each: (each[0], each[1].row_id))
 
     def counts(self, namespace: Namespace, limit: int) -> dict[str, int]:
         found = Counter(head.status.value for head in self.heads.values() if head.namespace == namespace)
@@ -400,6 +441,10 @@ class Rows:
                 self.large_values = dict(kept)
             case RemoveRows(head, parent, at):
                 self._remove(head, parent, at)
+            case WriteTombstones(heads):
+                for head in heads:
+                    self._write_head(head)
+                    self._remove(head.row_id, head.ref, head.status_at)
             case WriteLeaderLease(leader_lease):
                 self.leader_leases[leader_lease.name] = leader_lease
             case WriteNode(node):

@@ -51,6 +51,8 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.AppendBatch, "items"): limits.append_events,
         (c.StartChildren, "children"): limits.append_events,
         (c.RenewBatch, "credentials"): TOGETHER_MAX,
+        (c.DeleteEnded, "items"): TOGETHER_MAX,
+        (c.Postpone, "items"): TOGETHER_MAX,
         (c.ReadNews, "items"): TOGETHER_MAX,
         (c.SetMeta, "tags"): limits.meta_tags,
         (NewMeta, "tags"): limits.meta_tags,

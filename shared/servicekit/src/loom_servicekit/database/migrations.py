@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass
@@ -24,6 +25,8 @@ POLL_S = 0.1
 LOCK_TIMEOUT = "5s"
 APPLICATION = "loom_app"
 SQL = read_statements(__package__, "loom")
+
+_PREBUILT = re.compile(r"^CREATE INDEX IF NOT EXISTS (\w+) ON ([^;]+);", re.MULTILINE)
 
 
 class MigrationFault(Exception):
@@ -232,14 +235,27 @@ async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new:
         for schema in schemas
     }
     for schema, migrations in missing.items():
-        for migration in migrations[:-1]:
-            await _apply(connection, schema, migration, migration.text)
+        for migration in migrations:
+            await _build_indexes(connection, schema, migration)
+            if migration is not migrations[-1]:
+                await _apply(connection, schema, migration, migration.text)
     async with connection.transaction():
         for schema, migrations in missing.items():
             for migration in migrations[-1:]:
                 await _apply(connection, schema, migration, migration.text)
         await _finish(connection, schemas, new)
     return tuple(f"{schema.name}/{each.name}" for schema, migrations in missing.items() for each in migrations)
+
+
+async def _build_indexes(connection: Connection, schema: Schema, migration: Migration) -> None:
+    """Build the indexes that the migration creates `IF NOT EXISTS` concurrently, so that calls go on meanwhile.
+
+    An interrupted build leaves an invalid index, so each is dropped first. In a transaction, the migration builds them.
+    """
+    if not connection.is_in_transaction():
+        for name, definition in _PREBUILT.findall(migration.text):
+            await connection.execute(f"DROP INDEX CONCURRENTLY IF EXISTS {schema.name}.{name}")
+            await connection.execute(f"CREATE INDEX CONCURRENTLY {name} ON {schema.name}.{definition}")
 
 
 def _check(schema: Schema, record: Record) -> None:

@@ -14,6 +14,7 @@ BEGIN
         WHEN 'head' THEN -- older versions don't send these columns: keep their values, except in a tombstone
             new_row := coalesce(
                 (SELECT jsonb_build_object(
+                            'postponed_until', postponed_until,
                             'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
                             'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
                             'rules', rules, 'subject', subject
@@ -27,7 +28,8 @@ BEGIN
                 status, last_seq, last_position, park_seq, waits, wake_at, unknown_tail, workflow, code_version, queue,
                 not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at,
                 cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
-                final_status, result_digest, traceparent, replay, note, failures, failure, quarantined_at,
+                final_status, result_digest, postponed_until, deletion,
+                traceparent, replay, note, failures, failure, quarantined_at,
                 lease_ms, delay_ms, rules, subject
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
@@ -38,6 +40,7 @@ BEGIN
                 excluded.parent_key, excluded.root, excluded.cancel_requested_at, excluded.cancel_seq,
                 excluded.cancel_deadline, excluded.claims_without_progress, excluded.archived_seq, excluded.log_bytes,
                 excluded.created_at, excluded.status_at, excluded.ended_at, excluded.final_status, excluded.result_digest,
+                excluded.postponed_until, excluded.deletion,
                 excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
                 excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject
             );
@@ -120,7 +123,7 @@ BEGIN
         WHEN 'forget_values' THEN -- a limited number at a time
             DELETE FROM large_values WHERE (namespace, digest) IN (
                 SELECT namespace, digest FROM large_values WHERE unused_since < (new_row->>'before')::bigint
-                 ORDER BY unused_since LIMIT 100 FOR UPDATE SKIP LOCKED
+                 ORDER BY unused_since LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
             );
         WHEN 'hint' THEN
             INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
@@ -138,17 +141,11 @@ BEGIN
         WHEN 'remove_pin' THEN
             DELETE FROM pins WHERE head = (new_row->>'head')::bigint AND owner = new_row->>'owner';
         WHEN 'remove_rows' THEN
-            DELETE FROM events WHERE head = (new_row->>'head')::bigint;
-            DELETE FROM metas WHERE head = (new_row->>'head')::bigint;
-            DELETE FROM blobs WHERE head = (new_row->>'head')::bigint;
-            DELETE FROM reports WHERE head = (new_row->>'head')::bigint;
-            PERFORM remove_value_uses((new_row->>'head')::bigint, at);
-            DELETE FROM inbox WHERE head = (new_row->>'head')::bigint;
-            DELETE FROM grants WHERE head = (new_row->>'head')::bigint;
-            DELETE FROM refusals WHERE head = (new_row->>'head')::bigint;
-            DELETE FROM pins WHERE head = (new_row->>'head')::bigint;
-            DELETE FROM edges WHERE parent_head = (new_row->>'head')::bigint
-               AND parent_incarnation = (new_row->>'parent_incarnation')::bigint;
+            PERFORM remove_rows_v1(ARRAY[(new_row->>'head')::bigint], at);
+        WHEN 'tombstones' THEN
+            PERFORM write_tombstones_v1(
+                ARRAY(SELECT jsonb_array_elements_text(new_row->'heads')::bigint), new_row->>'deletion', at
+            );
         WHEN 'leader_lease' THEN
             INSERT INTO leader_leases SELECT * FROM jsonb_populate_record(NULL::leader_leases, new_row)
             ON CONFLICT (name) DO UPDATE SET (owner, term, until, last_run, ttl_ms)
@@ -165,7 +162,7 @@ BEGIN
             WITH forgotten AS (
                 DELETE FROM heads WHERE head IN (
                     SELECT head FROM heads WHERE status = 'deleted' AND status_at < (new_row->>'before')::bigint
-                     ORDER BY status_at LIMIT 100 FOR UPDATE SKIP LOCKED
+                     ORDER BY status_at LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
                 ) RETURNING head
             )
             DELETE FROM refusals WHERE head IN (SELECT head FROM forgotten);
@@ -173,25 +170,5 @@ BEGIN
             UPDATE store SET features = ARRAY(SELECT jsonb_array_elements_text(new_row->'features'));
         END CASE;
     END LOOP;
-END
-$$;
-
--- Forget which large values an execution uses, and since when nobody uses them. Locks the values before it looks for
--- other executions that use them, because these may be committed at the same time.
-CREATE OR REPLACE FUNCTION event_store.remove_value_uses(p_head bigint, at bigint) RETURNS void
-LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
-BEGIN
-    PERFORM digest FROM large_values
-     WHERE (namespace, digest) IN (SELECT namespace, digest FROM value_uses WHERE head = p_head)
-     ORDER BY digest FOR UPDATE;
-    IF NOT FOUND THEN
-        RETURN;
-    END IF;
-    WITH removed AS (DELETE FROM value_uses WHERE head = p_head RETURNING namespace, digest)
-    UPDATE large_values SET unused_since = at FROM removed
-     WHERE large_values.namespace = removed.namespace AND large_values.digest = removed.digest AND NOT EXISTS (
-        SELECT 1 FROM value_uses AS others
-         WHERE others.namespace = removed.namespace AND others.digest = removed.digest AND others.head <> p_head
-     );
 END
 $$;

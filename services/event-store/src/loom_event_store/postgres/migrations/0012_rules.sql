@@ -4,3 +4,5 @@ LOCK TABLE heads IN SHARE UPDATE EXCLUSIVE MODE; -- interrupts an autovacuum, an
 
 ALTER TABLE heads ADD COLUMN rules integer;
 ALTER TABLE heads ADD COLUMN subject text; -- whose data the execution holds
+ALTER TABLE heads ADD COLUMN postponed_until bigint; -- sweeps skip a pinned execution until then
+ALTER TABLE heads ADD COLUMN deletion text; -- what deleted the execution

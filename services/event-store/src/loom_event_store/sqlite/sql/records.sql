@@ -54,7 +54,7 @@ DELETE FROM value_uses WHERE head = :head;
 -- name: forget_values
 -- a limited number at a time
 DELETE FROM large_values WHERE (namespace, digest) IN (
-    SELECT namespace, digest FROM large_values WHERE unused_since < :before ORDER BY unused_since LIMIT 100
+    SELECT namespace, digest FROM large_values WHERE unused_since < :before ORDER BY unused_since LIMIT :limit
 );
 
 -- name: write_transcript

@@ -28,5 +28,5 @@ DELETE FROM edges WHERE parent_head = :head AND parent_incarnation = :parent_inc
 -- name: forget_tombstones
 -- a limited number at a time
 DELETE FROM heads WHERE head IN (
-    SELECT head FROM heads WHERE status = 'deleted' AND status_at < :before ORDER BY status_at LIMIT 100
+    SELECT head FROM heads WHERE status = 'deleted' AND status_at < :before ORDER BY status_at LIMIT :limit
 );

@@ -9,6 +9,7 @@ execution sends its `credential`. Other callers send the `incarnation` that they
 # ruff: noqa: F403 - a new call needs no line here
 from loom.kernel.calls.call import *
 from loom.kernel.calls.ending import *
+from loom.kernel.calls.expiring import *
 from loom.kernel.calls.explaining import *
 from loom.kernel.calls.fleet import *
 from loom.kernel.calls.keeping import *

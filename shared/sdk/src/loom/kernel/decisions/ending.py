@@ -31,6 +31,7 @@ from loom.kernel.legality import Writer
 from loom.kernel.pins import why_pinned
 from loom.kernel.raw_json import NULL, RawJson, encode
 from loom.kernel.requests import request_in
+from loom.kernel.tombstones import empty_edges, make_tombstone
 from loom.kernel.view import View
 
 STATUS_OF: dict[EventKind, Status] = {
@@ -288,11 +289,8 @@ def _check_deletable(view: View, head: Head, call: c.Delete, tx: TxContext) -> N
 
 def _leave_tombstone(changes: ChangeBuilder) -> Change:
     head = changes.head
-    changes.update_head(
-        status=Status.DELETED, last_position=None, log_bytes=0, archived_seq=None, note=None, subject=None
-    )
-    for edge in changes.edges_of_child():
-        if edge.consumed_at_seq is None:
-            changes.write_edge(replace(edge, status="removed", outcome=None, types=None))
+    changes.head = make_tombstone(head, changes.tx.now, f"a request of {changes.tx.actor or 'a client'}")
+    for edge in empty_edges(changes.edges_of_child()):
+        changes.write_edge(edge)
     changes.write(RemoveRows(head.row_id, head.ref, changes.tx.now))
     return changes.change(c.Tombstone(token=head.token, final_status=head.status))

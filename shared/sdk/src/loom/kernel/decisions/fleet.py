@@ -14,12 +14,19 @@ DAY_MS = 24 * 3600 * 1000
 
 
 def heartbeat(view: View, call: c.Heartbeat, tx: TxContext) -> Change:
-    """Register a process and return the feature gates. Also delete old nodes, old tombstones and unused values."""
+    """Register a process and return the feature gates.
+
+    Also delete old nodes. Purge a little, too, for installations that run without retention.
+    """
     node = Node(instance=call.instance, role=call.role, version=call.version, features=call.features, seen_at=tx.now)
     forgotten = ForgetNodes(Instant(tx.now - NODE_KEPT_MS))
-    tombstones = ForgetTombstones(Instant(tx.now - tx.limits.tombstone_days * DAY_MS))
-    values = ForgetValues(Instant(tx.now - DAY_MS))
-    return Change((forgotten, tombstones, values, WriteNode(node)), c.Features(features=tx.features))
+    return Change((forgotten, *list_purges(tx, 100), WriteNode(node)), c.Features(features=tx.features))
+
+
+def list_purges(tx: TxContext, tombstones: int) -> tuple[ForgetTombstones, ForgetValues]:
+    """Return the writes that delete up to this many old tombstones, and some unused values."""
+    before = Instant(tx.now - tx.limits.tombstone_days * DAY_MS)
+    return ForgetTombstones(before, tombstones), ForgetValues(Instant(tx.now - DAY_MS))
 
 
 def switch_feature(view: View, call: c.SwitchFeature, tx: TxContext) -> Change:

@@ -9,7 +9,7 @@ from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.change import Change, RemovePinRow, TxContext, WriteHead, WriteLeaderLease, WritePin
 from loom.kernel.guards import require_live
-from loom.kernel.heads import LeaderLease, Pin
+from loom.kernel.heads import Head, LeaderLease, Pin
 from loom.kernel.terms import limit_to_length
 from loom.kernel.view import View
 
@@ -20,14 +20,19 @@ def set_pin(view: View, call: c.SetPin, tx: TxContext) -> Change:
     expiry = None if call.ttl_ms is None else Instant(tx.now + call.ttl_ms)
     pin = Pin(owner=call.owner, reason=call.reason, expiry=expiry)
     others = tuple(other for other in view.pins(head.row_id) if other.owner != call.owner)
-    return Change((WritePin(head.row_id, pin),), c.Pins(items=_sort_pins((*others, pin))))
+    return Change((WritePin(head.row_id, pin), *end_postponement(head)), c.Pins(items=_sort_pins((*others, pin))))
 
 
 def remove_pin(view: View, call: c.RemovePin, tx: TxContext) -> Change:
     """Remove the pin of `owner`. Do nothing if there is none."""
     head = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
     left = tuple(pin for pin in view.pins(head.row_id) if pin.owner != call.owner)
-    return Change((RemovePinRow(head.row_id, call.owner),), c.Pins(items=_sort_pins(left)))
+    return Change((RemovePinRow(head.row_id, call.owner), *end_postponement(head)), c.Pins(items=_sort_pins(left)))
+
+
+def end_postponement(head: Head) -> tuple[WriteHead, ...]:
+    """Return the write that lets the next sweep look at the execution again, if it is postponed."""
+    return () if head.postponed_until is None else (WriteHead(replace(head, postponed_until=None)),)
 
 
 def _sort_pins(pins: tuple[Pin, ...]) -> tuple[Pin, ...]:

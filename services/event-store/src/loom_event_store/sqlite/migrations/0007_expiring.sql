@@ -1,0 +1,4 @@
+-- Retention reads only the executions that have expired, whatever time their workflow is kept.
+CREATE INDEX heads_expiring ON heads (
+    namespace, workflow, status, ended_at, head, coalesce(postponed_until, 0)
+) WHERE status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL;
