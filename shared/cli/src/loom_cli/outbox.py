@@ -47,17 +47,10 @@ async def _outbox(args: Namespace, session: Session) -> Exit:
 
 
 async def _relay(args: Namespace, session: Session) -> Exit:
-    import asyncpg
-
-    from loom_servicekit.database.connecting import connect
+    from loom_servicekit.database.connecting import make_lone_pool
 
     start_logging(None)
-    pool = asyncpg.create_pool(
-        min_size=0,
-        max_size=1,
-        connect=lambda *_, **__: connect(args.database, statement_cache_size=0),  # a pooler may lose statements
-    )
-    async with pool, session.connect(args.url) as server:
+    async with make_lone_pool(args.database) as pool, session.connect(args.url) as server:
         session.output.note(f"loom: relaying the outbox of the namespace {args.namespace}")
         relaying = asyncio.create_task(Relay(pool, server.store, args.namespace).run())
         asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, relaying.cancel)
@@ -67,18 +60,14 @@ async def _relay(args: Namespace, session: Session) -> Exit:
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
-    import asyncpg
+    from loom_servicekit.database.connecting import FAULTS, make_lone_pool
 
-    from loom_servicekit.database.connecting import connect
-
-    connection = await connect(args.database, statement_cache_size=0)
     try:
-        ((waiting, rejected),) = await connection.fetch(_COUNT, args.namespace)
-        rows = await connection.fetch(_REJECTED, args.namespace, LISTED_MAX)
-    except asyncpg.PostgresError as error:
+        async with make_lone_pool(args.database) as pool:
+            ((waiting, rejected),) = await pool.fetch(_COUNT, args.namespace)
+            rows = await pool.fetch(_REJECTED, args.namespace, LISTED_MAX)
+    except FAULTS as error:
         raise Invalid(explain_failure(error)) from None
-    finally:
-        await connection.close()
     table = TableBlock(("row", "written", "call", "execution", "error"), tuple(tuple(map(str, row)) for row in rows))
     document = {"waiting": waiting, "rejected": rejected, "rows": [dict(row) for row in rows]}
     session.output.result(document, *([table] if rows else []), TextBlock(f"{waiting} waiting, {rejected} rejected"))

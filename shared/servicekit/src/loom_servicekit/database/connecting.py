@@ -71,6 +71,11 @@ async def connect(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record
     return connection
 
 
+def make_lone_pool(url: str) -> asyncpg.Pool[asyncpg.Record]:
+    """Return a pool of one connection, which it opens again if it is lost. It works through a pooler."""
+    return asyncpg.create_pool(min_size=0, max_size=1, connect=lambda *_, **__: connect(url, statement_cache_size=0))
+
+
 @cache  # once in each process
 def _warn_of_binding() -> None:
     log.warning("%s: %s", NO_BINDING, VERIFY)
