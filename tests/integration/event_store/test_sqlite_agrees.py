@@ -381,7 +381,7 @@ class Script:
 
 Store = MemoryEventStore | SqliteEventStore
 
-COMPARED = (frozenset(DECISIONS) | {c.ClaimRunnable, c.ListDue}) - {c.Heartbeat, c.SwitchFeature}
+COMPARED = (frozenset(DECISIONS) | {c.ClaimRunnable, c.ListDue}) - {c.DescribeWorkflows, c.Heartbeat, c.SwitchFeature}
 
 
 async def _outcome(answer: Awaitable[Any]) -> Any:

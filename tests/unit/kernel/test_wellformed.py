@@ -71,6 +71,7 @@ CALLS = (
     c.MarkArchived(**SEEN, seq=Sequence(1)),
     c.AcquireLeadership(name="relay", owner="me", term=1, ttl_ms=1_000),
     c.ResignLeadership(name="relay", owner="me", term=1),
+    c.DescribeWorkflows(namespace=SHOP, queue="q", items=(c.WorkflowDescription(workflow="w", code_version="0"),)),
     c.Heartbeat(instance="timers.one", role="timers", version="1", features=("redrives",)),
     c.SwitchFeature(name="redrives", on=True),
     c.ReadEvents(**AT, limit=10),

@@ -356,6 +356,20 @@ async def _count_executions(harness: Harness) -> c.CountExecutions:
     return c.CountExecutions(namespace=harness.namespace)
 
 
+@makes(c.DescribeWorkflows)
+async def _describe_workflows(harness: Harness) -> c.DescribeWorkflows:
+    schema = RawJson('{"type":"object","properties":{"name":{"type":"string"}},"x-positional":["name"]}')
+    item = c.WorkflowDescription(workflow=WORKFLOW, code_version="0", description="Greet.", input_schema=schema)
+    return c.DescribeWorkflows(namespace=harness.namespace, queue=harness.queue, items=(item,))
+
+
+@makes(c.ListWorkflows)
+async def _list_workflows(harness: Harness) -> c.ListWorkflows:
+    await harness.store.ask(await _describe_workflows(harness))
+    await harness.store.ask(await _claim_runnable(harness))
+    return c.ListWorkflows(namespace=harness.namespace, queue=harness.queue)
+
+
 @makes(c.ListNamespaces)
 async def _list_namespaces(harness: Harness) -> c.ListNamespaces:
     return c.ListNamespaces()

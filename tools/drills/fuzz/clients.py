@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from loom_conformance.harness import Harness
-from loom_event_store.clients import results, sending, starting
+from loom_event_store.clients import listing, results, sending, starting
 from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.updates import route as updates
 
@@ -41,3 +41,9 @@ async def _send(harness: Harness) -> Parts:
 @makes(updates.UPDATES)
 async def _updates(harness: Harness) -> Parts:
     return (await harness.start_ended()).at, {}
+
+
+@makes(listing.LIST)
+async def _list(harness: Harness) -> Parts:
+    await harness.start()
+    return {"namespace": harness.namespace}, {}

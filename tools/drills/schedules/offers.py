@@ -41,6 +41,7 @@ UNCOMPARED = {
     "read_store": "describes the store, which no call changes",
     "list_namespaces": "covers every namespace",
     "list_due": "covers every namespace",
+    "list_workflows": "has the times of polls, which are recorded beside the calls",
     "list_needs": "covers every namespace",
     "list_queues": "covers every namespace",
 }
@@ -368,6 +369,18 @@ def resign_leadership(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def heartbeat(scenario: Scenario) -> Iterator[Any]:
     yield c.Heartbeat(instance=scenario.namespace, role="timers", version="1", features=FEATURES)
+
+
+@_offer
+def describe_workflows(scenario: Scenario) -> Iterator[Any]:
+    for names in ("ab", "ba"):
+        items = tuple(c.WorkflowDescription(workflow=name, code_version="0", description=names) for name in names)
+        yield c.DescribeWorkflows(namespace=scenario.namespace, queue="default", items=items)
+
+
+@_offer
+def list_workflows(scenario: Scenario) -> Iterator[Any]:
+    yield c.ListWorkflows(namespace=scenario.namespace)
 
 
 @_offer

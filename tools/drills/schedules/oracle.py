@@ -212,6 +212,8 @@ def try_alone(setting: Callable[[Scenario], None], method: str) -> tuple[SoloCal
 
 def _targets_of(call: Any) -> frozenset[str]:
     """Return what the call addresses: executions, a leader lease or the fleet."""
+    if isinstance(call, c.DescribeWorkflows):
+        return frozenset({"the descriptions"})
     items = [item.execution_id for item in (*getattr(call, "items", ()), *getattr(call, "credentials", ()))]
     given = [getattr(call, "execution_id", None), getattr(call, "child_id", None)]
     leader_lease = (

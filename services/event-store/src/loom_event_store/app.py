@@ -59,8 +59,7 @@ def build_service(
     return Service(
         name="event-store",
         routes=(
-            *clients.routes(backend),
-            *routes(store, settings.limits, polls, on_write),
+            *clients.add_routes(backend, routes(store, settings.limits, polls, on_write)),
             *(forwarder.routes if forwards else ()),
         ),
         routers=(console.router(store),),
@@ -72,7 +71,7 @@ def build_service(
             Heartbeats(store, "event-store", owner, requires_store=False),
             BacklogWatch(store, owner),
         ),
-        schemas=schemas_of(FORWARDED if forwards else ()) | schemas_of(PATHS, settings.limits) | clients.SCHEMAS,
+        schemas=schemas_of(FORWARDED if forwards else ()) | clients.add_schemas(schemas_of(PATHS, settings.limits)),
         pages=PAGES,
         body_bytes=settings.body_bytes,
         bodies_bytes=settings.bodies_bytes,

@@ -15,6 +15,7 @@ from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, P
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.parks import Edge, children_of
 from loom.kernel.pins import Ties
+from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom_event_store import rows
@@ -271,12 +272,24 @@ class SqlView:
         wanted = {"namespace": namespace, "queue": queue, "workflow": workflow}
         return self._first("newest_version", lambda row: str(row["code_version"]), **wanted, since=since)
 
+    def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
+        wanted = {"queue": call.queue, "workflow": call.workflow, "code_version": call.code_version, "since": since}
+        return self._all("workflows", _workflow_from, namespace=call.namespace, **wanted, skipped=skipped, limit=limit)
+
     def busy(self, head: Head, now: Instant) -> int:
         wanted = {"namespace": head.namespace, "queue": head.queue, "workflow": head.workflow_key}
         return self._number("busy", **wanted, now=now, replay=head.replay)
 
     def oldest_hint(self) -> Instant | None:
         return self._first("oldest_hint", _instant_from)
+
+
+def _workflow_from(row: Row) -> c.KnownWorkflow:
+    members: dict[str, Any] = {
+        name: row[name] for name in ("workflow", "code_version", "queue", "polled_at", "description")
+    }
+    members |= {name: RawJson(row[name]) for name in ("input_schema", "result_schema") if row[name] is not None}
+    return c.KnownWorkflow(**members)
 
 
 def _instant_from(row: Row) -> Instant:

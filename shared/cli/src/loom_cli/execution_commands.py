@@ -5,11 +5,14 @@ from __future__ import annotations
 import secrets
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
 
 from loom.client.payloads.converter import Packed
+from loom.client.start_checks import locate_doubt
 from loom.client.values import Values
 from loom.client.workflow_ref import workflow_ref
-from loom.errors import Invalid
+from loom.errors import Invalid, LoomError
 from loom.ids import ANY, Chain, DecimalString, ExecutionId, Incarnation, Token
 from loom.kernel import calls as c
 from loom.kernel.raw_json import NULL, RawJson
@@ -69,6 +72,9 @@ async def _start(args: Namespace, session: Session) -> Exit:
             subject=args.subject,
         )
         started = await ask_with_notes(server.store, call)
+        with suppress(LoomError):  # the server is older, or the key can't read
+            if doubt := await locate_doubt(server.store.ask, replace(call, input=given.json), is_typed=True):
+                output.warn(doubt.text)
         if args.wait:
             return await report_end(server.store, output, call.namespace, call.execution_id, None, codec)
     _report_started(output, started, args.codec)

@@ -2,11 +2,11 @@
 
     LoomError
     |- Invalid             fix the request, or get the permission
-    |  |- TooLarge, KeyReused, Unauthenticated, Forbidden
+    |  |- TooLarge, KeyReused, UnfitArguments, Unauthenticated, Forbidden
     |- Refused             accept it: a retry fails too
     |  |- NotFound, ExecutionGone (Deleted, Gone), ForeignCredential, CredentialRequired, NotParked, NotClaimable,
     |  |  AlreadyExists, SequenceConflict, OrderViolation, IllegalTransition, ExecutionPinned, LimitReached, InboxFull,
-    |  |  UnchangedMismatch, FleetBehind
+    |  |  UnchangedMismatch, UnknownWorkflow, FleetBehind
     |- Superseded          stop: another worker owns the execution
     |  |- Stale, LostHistory
     |- Contended           try again later
@@ -57,6 +57,10 @@ class KeyReused(Invalid):
     code, status, title = "key-reused", 422, "This Idempotency-Key was used for another request"
 
 
+class UnfitArguments(Invalid):
+    code, status, title = "unfit-arguments", 422, "The arguments don't fit the workflow"
+
+
 class Unauthenticated(Invalid):
     code, status, title = "unauthenticated", 401, "Authentication required"
 
@@ -71,6 +75,10 @@ class Refused(LoomError):
 
 class NotFound(Refused):
     code, status, title = "not-found", 404, "No such execution"
+
+
+class UnknownWorkflow(Refused):
+    code, status, title = "unknown-workflow", 404, "No worker knows this workflow"
 
 
 class ExecutionGone(Refused):

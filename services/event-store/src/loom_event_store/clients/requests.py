@@ -65,7 +65,7 @@ class ClientRequest:
 
 
 def as_json(request: Request) -> Request:
-    """Return the request as if it had the media type of JSON. Only do this after `refuse_other_origins`."""
+    """Return the request as if it had the media type of JSON. Call `refuse_other_origins`, too."""
     return replace(request, headers=[(b"content-type", JSON), *request.headers])
 
 

@@ -120,6 +120,7 @@ SCHEMAS = {
             "id": ID,
             "status": describe_text("`pending`, `runnable`, `running`, `parked` or `blocked`."),
             "why": describe_text("What the execution is waiting for, in words. A start only has it with `wait`."),
+            "warning": describe_text("A reason why the execution may never run. Only a start without `wait` has it."),
             "next": describe_text("How the execution continues, or what you have to do. It comes with `why`."),
         },
     },

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from typing import Any
 
-from loom_event_store.clients import results, sending, starting
+from loom_event_store.clients import cancelling, listing, results, sending, starting
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.updates import route as updates
 from loom_servicekit.api.routes import Route
@@ -14,16 +15,24 @@ OPERATIONS = (
     results.RESULT,
     sending.SEND,
     updates.UPDATES,
+    listing.LIST,
 )
 
 SCHEMAS: dict[str, Any] = {
     **results.SCHEMAS,
     **sending.SCHEMAS,
     **updates.SCHEMAS,
+    **listing.SCHEMAS,
 }
 """The OpenAPI components that the operations refer to."""
 
 
-def routes(backend: Backend) -> tuple[Route, ...]:
-    """Return a route for each operation."""
-    return tuple(operation.make_route(backend) for operation in OPERATIONS)
+def add_routes(backend: Backend, protocol: Iterable[Route]) -> tuple[Route, ...]:
+    """Return a route for each operation, and then those of the protocol, of which one gets a short form."""
+    own = (operation.make_route(backend) for operation in OPERATIONS)
+    return (*own, *(cancelling.allow_short_form(route, backend.limits) for route in protocol))
+
+
+def add_schemas(protocol: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the OpenAPI components for the routes that `add_routes` returns."""
+    return cancelling.describe_short_form(protocol) | SCHEMAS

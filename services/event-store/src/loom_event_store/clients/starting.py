@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import secrets
+from dataclasses import replace
 
 from starlette.responses import Response
 
@@ -17,8 +18,9 @@ from loom.stores.event_store import is_enough
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.checks import check_start
 from loom_event_store.clients.operations import Operation
-from loom_event_store.clients.parameters import WAIT, duration, idempotency_key, text
+from loom_event_store.clients.parameters import WAIT, duration, flag, idempotency_key, text
 from loom_event_store.clients.requests import ClientRequest
 from loom_event_store.clients.values import write_value
 from loom_event_store.clients.waiting import Wait
@@ -33,6 +35,10 @@ ID = text("id", "The execution's id. By default it derives from the Idempotency-
 QUEUE = text("queue", "The queue of the workers, by default `default`.", text_form(c.Start, "queue"))
 DELAY = duration("delay", "How long to wait before the workflow begins, such as `10m`.")
 TIMEOUT = duration("timeout", "The time after which the execution is cancelled, such as `1h`.")
+SUBJECT = text("subject", "Whose data the execution holds, such as a customer.", text_form(c.Start, "subject"))
+CHECK = flag(
+    "check", "With `false`, start it although the name or the arguments don't fit what workers have published."
+)
 KEY = idempotency_key("Any text. If you repeat the request with it, you get the same execution.")
 
 
@@ -41,17 +47,19 @@ async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
     wait_ms = request.get(WAIT)
     if wait_ms is not None:
         request.require(Scope.READ)
-    call = await _read_start(backend, request)
-    started = await backend.ask(call)
+    call = _read_start(request)
+    warning = None if request.get(CHECK) is False else await check_start(backend, call)
+    started = await backend.ask(replace(call, input=await write_value(backend, request, call.input)))
     if wait_ms is not None:
         try:
             return await _await_result(backend, request, started, Wait(backend, request, wait_ms))
         except Contended:
             pass  # an error would make the client start a second execution
-    return results.respond_unfinished(request, call.execution_id, status=started.status)
+    members = {"status": started.status} | ({"warning": warning} if warning else {})
+    return results.respond_unfinished(request, call.execution_id, **members)
 
 
-async def _read_start(backend: Backend, request: ClientRequest) -> c.Start:
+def _read_start(request: ClientRequest) -> c.Start:
     workflow, _, version = request[NAME].partition("@")
     key = request.get(KEY) or secrets.token_hex(16)
     return c.Start(
@@ -61,9 +69,10 @@ async def _read_start(backend: Backend, request: ClientRequest) -> c.Start:
         workflow=workflow,
         code_version=version or None,
         queue=request.get(QUEUE) or "default",
-        input=await write_value(backend, request, request.read_body()),
+        input=request.read_body(),
         delay_ms=request.get(DELAY),
         timeout_ms=request.get(TIMEOUT),
+        subject=request.get(SUBJECT),
     )
 
 
@@ -99,7 +108,7 @@ START = Operation(
     act=start_workflow,
     summary="Start a workflow",
     description="Start an execution of the workflow. With `wait`, which also needs the scope `read`, get its result.",
-    parameters=(NAME, WAIT, ID, QUEUE, DELAY, TIMEOUT, KEY),
+    parameters=(NAME, WAIT, ID, QUEUE, DELAY, TIMEOUT, SUBJECT, CHECK, KEY),
     body={"description": "The arguments: a list, or an object that has them by name. Any other value is the only one."},
     responses=results.RESPONSES,
 )

@@ -326,6 +326,17 @@ CREATE TABLE event_store.versions (
     PRIMARY KEY (namespace, queue, workflow, code_version)
 );
 
+CREATE TABLE event_store.descriptions (
+    namespace     text COLLATE "C" NOT NULL,
+    queue         text COLLATE "C" NOT NULL,
+    workflow      text COLLATE "C" NOT NULL,
+    code_version  text COLLATE "C" NOT NULL,
+    description   text,
+    input_schema  text,
+    result_schema text,
+    PRIMARY KEY (namespace, queue, workflow, code_version)
+);
+
 CREATE TABLE event_store.restores (
     epoch  bigint PRIMARY KEY,
     reason text   NOT NULL,

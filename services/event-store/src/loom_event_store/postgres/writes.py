@@ -68,6 +68,8 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("remove_rows", {"head": head})
         case k.WriteTombstones(heads=heads):
             return _row("tombstones", {"heads": [head.row_id for head in heads], "deletion": heads[0].deletion})
+        case k.WriteDescription(namespace=namespace, queue=queue, item=item):
+            return _row("description", {"namespace": namespace, "queue": queue, **rows.plain_row(item)})
         case k.WriteLeaderLease(leader_lease=leader_lease):
             return _row("leader_lease", rows.plain_row(leader_lease))
         case k.WriteNode(node=node):

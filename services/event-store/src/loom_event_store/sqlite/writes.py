@@ -70,6 +70,8 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
         case k.WriteTombstones(heads=heads):
             for head in heads:
                 apply(statements, (k.WriteHead(head), k.RemoveRows(head.row_id, head.ref, head.status_at)))
+        case k.WriteDescription(namespace=namespace, queue=queue, item=item):
+            statements.run("write_description", namespace=namespace, queue=queue, **rows.plain_row(item))
         case k.WriteLeaderLease(leader_lease=leader_lease):
             statements.run("write_leader_lease", **rows.plain_row(leader_lease))
         case k.WriteNode(node=node):

@@ -8,6 +8,7 @@ from typing import Any
 
 from loom.errors import LoomError
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Token
+from loom.kernel.calls.describing import WorkflowDescription
 from loom.kernel.events import Event, TraceLength
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin
 from loom.kernel.hints import Envelope
@@ -214,6 +215,15 @@ class WriteTombstones:
 
 
 @dataclass(frozen=True, slots=True)
+class WriteDescription:
+    """Insert the description, or replace that of the same version. Write nothing if it is the same."""
+
+    namespace: Namespace
+    queue: str
+    item: WorkflowDescription
+
+
+@dataclass(frozen=True, slots=True)
 class WriteLeaderLease:
     leader_lease: LeaderLease
 
@@ -266,6 +276,7 @@ JsonWrite = (
     | RemovePinRow
     | RemoveRows
     | WriteTombstones
+    | WriteDescription
     | WriteLeaderLease
     | WriteNode
     | ForgetNodes

@@ -16,6 +16,7 @@ from loom.kernel.change import Change, Refusal, TxContext
 from loom.kernel.decisions import (
     appending,
     continuing,
+    describing,
     ending,
     expiring,
     explaining,
@@ -77,6 +78,7 @@ DECISIONS: dict[type, Decision] = {
     c.AddReport: storing.report,
     c.AcquireLeadership: keeping.acquire_leadership,
     c.ResignLeadership: keeping.resign_leadership,
+    c.DescribeWorkflows: describing.describe_workflows,
     c.Heartbeat: fleet.heartbeat,
     c.SwitchFeature: fleet.switch_feature,
 }
@@ -98,6 +100,7 @@ ANSWERS: dict[type, Callable[[View, Any, Limits], Any]] = {
     c.ReadWhy: explaining.read_why,
     c.ReadStory: explaining.read_story,
     c.ListNeeds: needing.list_needs,
+    c.ListWorkflows: describing.list_workflows,
     c.ListQueues: queueing.list_queues,
     c.ListExecutions: reading.list_executions,
     c.CountExecutions: reading.count_executions,

@@ -104,7 +104,7 @@ def _text_form(cls: Any, member: str) -> TextForm:
         return NEW_ID
     if cls in (c.SetMeta, NewMeta) and member in ("name", "state"):
         return _CLEARABLE
-    return _PROSE if cls is Operator or member in ("reason", "failure") else _TEXTS.get(member, _NAME)
+    return _PROSE if cls is Operator or member in ("reason", "description", "failure") else _TEXTS.get(member, _NAME)
 
 
 def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:

@@ -178,6 +178,9 @@ class View(Protocol):
         Versions for which no worker has polled since this time only count if there are no others.
         """
 
+    def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
+        """Return by workflow and queue the `newest_version`, and then others for which workers have polled since."""
+
     def busy(self, head: Head, now: Instant) -> int:
         """Count the workers that could run this execution and own others of its queue at `now`."""
 

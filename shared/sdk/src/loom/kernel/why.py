@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
-from loom.ids import ExecutionId, Instant
+from loom.ids import ExecutionId, Instant, WorkflowKey
 from loom.kernel.calls import Cause, Reason
 from loom.kernel.heads import LIVE, Head, Pin, Status
 from loom.kernel.limits import Limits, filling_of
@@ -172,6 +172,8 @@ def _format_known(wanted: str, known: Sequence[str]) -> str | None:
     """Return up to three known workflows with a similar name, else any three. None if the wanted one is known."""
     if wanted in known:
         return None
+    if (name := WorkflowKey.parse(wanted).name) in known:  # a worker has left out the version
+        return name
     return ", ".join(get_close_matches(wanted, known) or known[:3]) or None
 
 

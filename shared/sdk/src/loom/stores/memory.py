@@ -30,6 +30,7 @@ from loom.kernel.change import (
     TxContext,
     UseValues,
     Write,
+    WriteDescription,
     WriteEdge,
     WriteEvents,
     WriteFeatures,
@@ -63,6 +64,7 @@ from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom.kernel.wellformed import check_wellformed
+from loom.stores.memory_workflows import list_known
 from loom.tracing import current, current_length
 
 A = TypeVar("A")
@@ -96,6 +98,7 @@ class Rows:
         self.features_on: tuple[str, ...] = FEATURES
         self.polls: dict[tuple[Namespace, str, str, bool, str], tuple[Instant, int | None]] = {}
         self.versions: dict[tuple[Namespace, str, str, str], Instant] = {}  # when the first worker polled for it
+        self.descriptions: dict[tuple[Namespace, str, str, str], c.WorkflowDescription] = {}
         self.last_outbox = 0
         self.hint_refusals: Counter[int] = Counter()
         self.dead_hints: set[int] = set()
@@ -287,6 +290,9 @@ class Rows:
         )
         return max(found, default=(False, 0, 0, None))[-1]
 
+    def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
+        return list_known(self.versions, self.polls, self.descriptions, call, since)[skipped : skipped + limit]
+
     def busy(self, head: Head, now: Instant) -> int:
         place = (head.namespace, head.queue)
         owners = {
@@ -445,6 +451,8 @@ class Rows:
                 for head in heads:
                     self._write_head(head)
                     self._remove(head.row_id, head.ref, head.status_at)
+            case WriteDescription(namespace, queue, item):
+                self.descriptions[namespace, queue, item.workflow, item.code_version] = item
             case WriteLeaderLease(leader_lease):
                 self.leader_leases[leader_lease.name] = leader_lease
             case WriteNode(node):

@@ -21,7 +21,7 @@ from loom.kernel.raw_json import Encoder, Encoders, Members, RawJson, encode
 from loom.wire.members import NAMES, carried_in, fields_of, parts_of
 from loom.wire.paths import Path
 from loom.wire.scanner import carry_payloads, scan
-from loom.wire.shapes import parse_request, parser_of
+from loom.wire.shapes import FAULTS_MAX, parse_request, parser_of
 
 KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
@@ -286,11 +286,26 @@ _RANK = {"unexpected_keyword_argument": 1, "extra_forbidden": 1, "missing": 2}
 
 
 def _invalid(error: ValidationError) -> Invalid:
-    """Describe the most useful fault: a wrong type, else an unknown field, else a missing one."""
+    """Describe the most useful fault: a wrong type, else an unknown field. Also name the missing ones."""
     faults = _drop_unlikely([dict(fault) for fault in error.errors(include_url=False, include_input=False)])
     first = min(faults, key=lambda fault: _RANK.get(fault["type"], 0))
+    missing = _format_missing(faults)
+    if first["type"] == "missing":
+        return Invalid(missing)
     messages = dict.fromkeys(_message_of(fault) for fault in faults if _field_of(fault) == _field_of(first))
-    return Invalid(f"{_field_of(first)} {', or '.join(messages)}")
+    return Invalid(f"{_field_of(first)} {', or '.join(messages)}" + (missing and f"; {missing}"))
+
+
+def _format_missing(faults: list[dict[str, Any]]) -> str:
+    """Name up to FAULTS_MAX missing fields. Of a wait that may be of several types, name those of the first."""
+    chosen = {branch[:-1]: branch for fault in reversed(faults) if (branch := _branch(fault))}
+    likely = (fault for fault in faults if not (branch := _branch(fault)) or chosen[branch[:-1]] == branch)
+    names = list(dict.fromkeys(_field_of(fault) for fault in likely if fault["type"] == "missing"))
+    if len(names) > FAULTS_MAX:
+        names[FAULTS_MAX:] = [f"{len(names) - FAULTS_MAX} more"]
+    if len(names) > 1:
+        return f"{', '.join(names[:-1])} and {names[-1]} are missing"
+    return f"{names[0]} is missing" if names else ""
 
 
 def _drop_unlikely(faults: list[dict[str, Any]]) -> list[dict[str, Any]]:

@@ -74,6 +74,8 @@ PATHS: tuple[Path, ...] = (
     Path(c.Start, START, "POST", _N + "/executions", "Start an execution", 201),
     Path(c.ListExecutions, READ, "GET", _N + "/executions", "List executions"),
     Path(c.CountExecutions, READ, "GET", _N + "/counts", "Count executions by status"),
+    Path(c.ListWorkflows, READ, "GET", _N + "/workflows", "List workflows with their schemas"),
+    Path(c.DescribeWorkflows, WORK, "POST", _N + "/descriptions", "Publish the schemas of a worker's workflows"),
     Path(c.ListNamespaces, READ, "GET", "/v1/namespaces", "List namespaces"),
     Path(c.ReadHead, READ, "GET", _E, "Read the head of an execution"),
     Path(c.Delete, OPERATE | SERVE, "DELETE", _E, "Delete an execution that has ended"),

@@ -50,6 +50,7 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.AppendItem, "events"): limits.append_events,
         (c.AppendBatch, "items"): limits.append_events,
         (c.StartChildren, "children"): limits.append_events,
+        (c.DescribeWorkflows, "items"): c.DESCRIPTIONS_MAX,
         (c.RenewBatch, "credentials"): TOGETHER_MAX,
         (c.DeleteEnded, "items"): TOGETHER_MAX,
         (c.Postpone, "items"): TOGETHER_MAX,

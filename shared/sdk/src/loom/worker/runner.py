@@ -12,6 +12,7 @@ from functools import partial
 from random import Random, SystemRandom
 from typing import Any
 
+from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client, open_store
 from loom.client.values import Codec
 from loom.errors import Contended, Invalid
@@ -30,6 +31,7 @@ from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
 from loom.worker.log_records import mark_log_records
+from loom.worker.publishing import publish_workflows
 from loom.worker.registry import Workflow, register
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 from loom.worker.running.gates import Gates
@@ -218,6 +220,9 @@ class Worker:
         if self._name:
             await self._name.shorten_old_leases(self._store, runtime.limits.lease_min_ms)
         async with asyncio.TaskGroup() as tasks:
+            if isinstance(self._store, HttpEventStore):  # only a server has clients that need descriptions
+                publishing = publish_workflows(self._store, self._namespace, self._queue, self._workflows.values())
+                tasks.create_task(self._wait_unless_stopping(publishing))
             if runtime.tries_alone:
                 self._quarantine = Quarantine(runtime, partial(self._make_claim_call, 1, 0, quarantined=True))
                 tasks.create_task(self._quarantine.run())
@@ -397,9 +402,12 @@ class Worker:
     async def _wait_unless_stopping(self, awaited: Coroutine[Any, Any, object]) -> bool:
         """Return True when `awaited` has finished. If `stop` comes first, cancel it and return False."""
         waiting, stopping = asyncio.ensure_future(awaited), asyncio.ensure_future(self._stopping.wait())
-        await asyncio.wait((waiting, stopping), return_when=asyncio.FIRST_COMPLETED)
-        stopping.cancel()
-        return waiting.done() or not waiting.cancel()
+        try:
+            await asyncio.wait((waiting, stopping), return_when=asyncio.FIRST_COMPLETED)
+            return waiting.done()
+        finally:
+            stopping.cancel()
+            waiting.cancel()
 
 
 def run_worker(store: str | Client | EventStore, workflows: Iterable[Workflow[..., Any]], **options: Any) -> None:

@@ -46,14 +46,18 @@ class Request:
     take_room: Callable[[int], Awaitable[None]]  # counts the bytes of a large response; raises Busy
     names: Mapping[str, str] = field(default_factory=dict)  # the values in the path, once the route is found
 
+    @property
+    def has_json(self) -> bool:
+        """Whether the request has the media type of JSON."""
+        return (read_header(self.headers, b"content-type") or b"").partition(b";")[0].strip().lower() == JSON
+
     def read_json(self) -> bytes:
         """Return the body in UTF-8, without a byte order mark.
 
         Its media type must be JSON, which browsers send to other origins only with permission. They need none
         for a POST without a body, so its origin is checked.
         """
-        kind = read_header(self.headers, b"content-type") or b""
-        if kind.partition(b";")[0].strip().lower() != JSON:
+        if not self.has_json:
             if self.body:
                 raise Invalid("the body should be sent with the header Content-Type: application/json")
             if self.method == "POST":

@@ -150,6 +150,12 @@ BEGIN
             INSERT INTO leader_leases SELECT * FROM jsonb_populate_record(NULL::leader_leases, new_row)
             ON CONFLICT (name) DO UPDATE SET (owner, term, until, last_run, ttl_ms)
                 = (excluded.owner, excluded.term, excluded.until, excluded.last_run, excluded.ttl_ms);
+        WHEN 'description' THEN -- only if it has changed, because every worker repeats it
+            INSERT INTO descriptions SELECT * FROM jsonb_populate_record(NULL::descriptions, new_row)
+            EXCEPT SELECT * FROM descriptions WHERE (namespace, queue, workflow, code_version)
+                = (new_row->>'namespace', new_row->>'queue', new_row->>'workflow', new_row->>'code_version')
+            ON CONFLICT (namespace, queue, workflow, code_version) DO UPDATE SET (description, input_schema, result_schema)
+                = (excluded.description, excluded.input_schema, excluded.result_schema);
         WHEN 'node' THEN
             INSERT INTO nodes SELECT * FROM jsonb_populate_record(NULL::nodes, new_row)
             ON CONFLICT (instance) DO UPDATE SET (role, version, features, seen_at)

@@ -136,6 +136,8 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return "None of them can continue by itself. Cancel one."
         case "no-worker" if reason.count:
             return f"Upgrade Loom in the workers of {head.workflow_key} on the queue {head.queue}."
+        case "no-worker" if reason.detail == head.workflow:
+            return f"A worker polls for {head.workflow} without a version: make it poll for {head.workflow_key}."
         case "no-worker":
             known = f" Workers on this queue know: {reason.detail}." if reason.detail else ""
             return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}"

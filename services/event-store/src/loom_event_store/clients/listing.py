@@ -1,0 +1,117 @@
+"""The short form of the list of executions."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from loom.kernel import calls as c
+from loom.kernel.forms import text_form
+from loom.kernel.heads import Head, Status
+from loom.wire.scopes import Scope
+from loom_event_store.clients import results
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.operations import Operation, describe_text, refer_to
+from loom_event_store.clients.parameters import Parameter, text
+from loom_event_store.clients.requests import ClientRequest
+
+LIMIT_MAX = 1_000
+
+
+def _parse_status(given: str) -> Status:
+    if given not in tuple(Status):
+        raise ValueError(f"must be one of {', '.join(Status)}; `runnable` counts as running and `blocked` as parked")
+    return Status(given)
+
+
+def _parse_limit(given: str) -> int:
+    if not (given.isascii() and given.isdigit() and len(given) < 9 and 1 <= int(given) <= LIMIT_MAX):
+        raise ValueError(f"must be 1 to {LIMIT_MAX}")
+    return int(given)
+
+
+def _filter(name: str, description: str) -> Parameter[str]:
+    return text(name, description, text_form(c.ListExecutions, name))
+
+
+STATUS = Parameter(
+    "status",
+    "List only executions with this status. `running` includes `runnable`, and `parked` includes `blocked`.",
+    {"type": "string", "enum": [status.value for status in Status]},
+    _parse_status,
+)
+WORKFLOW = _filter("workflow", "List only executions of the workflow with this name.")
+ID_PREFIX = _filter("id_prefix", "List only executions whose id begins with this text.")
+CURSOR = _filter("cursor", "The `cursor` of the last response, to get the next page.")
+LIMIT = Parameter(
+    "limit",
+    "The most items on a page, by default 100.",
+    {"type": "integer", "minimum": 1, "maximum": LIMIT_MAX},
+    _parse_limit,
+)
+
+
+async def list_executions_briefly(backend: Backend, request: ClientRequest) -> dict[str, Any]:
+    """Return a page, newest first."""
+    status = request.get(STATUS)
+    call = c.ListExecutions(
+        namespace=request.namespace,
+        statuses=None if status is None else (status,),
+        workflow=request.get(WORKFLOW),
+        id_prefix=request.get(ID_PREFIX),
+        cursor=request.get(CURSOR),
+        limit=request.get(LIMIT) or 100,
+    )
+    page = await backend.ask(call)
+    return {"items": [_shorten(head) for head in page.items], "cursor": page.cursor}
+
+
+def _shorten(head: Head) -> dict[str, Any]:
+    return {
+        "id": head.execution_id,
+        "workflow": head.workflow,
+        "status": head.display_status,
+        "created_at": head.created_at,
+        "ended_at": head.ended_at,
+    }
+
+
+def _describe_optional(kind: str, description: str) -> dict[str, Any]:
+    return {"anyOf": [{"type": kind}, {"type": "null"}], "description": description}
+
+
+SCHEMAS = {
+    "ShortList": {
+        "type": "object",
+        "description": "A page of executions in short form.",
+        "required": ["items", "cursor"],
+        "properties": {
+            "items": {"type": "array", "items": refer_to("ShortItem"), "description": "The executions, newest first."},
+            "cursor": _describe_optional("string", "The text that leads to the next page. The last page has null."),
+        },
+    },
+    "ShortItem": {
+        "type": "object",
+        "description": "An execution in short form.",
+        "required": ["id", "workflow", "status", "created_at", "ended_at"],
+        "properties": {
+            "id": results.ID,
+            "workflow": describe_text("The name of the workflow."),
+            "status": describe_text(
+                "The status. It is `runnable` or `blocked` while a worker or an operator is needed."
+            ),
+            "created_at": {"type": "integer", "description": "When it was started, in milliseconds since 1970."},
+            "ended_at": _describe_optional("integer", "When it ended, in milliseconds since 1970, or null."),
+        },
+    },
+}
+
+LIST = Operation(
+    method="GET",
+    template="/executions:short",
+    scope=Scope.READ,
+    act=list_executions_briefly,
+    summary="List executions in short form",
+    description="List executions, newest first, with five members each.",
+    parameters=(STATUS, WORKFLOW, ID_PREFIX, CURSOR, LIMIT),
+    responses={200: ("A page", refer_to("ShortList"))},
+)

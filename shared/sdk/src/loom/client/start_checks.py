@@ -1,0 +1,78 @@
+"""The check of a start against what workers have published. The routes for clients refuse, and `loom start` warns."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import dataclass, replace
+from difflib import get_close_matches
+
+from loom.client.payloads.converter import split_input
+from loom.client.values import Asker
+from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
+from loom.ids import WorkflowKey
+from loom.kernel import calls as c
+from loom.kernel.arguments import format_parameters, list_faults
+from loom.kernel.decisions.explaining import POLL_SEEN_MS
+
+PAGES_MAX = 10  # of workflows, among which the nearest name is looked for
+
+
+@dataclass(frozen=True, slots=True)
+class Doubt:
+    """A reason why a start will probably never run. Without a `refusal`, its worker may just not have started yet."""
+
+    text: str
+    refusal: type[LoomError] | None = None
+
+
+async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) -> Doubt | None:
+    """Check a start whose input is plain JSON. `is_typed`: the arguments are the words of a command."""
+    everything = c.ListWorkflows(namespace=start.namespace)
+    own = replace(everything, workflow=start.workflow, code_version=start.code_version, queue=start.queue, limit=1)
+    if known := (await ask(own)).items:
+        return check_arguments(known[0], start, is_typed=is_typed)
+    neighbours = [item async for item in _list_polled(ask, replace(everything, queue=start.queue))]
+    elsewhere = [item async for item in _list_polled(ask, replace(own, queue=None, limit=everything.limit))]
+    if not neighbours and not elsewhere:
+        return None
+    return Doubt(_explain_unknown(start, neighbours, elsewhere), UnknownWorkflow if neighbours else None)
+
+
+def check_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool = False) -> Doubt | None:
+    """Return the doubt if the input doesn't fit the workflow's schema."""
+    if known.input_schema is None:
+        return None
+    schema = known.input_schema.parse()
+    faults = list_faults(schema, *split_input(start.input.parse()), is_typed=is_typed)
+    if not faults:
+        return None
+    return Doubt(
+        f"the arguments don't fit {known.workflow}({format_parameters(schema)}): {'; '.join(faults)}", UnfitArguments
+    )
+
+
+async def _list_polled(ask: Asker, call: c.ListWorkflows) -> AsyncIterator[c.KnownWorkflow]:
+    """Yield the listed workflows that have a live worker."""
+    for _ in range(PAGES_MAX):
+        page = await ask(call)
+        for item in page.items:
+            if item.polled_at is not None and item.polled_at > page.now - POLL_SEEN_MS:
+                yield item
+        if page.cursor is None:
+            return
+        call = replace(call, cursor=page.cursor)
+
+
+def _explain_unknown(
+    start: c.Start, neighbours: Sequence[c.KnownWorkflow], elsewhere: Sequence[c.KnownWorkflow]
+) -> str:
+    wanted = start.workflow if start.code_version is None else WorkflowKey(start.workflow, start.code_version)
+    unknown = f"no worker of the queue {start.queue} knows the workflow {wanted}"
+    if elsewhere:
+        return f"{unknown}: start it on the queue {elsewhere[0].queue}"
+    if versions := [item.code_version for item in neighbours if item.workflow == start.workflow]:
+        return f"{unknown}: use {WorkflowKey(start.workflow, versions[0])}"
+    names = list(dict.fromkeys(item.workflow for item in neighbours))
+    if nearest := get_close_matches(start.workflow, names, 1):
+        return f"{unknown}: use {nearest[0]}, which has the nearest name"
+    return f"{unknown}: use one that they know, such as {', '.join(names[:5])}"

@@ -1,0 +1,43 @@
+"""The list of workflows in the memory store, from its versions, polls and descriptions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import asdict
+from itertools import groupby
+
+from loom.ids import Instant, Namespace, WorkflowKey
+from loom.kernel import calls as c
+
+Version = tuple[Namespace, str, str, str]
+"""A namespace, a queue, a workflow and its version."""
+Polls = Mapping[tuple[Namespace, str, str, bool, str], tuple[Instant, int | None]]
+
+
+def list_known(
+    versions: Mapping[Version, Instant],
+    polls: Polls,
+    descriptions: Mapping[Version, c.WorkflowDescription],
+    call: c.ListWorkflows,
+    since: Instant,
+) -> tuple[c.KnownWorkflow, ...]:
+    """Return everything that `View.workflows` has for the call."""
+    wanted = (call.namespace, call.queue, call.workflow, call.code_version)
+    chosen = [key for key in versions if all(want in (None, part) for want, part in zip(wanted, key, strict=True))]
+    polled_at = {key: _read_last_poll(polls, key) for key in chosen}
+    live = {key for key in chosen if (polled_at[key] or 0) > since}
+    chosen.sort(key=lambda key: (key in live, versions[key], len(key[3]), key[3]), reverse=True)
+    chosen.sort(key=lambda key: (key[2], key[1]))
+    groups = (enumerate(keys) for _, keys in groupby(chosen, key=lambda key: key[:3]))
+    listed = (key for group in groups for place, key in group if place == 0 or key in live)
+    return tuple(_build_item(key, polled_at[key], descriptions.get(key)) for key in listed)
+
+
+def _read_last_poll(polls: Polls, version: Version) -> Instant | None:
+    polled = (*version[:2], str(WorkflowKey(*version[2:])), False)
+    return max((seen for key, (seen, _) in polls.items() if key[:4] == polled), default=None)
+
+
+def _build_item(version: Version, polled_at: Instant | None, item: c.WorkflowDescription | None) -> c.KnownWorkflow:
+    item = item or c.WorkflowDescription(workflow=version[2], code_version=version[3])
+    return c.KnownWorkflow(**asdict(item), queue=version[1], polled_at=polled_at)
