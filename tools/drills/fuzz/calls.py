@@ -395,6 +395,59 @@ async def _read_store(harness: Harness) -> c.ReadStore:
     return c.ReadStore()
 
 
+# --- audit and repair -------------------------------------------------------------------------------------------------
+
+
+@makes(c.ReadAudit)
+async def _read_audit(harness: Harness) -> c.ReadAudit:
+    return c.ReadAudit(**(await park_on_message(harness)).at)
+
+
+@makes(c.Audit)
+async def _audit(harness: Harness) -> c.Audit:
+    return c.Audit(namespace=harness.namespace, incarnations=((await harness.start_ended()).ref.incarnation,))
+
+
+@makes(c.AuditNamespace)
+async def _audit_namespace(harness: Harness) -> c.AuditNamespace:
+    return c.AuditNamespace(namespace=harness.namespace, limit=1)
+
+
+@makes(c.AuditStore)
+async def _audit_store(harness: Harness) -> c.AuditStore:
+    return c.AuditStore(limit=1)
+
+
+@makes(c.AuditNext)
+async def _audit_next(harness: Harness) -> c.AuditNext:
+    return c.AuditNext(lane="live", limit=10)
+
+
+@makes(c.ListFindings)
+async def _list_findings(harness: Harness) -> c.ListFindings:
+    return c.ListFindings(namespace=harness.namespace)
+
+
+@makes(c.ListAllFindings)
+async def _list_all_findings(harness: Harness) -> c.ListAllFindings:
+    return c.ListAllFindings()
+
+
+@makes(c.Repair)
+async def _repair(harness: Harness) -> c.Repair:
+    return c.Repair(**(await park_on_message(harness)).seen)
+
+
+@makes(c.AcceptFindings)
+async def _accept_findings(harness: Harness) -> c.AcceptFindings:
+    return c.AcceptFindings(**(await harness.start()).seen, reason="restored without its last events")
+
+
+@makes(c.AcceptRow)
+async def _accept_row(harness: Harness) -> c.AcceptRow:
+    return c.AcceptRow(row=0, reason="left over from a restore")
+
+
 # --- supervisor and timers --------------------------------------------------------------------------------------------
 
 

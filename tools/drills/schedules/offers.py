@@ -44,6 +44,9 @@ UNCOMPARED = {
     "list_workflows": "has the times of polls, which are recorded beside the calls",
     "list_needs": "covers every namespace",
     "list_queues": "covers every namespace",
+    "audit_store": "covers every namespace",
+    "audit_next": "covers every namespace",
+    "list_all_findings": "covers every namespace",
 }
 """Reads that cover more than one scenario. Their responses are not compared, those of the other call are."""
 
@@ -413,6 +416,17 @@ def continue_as_new(scenario: Scenario) -> Iterator[Any]:
         )
 
 
+@_offer
+def audit(scenario: Scenario) -> Iterator[Any]:
+    incarnations = tuple(driver.ref.incarnation for driver in _everybody(scenario))
+    yield c.Audit(namespace=scenario.namespace, incarnations=incarnations)
+
+
+@_offer
+def accept_row(scenario: Scenario) -> Iterator[Any]:
+    yield c.AcceptRow(row=0, reason="books")
+
+
 def _offer_read_of_execution(name: str) -> None:
     """Offer a read of `it` by its address alone."""
 
@@ -438,12 +452,16 @@ for _name in ("read_head", "read_events", "read_park", "read_inbox", "read_child
 _offer_read_of_execution("read_why")
 _offer_read_of_execution("read_story")
 _offer_read_of_execution("read_meta")
+_offer_read_of_execution("read_audit")
 _offer_read_of_execution("list_transcripts")
 _offer_read_of_store("list_executions", namespace=Scenario)
 _offer_read_of_store("count_executions", namespace=Scenario)
 _offer_read_of_store("list_namespaces")
 _offer_read_of_store("list_due", kind="satisfied", limit=1)
 _offer_read_of_store("list_needs")
+_offer_read_of_store("audit_namespace", namespace=Scenario)
+_offer_read_of_store("list_findings", namespace=Scenario)
+_offer_read_of_store("list_all_findings")
 _offer_read_of_store("list_queues")
 _offer_read_of_store("read_leader_lease", name=Scenario)
 _offer_read_of_store("read_store")

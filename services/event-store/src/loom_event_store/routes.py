@@ -65,7 +65,7 @@ def _choose_act(path: Path, store: EventStore, polls: LongPolls, on_write: OnWri
         on_write(call, answer)
         return answer
 
-    return hold if path.long_poll else read if path.method == "GET" else write
+    return hold if path.long_poll else read if issubclass(path.call, c.Query) else write
 
 
 async def _read_surfaces(call: None, request: Request) -> tuple[Surface, ...]:

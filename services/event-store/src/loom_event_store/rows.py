@@ -54,7 +54,8 @@ def _make_reader(cls: type[T], columns: Mapping[str, str], **convert: Callable[[
     return read_row
 
 
-def _waits_in(text: str) -> tuple[Wait, ...]:
+def waits_in(text: str) -> tuple[Wait, ...]:
+    """Read stored waits. Those that are damaged become an UnreadableWait."""
     try:
         return waits_from(json.loads(text or "[]"))
     except ValueError:
@@ -71,7 +72,7 @@ head_from = _make_reader(
     status=Status,
     unfenced=bool,
     unknown_tail=bool,
-    waits=_waits_in,
+    waits=waits_in,
     parent_incarnation=Incarnation,
     final_status=Status,
 )

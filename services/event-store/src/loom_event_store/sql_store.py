@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import asyncio
 from abc import abstractmethod
-from collections.abc import Coroutine, Iterator
+from collections.abc import Collection, Coroutine, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from loom.errors import Busy, Contended, LoomError, ResumeContended
 from loom.kernel import calls as c
+from loom.kernel.audit_rows import Noted
 from loom.kernel.change import Change, Refusal, RemoveRows, Write, WriteTombstones
 from loom.kernel.decisions.sweeping import Looked, Unmet
 from loom.kernel.heads import RefusalRow
@@ -19,6 +20,7 @@ from loom.kernel.wellformed import check_wellformed
 from loom_event_store.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
 
 RECORD_WAIT_S = 0.2
+AUDIT_ATTEMPTS = 5
 
 A = TypeVar("A")
 
@@ -52,6 +54,10 @@ class SqlEventStore:
         """
 
     @abstractmethod
+    async def _write_audits(self, noted: Noted[Any]) -> Collection[int]:
+        """Store the cursor, and those rows that follow their stored version. Return the heads of these."""
+
+    @abstractmethod
     async def _write_refusals(self, due: dict[RefusalKey, RefusalRow]) -> None:
         """Add the counts to the stored rows, and keep only the newest rows of each head."""
 
@@ -63,6 +69,8 @@ class SqlEventStore:
         check_wellformed(call, self._limits)
         if isinstance(call, c.Query):
             found: A = await self._answer(call)
+            if isinstance(found, Noted):
+                return await self._remember(call, found)
             if isinstance(found, c.Ownership):
                 return replace(found, refusals=self._refusals.add_pending(found.head, found.refusals))
             if isinstance(found, Looked) and found.unmet:
@@ -84,6 +92,14 @@ class SqlEventStore:
             raise decision.answer
         answer: A = decision.answer
         return answer
+
+    async def _remember(self, call: c.Query[A], noted: Noted[A]) -> A:
+        """Store what an audit has found. Audit again if another call has changed the same rows since its snapshot."""
+        for _ in range(AUDIT_ATTEMPTS):
+            if not (noted.rows or noted.cursor) or noted.needed.issubset(await self._write_audits(noted)):
+                return noted.answer
+            noted = cast(Noted[A], await self._answer(call))
+        raise Busy(f"other audits changed the same rows {AUDIT_ATTEMPTS} times in a row")
 
     async def _judge(self, unmet: tuple[Unmet, ...]) -> None:
         with suppress(Contended):  # the next sweep judges them again

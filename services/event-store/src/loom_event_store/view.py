@@ -19,6 +19,7 @@ from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom_event_store import rows
+from loom_event_store.audits import SqlAuditView
 from loom_event_store.rows import GREATEST, Row
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
@@ -27,7 +28,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView:
+class SqlView(SqlAuditView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod

@@ -8,6 +8,7 @@ from loom.kernel import calls as c
 from loom_conformance import (
     append,
     attaching,
+    auditing,
     chains,
     children,
     closing,
@@ -53,6 +54,7 @@ SUITES: tuple[Suite, ...] = (
     closing.SUITE,
     deletion.SUITE,
     expiring.SUITE,
+    auditing.SUITE,
     value_types.SUITE,
     data_subjects.SUITE,
     timers.SUITE,

@@ -107,7 +107,7 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), store=True)
         case c.AcquireLeadership() | c.ResignLeadership():
             return Locks(frozenset(), leader_lease=call.name)
-        case c.PutValue() | c.Purge() | c.DescribeWorkflows():
+        case c.PutValue() | c.Purge() | c.AcceptFindings() | c.AcceptRow() | c.DescribeWorkflows():
             return Locks(frozenset())
         case c.DeleteEnded() | c.Postpone():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items))

@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
+import json
+from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from random import Random, SystemRandom
 from typing import Any, TypeVar
 
 from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.audit_rows import Noted
 from loom.kernel.change import ROWS_KEPT, Change, Refusal
 from loom.kernel.decide import answer
 from loom.kernel.decisions.parking import append_stamped
+from loom.kernel.decisions.repairing import overwrite
 from loom.kernel.decisions.sweeping import Unmet
 from loom.kernel.heads import RefusalRow
 from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
 from loom_event_store import rows
+from loom_event_store.audits import audit_row
 from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
 from loom_event_store.levels import Levels, count_from, levels_from
 from loom_event_store.offers import Offers
@@ -155,6 +159,11 @@ class PostgresEventStore(SqlEventStore):
 
         await self._database.run(work)
 
+    async def _write_audits(self, noted: Noted[Any]) -> tuple[int, ...]:
+        lane, cursor = noted.cursor or (None, None)
+        given = {"rows": json.dumps(list(map(audit_row, noted.rows))), "lane": lane, "cursor": cursor}
+        return await self._ask(lambda at: at.all("write_audits", rows.id_from, **given))
+
     async def _write_refusals(self, due: dict[RefusalKey, RefusalRow]) -> None:
         async def work(connection: Connection) -> None:
             async with connection.transaction(isolation="read_committed"):
@@ -220,6 +229,18 @@ class PostgresEventStore(SqlEventStore):
         assert isinstance(change, Change)
         seq: Sequence = change.answer
         return seq
+
+    async def overwrite(self, execution: ExecutionRef, head: Mapping[str, Any], edges: Mapping[str, Any]) -> None:
+        locks = Locks(frozenset({(execution.namespace, execution.execution_id)}))
+        await self._database.run(
+            lambda connection: change_under(
+                connection,
+                locks,
+                lambda view, tx: overwrite(view, execution, head, edges),
+                self._limits,
+                self._incarnations,
+            )
+        )
 
     async def raise_epoch(self) -> int:
         return await self._ask(lambda at: at.number("raise_epoch", reason="a test"))

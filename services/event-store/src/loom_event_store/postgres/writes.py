@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from typing import Any, assert_never
 
 from loom.kernel import change as k
-from loom_event_store import rows
+from loom_event_store import audits, rows
 
 BYTES: dict[type, str] = {k.WriteTranscript: "write_transcript", k.WriteValue: "write_value"}
 """Writes with a statement of their own."""
@@ -64,6 +64,10 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("pin", {"head": head, **rows.plain_row(pin)})
         case k.RemovePinRow(head=head, owner=owner):
             return _row("remove_pin", {"head": head, "owner": owner})
+        case k.WriteAudit(row=audit):
+            return _row("audit", audits.audit_row(audit))
+        case k.WriteRepair():
+            return _row("repair", audits.repair_row(write))
         case k.RemoveRows(head=head):
             return _row("remove_rows", {"head": head})
         case k.WriteTombstones(heads=heads):

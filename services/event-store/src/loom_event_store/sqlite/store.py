@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from random import Random, SystemRandom
 from sqlite3 import Connection
@@ -12,9 +12,11 @@ from loom import acting
 from loom.clock import Clock
 from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.audit_rows import Noted
 from loom.kernel.change import ROWS_KEPT, Change, Refusal
 from loom.kernel.decide import answer, decide
 from loom.kernel.decisions.parking import append_stamped
+from loom.kernel.decisions.repairing import overwrite
 from loom.kernel.decisions.sweeping import Unmet
 from loom.kernel.heads import RefusalRow
 from loom.kernel.hints import Envelope
@@ -27,7 +29,7 @@ from loom_event_store.levels import Levels, count_from, levels_from
 from loom_event_store.sql_store import SqlEventStore
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
-from loom_event_store.sqlite.writes import apply
+from loom_event_store.sqlite.writes import apply, write_audit
 from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, open_file, read_features, read_migrations
 
@@ -109,6 +111,14 @@ class SqliteEventStore(SqlEventStore):
 
         await self._write(work, flush=False)
 
+    async def _write_audits(self, noted: Noted[Any]) -> list[int]:
+        def work(at: Snapshot) -> list[int]:
+            if noted.cursor is not None:
+                at.statements.run("write_lane_cursor", lane=noted.cursor[0], head=noted.cursor[1])
+            return [row.head for row in noted.rows if write_audit(at.statements, row, is_forced=False)]
+
+        return await self._write(work, flush=False)
+
     async def _write_refusals(self, due: dict[RefusalKey, RefusalRow]) -> None:
         def work(at: Snapshot) -> None:
             for (head, _, _), row in due.items():
@@ -166,6 +176,9 @@ class SqliteEventStore(SqlEventStore):
             return seq
 
         return await self._write(work)
+
+    async def overwrite(self, execution: ExecutionRef, head: Mapping[str, Any], edges: Mapping[str, Any]) -> None:
+        await self._write(lambda at: apply(at.statements, overwrite(at.view, execution, head, edges).writes))
 
     async def raise_epoch(self) -> int:
         def work(at: Snapshot) -> int:

@@ -7,7 +7,9 @@ from collections.abc import Iterable
 from typing import assert_never
 
 from loom.kernel import change as k
-from loom_event_store import rows
+from loom.kernel.audit_rows import AuditRow
+from loom.kernel.pins import AUDIT_OWNER
+from loom_event_store import audits, rows
 from loom_event_store.sqlite.statements import Statements
 
 
@@ -65,6 +67,10 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             statements.run("write_pin", head=head, **rows.plain_row(pin))
         case k.RemovePinRow(head=head, owner=owner):
             statements.run("remove_pin", head=head, owner=owner)
+        case k.WriteAudit(row=audit):
+            write_audit(statements, audit, is_forced=True)
+        case k.WriteRepair():
+            statements.run("write_repair", **audits.repair_row(write))
         case k.RemoveRows():
             _remove_rows(statements, write)
         case k.WriteTombstones(heads=heads):
@@ -86,8 +92,21 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             assert_never(write)
 
 
+def write_audit(statements: Statements, audit: AuditRow, *, is_forced: bool) -> bool:
+    """Write the row and its pin. Unless it `is_forced`, return False if it doesn't follow the stored version."""
+    if not statements.run("write_audit", **audits.audit_row(audit), is_forced=is_forced):
+        return False
+    if audit.pin is None:
+        statements.run("remove_pin", head=audit.head, owner=AUDIT_OWNER)
+    else:
+        statements.run("write_pin", head=audit.head, **rows.plain_row(audit.pin))
+    return True
+
+
 def _remove_rows(statements: Statements, write: k.RemoveRows) -> None:
     statements.run("mark_values_unused", head=write.head, at=write.at)
     for table in ("value_uses", "events", "metas", "blobs", "reports", "inbox", "grants", "refusals", "pins"):
         statements.run(f"remove_{table}", head=write.head)
+    statements.run("remove_audits", head=write.head)
+    statements.run("remove_repairs", head=write.head)
     statements.run("remove_edges", head=write.head, parent_incarnation=write.parent.incarnation)

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Iterable
 from dataclasses import dataclass, field, replace
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
+from loom.client.audits import audit_one, audit_pages, repair_one
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.failures import read_failure
@@ -281,6 +282,23 @@ class Client:
     async def why(self, execution_id: str) -> c.Why:
         """Explain what the execution is waiting for, down to its children."""
         return await self.store.ask(c.ReadWhy(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
+
+    async def audit(self, execution_id: str | None = None, *, full: bool = False) -> tuple[c.AuditFinding, ...]:
+        """Compare heads with their event logs, and return the open findings: `findings = await client.audit()`.
+
+        Without an id, this audits the whole namespace. `full`: read the logs again, which finds changed events.
+        """
+        if execution_id is not None:
+            return (await audit_one(self.store, self.namespace, ExecutionId(execution_id), full=full)).findings
+        pages = audit_pages(self.store, self.namespace, full=full)
+        return tuple([finding async for page in pages for finding in page.findings])
+
+    async def repair(self, execution_id: str, *, incarnation: SeenIncarnation = ANY) -> c.Repaired:
+        """Correct the execution's head from its event log: `repaired = await client.repair("order-17")`.
+
+        The result's `outcome` is `repaired`, or says why nothing was changed, such as `leased` or `suspect`.
+        """
+        return await repair_one(self.store, self.namespace, ExecutionId(execution_id), incarnation)
 
     async def follow(
         self, execution_id: str, *, from_seq: int = 1, all_runs: bool = False, wait_for_start: bool = False

@@ -8,6 +8,8 @@ from typing import Any
 
 from loom.errors import LoomError
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Token
+from loom.kernel.audit_rows import AuditRow
+from loom.kernel.calls import RepairRecord
 from loom.kernel.calls.describing import WorkflowDescription
 from loom.kernel.events import Event, TraceLength
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin
@@ -191,6 +193,19 @@ class RemovePinRow:
 
 
 @dataclass(frozen=True, slots=True)
+class WriteAudit:
+    """Insert the row, or replace it under the next version. Set or remove the pin of its findings."""
+
+    row: AuditRow
+
+
+@dataclass(frozen=True, slots=True)
+class WriteRepair:
+    head: int
+    record: RepairRecord
+
+
+@dataclass(frozen=True, slots=True)
 class RemoveRows:
     """Delete every row of the execution except its head.
 
@@ -274,6 +289,8 @@ JsonWrite = (
     | WriteGrant
     | WritePin
     | RemovePinRow
+    | WriteAudit
+    | WriteRepair
     | RemoveRows
     | WriteTombstones
     | WriteDescription

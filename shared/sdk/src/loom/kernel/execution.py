@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable
 from dataclasses import replace
+from typing import Any
 
 from loom.ids import Sequence, Token, lenient_dataclass
 from loom.kernel.events import Event
@@ -35,9 +36,9 @@ class Execution:
     greatest_fence: Token = Token(0)
 
 
-def fold(events: Iterable[Event]) -> Execution:
-    """Return the state after all `events`, which must be in the order of their sequences."""
-    execution = Execution()
+def fold(events: Iterable[Event], before: Execution | None = None) -> Execution:
+    """Return the state after `events`, which must be in the order of their sequences. `before`: that before them."""
+    execution = before or Execution()
     for event in events:
         execution = _apply(execution, event)
     return execution
@@ -63,20 +64,25 @@ def _apply(before: Execution, event: Event) -> Execution:
     return replace(execution, status=_ENDS.get(kind, Status.RUNNING), park_seq=None, waits=(), unknown_tail=False)
 
 
+def derive_fields(execution: Execution) -> dict[str, Any]:
+    """Return the fields of a head that follow from the fold, by name."""
+    return {
+        "status": execution.status,
+        "last_seq": execution.last_seq,
+        "last_position": execution.last_position,
+        "park_seq": execution.park_seq,
+        "waits": execution.waits,
+        "wake_at": earliest_wake(execution.waits),
+        "unknown_tail": execution.unknown_tail,
+        "cancel_seq": execution.cancel_seq,
+    }
+
+
 def why_drifted(head: Head, execution: Execution) -> str | None:
     """Return the first difference between the head and the fold of its log, or None."""
-    status = Status.RUNNING if head.status is Status.PENDING else head.status
-    pairs = {
-        "status": (status, execution.status),
-        "last_seq": (head.last_seq, execution.last_seq),
-        "last_position": (head.last_position, execution.last_position),
-        "park_seq": (head.park_seq, execution.park_seq),
-        "waits": (head.waits, execution.waits),
-        "wake_at": (head.wake_at, earliest_wake(execution.waits)),
-        "unknown_tail": (head.unknown_tail, execution.unknown_tail),
-        "cancel_seq": (head.cancel_seq, execution.cancel_seq),
-    }
-    for name, (stored, folded) in pairs.items():
-        if stored != folded:
-            return f"{name} is {stored}, but {folded} by the log"
+    if head.status is Status.PENDING:
+        head = replace(head, status=Status.RUNNING)
+    for name, folded in derive_fields(execution).items():
+        if getattr(head, name) != folded:
+            return f"{name} is {getattr(head, name)}, but {folded} by the log"
     return None if head.token >= execution.greatest_fence else "the token is less than a fence in the log"

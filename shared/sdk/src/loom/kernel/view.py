@@ -8,6 +8,7 @@ from typing import Protocol
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
+from loom.kernel.audit_rows import AuditView
 from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow
@@ -43,7 +44,7 @@ class StoreRow:
     database: str | None = None  # `postgres` or `sqlite`
 
 
-class View(Protocol):
+class View(AuditView, Protocol):
     """Read access to a store, without waiting.
 
     Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take

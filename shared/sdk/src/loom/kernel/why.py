@@ -21,6 +21,7 @@ from loom.kernel.parks import (
     answer_from_children,
     children_of,
 )
+from loom.kernel.pins import AUDIT_OWNER
 from loom.kernel.prose.events import format_block
 from loom.kernel.prose.reasons import format_reason
 
@@ -29,6 +30,7 @@ TAKEN_MS = 5_000
 """A worker with room claims a runnable execution at once. If one has waited longer, all workers are full or gone."""
 
 BY_URGENCY = (
+    "finding",
     "blocked",
     "unknown-tail",
     "circle",
@@ -201,7 +203,9 @@ def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
     if diagnostics.outbox:
         yield Reason(code="outbox", count=diagnostics.outbox)
     for pin in diagnostics.pins:
-        yield Reason(code="pin", owner=pin.owner, detail=pin.reason, until=pin.expiry)
+        yield Reason(
+            code="finding" if pin.owner == AUDIT_OWNER else "pin", owner=pin.owner, detail=pin.reason, until=pin.expiry
+        )
 
 
 # --- the chain of causes ----------------------------------------------------------------------------------------------

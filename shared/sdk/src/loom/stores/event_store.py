@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Protocol, TypeVar
+from collections.abc import Mapping
+from typing import Any, Protocol, TypeVar, runtime_checkable
 
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel.calls import Call, Claims, Log, News
@@ -58,3 +59,11 @@ class TestHook(Protocol):
 
     async def raise_epoch(self) -> int:
         """Start a new epoch, as after a restore, and return it."""
+
+
+@runtime_checkable
+class DamageHook(Protocol):
+    """A further function of a `TestHook`, for the conformance tests of the audit."""
+
+    async def overwrite(self, execution: ExecutionRef, head: Mapping[str, Any], edges: Mapping[str, Any]) -> None:
+        """Set these fields of the head and of the edges to its parents without any check, as manual SQL would."""

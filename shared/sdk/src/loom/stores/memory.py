@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
 from random import Random, SystemRandom
@@ -14,6 +14,7 @@ from loom.clock import Clock, SystemClock
 from loom.errors import LoomError
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.audit_rows import Noted
 from loom.kernel.change import (
     ROWS_KEPT,
     Change,
@@ -30,6 +31,7 @@ from loom.kernel.change import (
     TxContext,
     UseValues,
     Write,
+    WriteAudit,
     WriteDescription,
     WriteEdge,
     WriteEvents,
@@ -42,6 +44,7 @@ from loom.kernel.change import (
     WriteMeta,
     WriteNode,
     WritePin,
+    WriteRepair,
     WriteReport,
     WriteTombstones,
     WriteTranscript,
@@ -50,6 +53,7 @@ from loom.kernel.change import (
 from loom.kernel.decide import answer, decide
 from loom.kernel.decisions.claiming import claim_runnable, free, list_still_held, place_in_queue
 from loom.kernel.decisions.parking import append_stamped
+from loom.kernel.decisions.repairing import overwrite
 from loom.kernel.decisions.sweeping import Looked, Unmet
 from loom.kernel.events import Event
 from loom.kernel.features import FEATURES
@@ -64,16 +68,18 @@ from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom.kernel.wellformed import check_wellformed
+from loom.stores.memory_audits import AuditRows
 from loom.stores.memory_workflows import list_known
 from loom.tracing import current, current_length
 
 A = TypeVar("A")
 
 
-class Rows:
+class Rows(AuditRows):
     """The tables as dicts, with the methods of the kernel's `View`."""
 
     def __init__(self, clock: Clock) -> None:
+        super().__init__()
         self.now = clock.now
         self.epoch = 1
         self.heads: dict[int, Head] = {}
@@ -437,6 +443,10 @@ class Rows:
                 self.pin_rows[head][pin.owner] = pin
             case RemovePinRow(head, owner):
                 self.pin_rows[head].pop(owner, None)
+            case WriteAudit(row):
+                self.write_audit(row)
+            case WriteRepair(head, record):
+                self.repair_rows[head].append(record)
             case WriteValue(namespace, digest):
                 self.large_values[namespace, digest] = write
             case UseValues(head, namespace, digests):
@@ -504,6 +514,7 @@ class Rows:
         del self.ids[head.namespace, head.execution_id]
         del self.incarnations[head.incarnation]
         self.refused.pop(head.row_id, None)
+        self.audit_rows.pop(head.row_id, None)
 
     def _remove(self, head: int, parent: ExecutionRef, at: Instant) -> None:
         for key in self.value_uses.pop(head, ()):
@@ -512,6 +523,8 @@ class Rows:
             self.log,
             self.inboxes,
             self.pin_rows,
+            self.audit_rows,
+            self.repair_rows,
             self.granted,
             self.refused,
             self.meta_rows,
@@ -558,6 +571,9 @@ class MemoryEventStore:
             found: A = answer(self.rows, call, self._limits)
             if isinstance(found, Looked):
                 self.rows.judge(found.unmet)
+            if isinstance(found, Noted):
+                self.rows.remember(found)
+                found = found.answer
             return found
         decision = self._decide(call, self.tx())
         if isinstance(decision, Refusal):
@@ -627,6 +643,9 @@ class MemoryEventStore:
         self.commit(change)
         seq: Sequence = change.answer
         return seq
+
+    async def overwrite(self, execution: ExecutionRef, head: Mapping[str, Any], edges: Mapping[str, Any]) -> None:
+        self.commit(overwrite(self.rows, execution, head, edges))
 
     async def raise_epoch(self) -> int:
         self.rows.epoch += 1

@@ -55,6 +55,7 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.DeleteEnded, "items"): TOGETHER_MAX,
         (c.Postpone, "items"): TOGETHER_MAX,
         (c.ReadNews, "items"): TOGETHER_MAX,
+        (c.Audit, "incarnations"): TOGETHER_MAX,
         (c.SetMeta, "tags"): limits.meta_tags,
         (NewMeta, "tags"): limits.meta_tags,
     }

@@ -140,6 +140,12 @@ BEGIN
             ON CONFLICT (head, owner) DO UPDATE SET (reason, expiry) = (excluded.reason, excluded.expiry);
         WHEN 'remove_pin' THEN
             DELETE FROM pins WHERE head = (new_row->>'head')::bigint AND owner = new_row->>'owner';
+        WHEN 'audit' THEN
+            PERFORM force_audit(new_row);
+        WHEN 'repair' THEN
+            INSERT INTO repairs (head, at, actor, findings, old_values, reason)
+            SELECT head, given.at, actor, findings, old_values, reason
+              FROM jsonb_populate_record(NULL::repairs, new_row) AS given;
         WHEN 'remove_rows' THEN
             PERFORM remove_rows_v1(ARRAY[(new_row->>'head')::bigint], at);
         WHEN 'tombstones' THEN
@@ -170,7 +176,7 @@ BEGIN
                     SELECT head FROM heads WHERE status = 'deleted' AND status_at < (new_row->>'before')::bigint
                      ORDER BY status_at LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
                 ) RETURNING head
-            )
+            ), unaudited AS (DELETE FROM audits WHERE head IN (SELECT head FROM forgotten))
             DELETE FROM refusals WHERE head IN (SELECT head FROM forgotten);
         WHEN 'features' THEN
             UPDATE store SET features = ARRAY(SELECT jsonb_array_elements_text(new_row->'features'));

@@ -14,6 +14,8 @@ BEGIN
     DELETE FROM inbox WHERE head = ANY (p_heads);
     DELETE FROM grants WHERE head = ANY (p_heads);
     DELETE FROM refusals WHERE head = ANY (p_heads);
+    DELETE FROM audits WHERE head = ANY (p_heads); -- before their pins, like every writer of both
+    DELETE FROM repairs WHERE head = ANY (p_heads);
     DELETE FROM pins WHERE head = ANY (p_heads);
     DELETE FROM edges WHERE parent_head = ANY (p_heads);
 END

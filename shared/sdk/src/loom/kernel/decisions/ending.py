@@ -28,6 +28,7 @@ from loom.kernel.heads import EDGE_STATUS, Head, Status
 from loom.kernel.hints import ChildDone
 from loom.kernel.kinds import EventKind
 from loom.kernel.legality import Writer
+from loom.kernel.parks import Edge
 from loom.kernel.pins import why_pinned
 from loom.kernel.raw_json import NULL, RawJson, encode
 from loom.kernel.requests import request_in
@@ -52,22 +53,27 @@ def end(
 ) -> Sequence:
     """Add the terminal event, close the head, and write the outcome to the edges of all its parents (I41)."""
     seq = close_log(changes, kind, payload, types=types, position=position)
-    edge_status = EDGE_STATUS[changes.head.status]
     for edge in changes.edges_of_child():
-        changes.write_edge(replace(edge, status=edge_status, outcome=payload, types=types))
-        changes.hint(
-            ChildDone(
-                namespace=edge.parent.namespace,
-                parent=edge.parent.execution_id,
-                parent_incarnation=edge.parent.incarnation,
-                child_key=edge.child_key,
-                child=changes.head.execution_id,
-                child_incarnation=changes.head.incarnation,
-                status=edge_status,
-                sequence=seq,
-            )
-        )
+        tell_parent(changes, edge, payload, types, seq)
     return seq
+
+
+def tell_parent(changes: ChangeBuilder, edge: Edge, payload: RawJson, types: RawJson | None, seq: Sequence) -> None:
+    """Write the outcome in the terminal event `seq` to the edge, and announce it to the supervisor."""
+    edge_status = EDGE_STATUS[changes.head.status]
+    changes.write_edge(replace(edge, status=edge_status, outcome=payload, types=types))
+    changes.hint(
+        ChildDone(
+            namespace=edge.parent.namespace,
+            parent=edge.parent.execution_id,
+            parent_incarnation=edge.parent.incarnation,
+            child_key=edge.child_key,
+            child=changes.head.execution_id,
+            child_incarnation=changes.head.incarnation,
+            status=edge_status,
+            sequence=seq,
+        )
+    )
 
 
 def close_log(

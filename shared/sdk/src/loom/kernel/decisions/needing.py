@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.audits.examination import read_row
 from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
 from loom.kernel.heads import Head
 from loom.kernel.limits import Limits
@@ -29,9 +30,10 @@ Needing = tuple[Head, c.Reason]
 
 
 def list_needs(view: View, call: c.ListNeeds, limits: Limits) -> c.Needs:
-    """Group the executions by the action that they need. Blocked ones come first."""
+    """Group the executions by the action that they need. Findings of the audit come first."""
     now = view.now()
     kinds = (
+        _find_audited(view),
         _find_blocked(view),
         _find_without_worker(view, now),
         _find_overdue(view, now),
@@ -60,7 +62,7 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
     match reason.code:
         case "blocked":
             return head.namespace, head.workflow, reason.detail or ""
-        case "message":
+        case "message" | "finding":
             return head.namespace, reason.detail or ""
         case "no-worker" | "quarantined":
             return head.namespace, head.queue or "", head.workflow_key
@@ -83,6 +85,12 @@ def _need(group: list[Needing], *, more: bool) -> c.Need:
         since=reason.since or head.status_at,
         oldest=tuple(head.ref for head, _ in waited[:OLDEST_SHOWN]),
     )
+
+
+def _find_audited(view: View) -> Iterator[Needing]:
+    for subject in view.subjects(view.numbers_with_findings(None, 0, LOOKED_MAX)):
+        if subject.head is not None and (findings := read_row(subject).findings):
+            yield subject.head, c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
 
 
 def _find_blocked(view: View) -> Iterator[Needing]:

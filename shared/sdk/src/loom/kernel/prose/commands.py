@@ -42,6 +42,8 @@ class Commands:
         match reason.code:
             case "no-worker" if not (isinstance(reason, Reason) and reason.count):  # else the workers are too old
                 return commands.format("run", "FILE", queue=queue != "default" and queue)
+            case "finding":
+                return commands.format("audit", execution.execution_id, repair=True)
             case "blocked":
                 return commands.format("resume", execution.execution_id)
             case "message":

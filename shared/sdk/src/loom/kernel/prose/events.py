@@ -38,9 +38,9 @@ def format_events(events: Iterable[Event]) -> Iterator[str]:
         yield text
 
 
-def list_running_steps(events: Iterable[Event]) -> tuple[str, ...]:
-    """Return the ids of the steps that began in `events` and haven't ended, such as `0/charge/0`."""
-    running: dict[str, None] = {}
+def list_running_steps(events: Iterable[Event], before: Iterable[str] = ()) -> tuple[str, ...]:
+    """Return the ids of the steps that began in `events` or `before` them and haven't ended, such as `0/charge/0`."""
+    running = dict.fromkeys(before)
     for event in events:
         step = _step_of(event)
         if step is None:

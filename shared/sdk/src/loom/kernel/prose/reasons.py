@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
 from loom.ids import Instant
-from loom.kernel.calls import Cause, Reason
+from loom.kernel.calls import SUSPECT, Cause, Reason
 from loom.kernel.heads import Head, Status
 from loom.kernel.prose.times import show_duration, show_second
 
@@ -69,6 +69,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"has {reason.count} hints that are not published yet"
         case "pin":
             return f"is pinned by {reason.owner}: {reason.detail}"
+        case "finding":
+            return f"has an open finding of the audit ({reason.detail})"
         case "deleted":
             return f"was deleted after it {_format_end(reason.detail or '')}"
         case ended:
@@ -130,6 +132,10 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return "The timers service should resume it. Check that the service is running."
         case "satisfied":
             return "The supervisor resumes it within seconds."
+        case "finding" if (reason.detail or "").startswith(SUSPECT):
+            return "Loom won't repair it, and keeps it until you correct it or accept the finding."
+        case "finding":
+            return "Repair it from its event log. Until then it isn't deleted."
         case "unknown-tail":
             return "Upgrade this server."
         case "circle":
@@ -191,6 +197,8 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
     match reason.code:
         case "blocked":
             return f"{number} of {head.workflow} {'is' if one else 'are'} blocked: {reason.detail}"
+        case "finding":
+            return f"{number} {'has' if one else 'have'} an open finding of the audit: {reason.detail}"
         case "message":
             return f"{number} wait{'s' if one else ''} for the message {reason.detail}"
         case "no-worker" if reason.count:
