@@ -74,7 +74,7 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
@@ -307,6 +307,9 @@ openapi: $(STAMP) ## Write docs/openapi.json and the tables of docs/protocol.md
 	@$(BIN)/python -m loom_event_store.openapi > docs/openapi.json.new
 	@mv docs/openapi.json.new docs/openapi.json
 	@$(BIN)/python -m loom_event_store.protocol docs/protocol.md
+
+openapi-examples: $(STAMP) ## Record the missing examples of OpenAPI; ARGS names operations to record again, or `all`
+	@$(BIN)/python -m tools.generate.examples $(ARGS)
 
 asyncapi: $(STAMP) ## Write docs/asyncapi.yaml
 	@$(BIN)/python -m loom_servicekit.bus.asyncapi > docs/asyncapi.yaml.new

@@ -51,8 +51,7 @@ async def _claim(harness: Harness) -> c.Claim:
 
 @makes(c.ClaimRunnable)
 async def _claim_runnable(harness: Harness) -> c.ClaimRunnable:
-    await harness.start()
-    workflows = (f"{WORKFLOW}@0",)
+    workflows = ((await (await harness.start()).head()).workflow_key,)
     return c.ClaimRunnable(
         namespace=harness.namespace,
         queue=harness.queue,

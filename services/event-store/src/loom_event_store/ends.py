@@ -133,7 +133,7 @@ class _Response(StreamingResponse):
 def _describe() -> dict[str, Any]:
     """Return the body and the responses for OpenAPI. The document only has components for the table of paths."""
     body = schemas_of([ENDS])[ReadEnds.__name__]
-    items = {"type": "array", "items": schema_of(Awaited), "minItems": 1, "maxItems": ENDS_MAX}
+    items = {**body["properties"]["items"], "items": schema_of(Awaited), "minItems": 1, "maxItems": ENDS_MAX}
     schema = {**body, "properties": {**body["properties"], "items": items}}
     content = {"application/json": {"schema": schema}}
     return {"requestBody": {"required": True, "content": content}, "responses": LINE_RESPONSES}

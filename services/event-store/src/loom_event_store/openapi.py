@@ -20,5 +20,5 @@ def document() -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    json.dump(document(), sys.stdout, indent=1, sort_keys=True, ensure_ascii=False)
+    json.dump(document(), sys.stdout, indent=1, ensure_ascii=False)
     sys.stdout.write("\n")

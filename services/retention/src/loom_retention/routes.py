@@ -49,7 +49,8 @@ def describe_bodies(default: RetentionPolicy) -> dict[str, Any]:
             if form["type"] == "string":
                 form["pattern"] = _TIME
     forms = [{"$ref": f"#/components/schemas/{name}"} for name in ("OwnPolicy", "RetentionPolicy")]
-    schemas["WritePolicy"]["properties"]["keep"] = {"anyOf": forms}
+    members = schemas["WritePolicy"]["properties"]
+    members["keep"] = {"anyOf": forms, "description": members["keep"]["description"]}
     return schemas
 
 

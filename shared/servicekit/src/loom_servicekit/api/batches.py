@@ -19,6 +19,7 @@ from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedRespo
 from loom.wire.scanner import scan
 from loom.wire.shapes import parse_request
 from loom_servicekit.access.gate import Need
+from loom_servicekit.api.descriptions import describe_members
 from loom_servicekit.api.dispatcher import PREFIX, Dispatcher
 from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.api.schemas import LIMITS, responses_of
@@ -138,7 +139,7 @@ _, _DEFINITIONS = TypeAdapter.json_schemas(
 )
 _DEFINITIONS["$defs"]["CallBatch"]["properties"]["calls"] |= {"minItems": 1, "maxItems": BATCH_CALLS}
 
-SCHEMAS: dict[str, Any] = _DEFINITIONS["$defs"]
+SCHEMAS: dict[str, Any] = {name: describe_members(name, each) for name, each in _DEFINITIONS["$defs"].items()}
 """The OpenAPI components of the route. Bodies and paths are longer than the names that other schemas describe."""
 
 

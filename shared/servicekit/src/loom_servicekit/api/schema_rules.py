@@ -36,7 +36,7 @@ def _continue_rule(limits: Limits) -> Rule:
 
 
 def _report_rule(limits: Limits) -> Rule:
-    return {**_owner_rule(limits), "properties": {"values": {"type": "array"}}}
+    return {**_owner_rule(limits), "properties": {"values": {"type": "array", "items": {}}}}
 
 
 def _claim_rule(limits: Limits) -> Rule:

@@ -11,13 +11,13 @@ from typing import Any
 from pydantic import TypeAdapter
 
 from loom.errors import ERRORS
-from loom.ids import Credential
 from loom.kernel.calls import StoredBytes
 from loom.kernel.forms import number_form, text_form
 from loom.kernel.limits import Limits
 from loom.wire.codec import BYTES_TYPE, CREDENTIAL_HEADER, KEY_HEADER, is_in_query, takes_body
 from loom.wire.members import dataclasses_within, fields_of, is_carried
 from loom.wire.paths import Path
+from loom_servicekit.api.descriptions import describe_members
 from loom_servicekit.api.schema_rules import rule_of
 
 LIMITS = Limits()
@@ -27,7 +27,7 @@ _REF = "#/components/schemas/{model}"
 
 _BYTES = {BYTES_TYPE: {"schema": {"type": "string", "format": "binary"}}}
 
-PROBLEM = {
+_PROBLEM = {
     "type": "object",
     "description": "RFC 9457, with a stable code and the ids involved",
     "required": ["type", "title", "status", "detail", "instance", "code", "retryable"],
@@ -41,6 +41,7 @@ PROBLEM = {
         "retryable": {"type": "boolean"},
     },
 }
+PROBLEM = describe_members("Problem", _PROBLEM)
 
 
 def operation(path: Path, limits: Limits = LIMITS) -> dict[str, Any]:
@@ -105,7 +106,8 @@ def schema_of(cls: type[Any], limits: Limits = LIMITS) -> dict[str, Any]:
     rule = rule_of(cls, limits)
     for name, more in rule.pop("properties", {}).items():
         sent[name] = {**sent[name], **more}
-    return {**schema, "properties": {**sent, **shown}, **rule}
+    rule = {"allOf": [rule]} if rule else {}  # generators of clients take a bare `anyOf` for a union of classes
+    return describe_members(cls.__name__, {**schema, "properties": {**sent, **shown}, **rule})
 
 
 def _generate(cls: Any) -> dict[str, Any]:
@@ -139,23 +141,25 @@ def _add_format(cls: type[Any], name: str, part: dict[str, Any], limits: Limits)
 
 def _parameters(path: Path, limits: Limits) -> Iterator[dict[str, Any]]:
     schema = schema_of(path.call, limits)
+    members, required = schema["properties"], schema.get("required", ())
     for name in fields_of(path.call):
         place = "path" if name in path.in_path else "query" if is_in_query(path, name) else None
         if place:
-            required = place == "path" or name in schema.get("required", ())
-            part = _without_null(schema["properties"][name])
-            yield {"name": name, "in": place, "required": required, "schema": part}
+            yield _parameter(name, place, members[name], required=place == "path" or name in required)
     if path.has_key:
-        part = _without_null(schema["properties"]["batch_id"])
-        yield {
-            "name": KEY_HEADER,
-            "in": "header",
-            "required": "batch_id" in schema.get("required", ()),
-            "schema": {**part, "title": KEY_HEADER},
-        }
+        part = {**members["batch_id"], "title": KEY_HEADER}
+        yield _parameter(KEY_HEADER, "header", part, required="batch_id" in required)
     if path.credential_header:
-        content = {"application/json": {"schema": {"$ref": _REF.format(model=Credential.__name__)}}}
-        yield {"name": CREDENTIAL_HEADER, "in": "header", "required": False, "content": content}
+        header = _parameter(CREDENTIAL_HEADER, "header", members["credential"], required=False)
+        header["content"] = {"application/json": {"schema": header.pop("schema")}}
+        yield header
+
+
+def _parameter(name: str, place: str, member: dict[str, Any], *, required: bool) -> dict[str, Any]:
+    """Return a member as a parameter, whose description is beside its schema."""
+    schema = _without_null(member)
+    described = {"description": schema.pop("description")} if "description" in schema else {}
+    return {"name": name, "in": place, "required": required, **described, "schema": schema}
 
 
 def _without_null(part: dict[str, Any]) -> dict[str, Any]:

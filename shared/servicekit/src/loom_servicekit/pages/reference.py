@@ -2,11 +2,35 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 from fastapi import APIRouter
-from htpy import Element, Node, a, article, code, dd, dl, dt, h1, h2, h3, p, section, span, strong, table, tbody, td, tr
+from htpy import (
+    Element,
+    Node,
+    a,
+    article,
+    code,
+    dd,
+    details,
+    dl,
+    dt,
+    h1,
+    h2,
+    h3,
+    p,
+    pre,
+    section,
+    span,
+    strong,
+    summary,
+    table,
+    tbody,
+    td,
+    tr,
+)
 from starlette.requests import Request
 from starlette.responses import Response
 
@@ -27,6 +51,7 @@ async def read_reference(request: Request) -> Response:
     main = (
         h1["API"],
         p(".quiet")["For programs: ", a(href="openapi.json")["openapi.json"]],
+        p[_format_code(document["info"].get("description", ""))],
         section[[_operation(path, method, described) for path, method, described in _operations(document)]],
         h2["Schemas"],
         section[[_schema(name, schemas[name]) for name in sorted(schemas)]],
@@ -50,16 +75,27 @@ def _operation(path: str, method: str, described: Schema) -> Element:
         _members({f"{each['name']} ({each['in']})": _schema_of(each) for each in described.get("parameters", ())}),
         dl[
             [(dt["body"], dd[_type(content.get("schema", {}))]) for content in body.values()],
-            [(dt[status], dd[_answer(answer)]) for status, answer in described.get("responses", {}).items()],
+            [(dt[status], dd[_answer(answer)]) for status, answer in sorted(described.get("responses", {}).items())],
+        ],
+        [_example("Example of a body", content) for content in body.values()],
+        [
+            _example(f"Example of a response with {status}", content)
+            for status, answer in described.get("responses", {}).items()
+            for content in answer.get("content", {}).values()
         ],
     ]
+
+
+def _example(title: str, content: Schema) -> Node:
+    example = content.get("example")
+    text = example if isinstance(example, str) else json.dumps(example, indent=2, ensure_ascii=False)
+    return "example" in content and details[summary[title], pre[text]]
 
 
 def _schema_of(parameter: Schema) -> Schema:
     """Return the schema of a parameter. If its text is JSON, the schema is below the media type."""
     (described,) = parameter.get("content", {"": parameter}).values()
-    schema: Schema = described["schema"]
-    return schema
+    return {**described["schema"], "description": parameter.get("description", "")}
 
 
 def _answer(answer: Schema) -> Node:
@@ -81,7 +117,11 @@ def _format_code(text: str) -> Node:
 
 
 def _members(members: Mapping[str, Schema]) -> Node:
-    return members and table[tbody[[tr[td[code[name]], td[_type(schema)]] for name, schema in members.items()]]]
+    rows = [
+        tr[td[code[name]], td[_type(schema)], td[_format_code(schema.get("description", ""))]]
+        for name, schema in members.items()
+    ]
+    return rows and table[tbody[rows]]
 
 
 def _type(schema: Schema) -> Node:
@@ -98,4 +138,4 @@ def _type(schema: Schema) -> Node:
             return str(value)
         case {"type": "array", "items": items}:
             return ["list of ", _type(items)]
-    return schema.get("type") or schema.get("description") or "any"
+    return schema.get("type") or "any JSON"

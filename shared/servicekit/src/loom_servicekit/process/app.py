@@ -11,11 +11,11 @@ from fastapi import APIRouter, Depends, FastAPI
 from starlette.responses import JSONResponse
 
 from loom_servicekit.access.cookies import PlainCookies
-from loom_servicekit.access.gate import SCHEME, Gate, document_needs, needs
+from loom_servicekit.access.gate import Gate, document_needs, needs
 from loom_servicekit.api import batches
 from loom_servicekit.api.dispatcher import ApiRequests, Dispatcher
+from loom_servicekit.api.document import build_document
 from loom_servicekit.api.routes import Route
-from loom_servicekit.api.schemas import PROBLEM, PROBLEMS
 from loom_servicekit.http.bodies import BODIES_BYTES, BodyLimit
 from loom_servicekit.http.problems import add_problem_handlers
 from loom_servicekit.http.request_telemetry import RequestTelemetry
@@ -85,14 +85,21 @@ def _lifespan(life: Lifecycle) -> Any:
 def _health(life: Lifecycle) -> APIRouter:
     router = APIRouter(tags=["health"])
 
-    @router.get(
-        "/healthz/live", summary="Check that the process is alive", responses={200: _json(live={"type": "boolean"})}
-    )
+    liveness = _json(live={"type": "boolean", "description": "Always true."})
+
+    @router.get("/healthz/live", summary="Check that the process is alive", responses={200: liveness})
     @needs(None)
     async def live() -> JSONResponse:
         return JSONResponse({"live": True})
 
-    readiness = _json(ready={"type": "boolean"}, reasons={"type": "object", "additionalProperties": {"type": "string"}})
+    readiness = _json(
+        ready={"type": "boolean", "description": "True if all services of the process can do their work."},
+        reasons={
+            "type": "object",
+            "additionalProperties": {"type": "string"},
+            "description": "The causes, by service.",
+        },
+    )
 
     @router.get(
         "/healthz/ready",
@@ -117,19 +124,7 @@ def _describe_api(app: FastAPI, routes: Sequence[Route], services: Sequence[Serv
     generate = app.openapi
 
     def openapi() -> dict[str, Any]:
-        document = generate()
-        for route in routes:
-            if route.operation is not None:
-                methods = document["paths"].setdefault(route.template, {})
-                methods[route.method.lower()] = {**route.operation, **route.need.describe()}
-        components = document.setdefault("components", {})
-        components["securitySchemes"] = SCHEME
-        components["responses"] = PROBLEMS
-        schemas = components.setdefault("schemas", {})
-        schemas["Problem"] = PROBLEM
-        schemas.update(batches.SCHEMAS)
-        for service in services:
-            schemas.update(service.schemas)
-        return document
+        schemas = {name: schema for service in services for name, schema in service.schemas.items()}
+        return build_document(generate(), routes, schemas)
 
     app.openapi = openapi  # type: ignore[method-assign]

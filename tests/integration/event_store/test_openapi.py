@@ -1,0 +1,77 @@
+"""The OpenAPI document as its readers need it: descriptions, examples, and the routes for clients first."""
+
+import json
+from itertools import groupby
+
+import pytest
+from jsonschema import Draft202012Validator
+
+from loom_event_store.clients.routes import OPERATIONS
+from loom_servicekit.api.descriptions import EVERYWHERE, read_docstring, read_table
+from loom_servicekit.api.document import TAGS, read_examples
+from tests.fixtures.openapi import list_members, list_operations, read_document
+from tests.fixtures.paths import ROOT
+
+
+@pytest.fixture(scope="module")
+def document():
+    """Return the document of all services."""
+    return read_document()
+
+
+def test_the_routes_for_clients_come_first(document):
+    """That holds for the served document and for the file, and a start is the very first."""
+    for each in (document, json.loads((ROOT / "docs" / "openapi.json").read_text("utf-8"))):
+        operations = list_operations(each)
+
+        assert operations[0]["operationId"] == "start_workflow"
+        assert [operation["tags"] for operation in operations[: len(OPERATIONS)]] == [["clients"]] * len(OPERATIONS)
+        assert {tag for (tag,), _ in groupby(operation["tags"] for operation in operations)} <= TAGS.keys()
+
+
+def test_every_description_in_the_table_is_used(document):
+    """Otherwise its member was renamed or removed."""
+    used = {(name, text) for _, name, text in list_members(document)}
+    used |= {("batch_id", text) for name, text in used if name == "Idempotency-Key"}
+
+    assert [
+        (cls, name) for cls, texts in read_table().items() for name, text in texts.items() if (name, text) not in used
+    ] == []
+    assert "namespace" in read_table()[EVERYWHERE]
+
+
+def test_a_docstring_describes_the_members_that_it_names_before_a_colon():
+    """A text goes on until its paragraph ends, or until a sentence begins with another member."""
+    docstring = (
+        "A record. `a`: the first. It is `null`\nat first. `*` means any. `b` and `c`: two more. `d` is only prose.\n\n"
+        "Not about `b`.\n- `e`: in a list (I4)\n- `unknown`: no member"
+    )
+
+    assert read_docstring(docstring, "abcde") == {
+        "a": "The first. It is `null` at first. `*` means any.",
+        "b": "Two more.",
+        "c": "Two more.",
+        "e": "In a list.",
+    }
+
+
+def list_examples(part):
+    """Yield each example in a part of the document, with the schema beside it."""
+    if isinstance(part, dict) and "example" in part:
+        yield part["example"], part["schema"]
+    elif isinstance(part, dict | list):
+        for inner in part.values() if isinstance(part, dict) else part:
+            yield from list_examples(inner)
+
+
+def test_every_example_fits_its_schema(document):
+    """Record an outdated one again with `make openapi-examples ARGS=operation`."""
+    faults = [
+        (operation["operationId"], error.message)
+        for operation in list_operations(document)
+        for example, schema in list_examples(operation)
+        for error in Draft202012Validator({**schema, "components": document["components"]}).iter_errors(example)
+    ]
+
+    assert faults == []
+    assert len([*list_examples(document["paths"])]) > 2 * len(read_examples())
