@@ -109,10 +109,11 @@ async def start_and_claim(store: PostgresEventStore, *, started: bool = False) -
 async def test_a_claim_gets_no_log_that_may_belong_to_others_by_now(store: PostgresEventStore, pool: Database) -> None:
     """A poll reads the logs after its claims are committed. Until then, the row may have got a new execution."""
     credential = await start_and_claim(store)
-    claimed = await store.ask(HEAD)
+    claimed = c.Claimed(credential=credential, lease_until=0, ttl_ms=1, head=await store.ask(HEAD))
+    poll = c.ClaimRunnable(namespace="n", queue="q", workflows=(), max=1, grant_secret="s", owner="o", replay=1)
 
     async def read_kinds() -> list[str]:
-        logs = await pool.run(lambda connection: read_logs(Statements(connection), (claimed,)))
+        logs = await pool.run(lambda connection: read_logs(Statements(connection), poll, (claimed,)))
         return [event.kind for log in logs.values() for event in log]
 
     before = await read_kinds()

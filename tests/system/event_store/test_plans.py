@@ -47,18 +47,18 @@ APPEND = """append_v4(ARRAY[(OWNED, 'b', 'd', NULL, NULL, NULL, true, STATUS, NU
     )::event_store.append_call_v4])"""
 CALLS = {
     "start": """start_v4('{"(n,new,999999999,w,0,q,{},,,b,d,,,)"}')""",
-    "start child": """start_children_v3(ARRAY[(OWNED, '{"(new,999999999,new,w,0,,,,cancel,run,d,b,d,s,p,p,)"}', 1000,
-        1000, NULL)::event_store.start_children_call_v3])""",
+    "start child": """start_children_v4(ARRAY[(OWNED, '{"(new,999999999,new,w,0,,,,cancel,run,d,b,d,s,p,p,)"}', 1000,
+        1000, NULL, '{}', 0)::event_store.start_children_call_v4])""",
     "claim": "claim_v2(ARRAY[('n', 'pending100001', NULL, TOKEN, 'mine', 'me', 1000)::event_store.claim_call_v2])",
     "claims": "claims_v1('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
-    "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,)"}'))""",
+    "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,5,)"}', 9, 9, 999))""",
     "append": APPEND.replace("STATUS", "NULL"),
     "complete": APPEND.replace("STATUS", "'completed'"),
     "consume": "consume_v1(ARRAY[(OWNED, 'b', 'd', NULL, 'first', 'w', 1000, NULL)::event_store.consume_call_v1])",
     "renew": "renew_v2(ARRAY[(OWNED, 1000)::event_store.renew_call_v2])",
     "release": "release_v2(ARRAY[(OWNED, NULL, NULL)::event_store.release_call_v2])",
-    "park": """park_v2(ARRAY[(OWNED, ARRAY['{"id":"nap","timer":{"wake_at":0,"delay_ms":null}}'], '{NULL}', '{timer}',
-        '{child}', '{other}', '{NULL}', NULL, 'b', 'd', 1000, NULL)::event_store.park_call_v2])""",
+    "park": """park_v3(ARRAY[(OWNED, ARRAY['{"id":"nap","timer":{"wake_at":0,"delay_ms":null}}'], '{NULL}', '{timer}',
+        '{child}', '{other}', '{NULL}', NULL, 'b', 'd', 1000, NULL, '{}', 0, false)::event_store.park_call_v3])""",
     "resume": """resume_v2('{"(n,parked200001,,2,nap,{},,,b,d,)"}')""",
     "resume by a child": """resume_v2('{"(n,parked200001,,2,kid,{child},,,b,d,)"}')""",
     "acquire": """acquire_if_parked_v2(

@@ -575,8 +575,10 @@ def drop_child_policies(patch: pytest.MonkeyPatch) -> None:
     ask = MemoryEventStore.ask
 
     async def start_with_policy_kept(store: MemoryEventStore, call: Any) -> Any:
-        is_start = isinstance(call, c.StartChild)
-        return await ask(store, replace(call, on_parent_close="cancel", scope="chain") if is_start else call)
+        if isinstance(call, c.StartChildren):
+            kept = (replace(child, on_parent_close="cancel", scope="chain") for child in call.children)
+            call = replace(call, children=tuple(kept))
+        return await ask(store, call)
 
     patch.setattr(MemoryEventStore, "ask", start_with_policy_kept)
 

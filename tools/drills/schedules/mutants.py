@@ -138,7 +138,7 @@ def _end_edge_by_parent_and_key(text: str) -> str:
 def _start_children_without_lock(text: str) -> str:
     unlocked = """ARRAY(SELECT (SELECT head FROM heads WHERE namespace = given.namespace
         AND execution_id = given.execution_id) FROM unnest(p_calls) AS given)"""
-    return _replace_in(text, "lock_free(p_calls)", unlocked, of="start_children_v3")
+    return _replace_in(text, "lock_free(p_calls)", unlocked, of="start_children_v4")
 
 
 def _drop_grant(text: str, of: str) -> str:
@@ -154,7 +154,7 @@ def _number_responses_in_order(text: str, of: str) -> str:
 
 def _drop_traceparent(text: str) -> str:
     """Make the outbox forget the trace of a call."""
-    return _replace_in(text, "hint.*, traceparent, now", "hint.*, NULL, now", of="park_v2")
+    return _replace_in(text, "hint.*, traceparent, now", "hint.*, NULL, now", of="park_v3")
 
 
 def _replace_in(text: str, what: str, by: str, *, of: str) -> str:
@@ -241,7 +241,7 @@ MUTANTS = (
     Mutant(
         "shared parks compare only the token",
         (_make_meeting(scenarios.two_running_executions, ("park", 0), ("release", 0)),),
-        functions=partial(_drop_grant, of="park_v2"),
+        functions=partial(_drop_grant, of="park_v3"),
     ),
     Mutant(
         "shared renewals compare only the token",
@@ -281,7 +281,7 @@ MUTANTS = (
     Mutant(
         "a park gets the response of another one",
         (beside(scenarios.two_running_executions, "park", "cancel"),),
-        functions=partial(_number_responses_in_order, of="park_v2"),
+        functions=partial(_number_responses_in_order, of="park_v3"),
     ),
     Mutant(
         "a resume gets the response of another one",

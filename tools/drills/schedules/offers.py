@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from loom.ids import Credential, ExecutionId, Sequence
@@ -20,6 +20,7 @@ from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
 
 Offers = Callable[[Scenario], Iterator[Any]]
 _OFFERS: dict[str, Offers] = {}
+_CARRIED = (event("STEP_STARTED"), event("order.placed"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,6 +112,7 @@ def start_children(scenario: Scenario) -> Iterator[Any]:
     if "it" in scenario.executions and scenario.it.credential is not None:
         yield scenario.it.children_call("new", "newer")
         yield scenario.it.children_call("new", "k")
+        yield replace(scenario.it.children_call("new", "newer"), events=_CARRIED)
 
 
 @_offer
@@ -154,6 +156,9 @@ def park(scenario: Scenario) -> Iterator[Any]:
         yield scenario.it.park_call(timer(), message(), seen_cancel_seq=seen_cancel_seq)
         if {"child", "ended"} & set(scenario.executions):
             yield scenario.it.park_call(child("k"), message("no message"), seen_cancel_seq=seen_cancel_seq)
+            yield scenario.it.park_call(
+                child("k"), seen_cancel_seq=seen_cancel_seq, events=_CARRIED, take_outcomes=True
+            )
 
 
 @_offer

@@ -13,7 +13,6 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
 
-from loom.kernel import calls as c
 from tools.drills.storm.history import Record, RecordingStore
 from tools.drills.storm.waiting import is_set_within
 
@@ -72,4 +71,4 @@ class HoldingStore(RecordingStore):
 
 
 def _ends_step(call: Any) -> bool:
-    return isinstance(call, c.Append) and any(event.kind == "STEP_COMPLETED" for event in call.events)
+    return any(event.kind == "STEP_COMPLETED" for event in getattr(call, "events", ()))

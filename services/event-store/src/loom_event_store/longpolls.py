@@ -149,6 +149,13 @@ class LongPolls:
         self._notify(("claims", namespace, queue))
         return True
 
+    def was_handed_over(self, call: Any) -> bool:
+        """Return whether polls have got all the work of a call that was just committed. Ask once for each call."""
+        name = (getattr(call, "namespace", ""), getattr(call, "execution_id", ""))
+        is_settled = name in self._offers.settled
+        self._offers.settled.discard(name)
+        return is_settled
+
     def is_awaited(self, call: c.Append) -> bool:
         """Return whether a poll of this process waits for the end of the execution."""
         return ("end", call.namespace, call.execution_id) in self._queues
@@ -194,7 +201,7 @@ class LongPolls:
                 if not (is_turn or waiter.is_set()) or hung_up.done():
                     break
                 waiter.clear()
-                found = await (offer.collect() if offer and offer.collect else self._store.ask(call))
+                found = offer.claims if offer and offer.claims else await self._store.ask(call)
             served = is_enough(found)
             return found
         finally:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterator, Sequence
+from collections.abc import AsyncIterator, Collection, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager
 from itertools import islice
 from typing import Protocol, runtime_checkable
@@ -13,22 +13,20 @@ from loom.kernel import calls as c
 LENT_MAX = 16
 """How many polls one write borrows. Each makes its statement longer, and can't return until the statement has ended."""
 
-Collect = Callable[[], Awaitable[c.Claims]]
-
 
 class Offer:
-    """A waiting poll. It wakes when `waiter` is set, and then gets its response from `collect`, or asks the store."""
+    """A waiting poll. It wakes when `waiter` is set, and then returns its `claims`, or asks the store."""
 
     def __init__(self, call: c.ClaimRunnable, waiter: asyncio.Event) -> None:
         self.call = call
         self.waiter = waiter
-        self.collect: Collect | None = None
+        self.claims: c.Claims | None = None
         self.is_back = asyncio.Event()  # no write has it
         self.is_back.set()
 
-    def serve(self, collect: Collect) -> None:
+    def serve(self, claims: c.Claims) -> None:
         """Wake the poll, because executions have been claimed for it."""
-        self.collect = collect
+        self.claims = claims
         self.waiter.set()
 
     def doubt(self) -> None:
@@ -37,9 +35,13 @@ class Offer:
 
 
 class Offers:
-    """The waiting polls of each namespace, in order of arrival."""
+    """The waiting polls of each namespace, in order of arrival.
+
+    `settled`: the calls of the newest hand-over that have left no work to announce, by namespace and execution.
+    """
 
     def __init__(self) -> None:
+        self.settled: set[tuple[str, str]] = set()
         self._waiting: dict[str, dict[Offer, None]] = {}
 
     @asynccontextmanager

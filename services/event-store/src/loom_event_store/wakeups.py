@@ -37,7 +37,7 @@ class Wakeups:
             return
         if isinstance(call, c.Append) and not self._polls.is_awaited(call):
             self._ends.announce(call)
-        if self._wake_worker(call, answer) or _can_wait(call, answer):
+        if self._polls.was_handed_over(call) or self._wake_worker(call, answer) or _can_wait(call, answer):
             self._relay.wake_soon()
         else:
             self._relay.wake()

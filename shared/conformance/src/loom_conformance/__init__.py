@@ -31,6 +31,7 @@ from loom_conformance import (
     tails,
     timers,
     tracing,
+    turns,
     value_types,
 )
 from loom_conformance.case import Case, Outcome, Report, Suite, run_case, run_cases
@@ -49,6 +50,7 @@ SUITES: tuple[Suite, ...] = (
     news.SUITE,
     tails.SUITE,
     children.SUITE,
+    turns.SUITE,
     attaching.SUITE,
     chains.SUITE,
     closing.SUITE,

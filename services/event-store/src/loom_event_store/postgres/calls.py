@@ -6,18 +6,21 @@ recognises a retry, or handles a case that the function doesn't cover.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
 from loom import acting
 from loom.ids import ANY, Chain, Credential, ExecutionRef, Incarnation, Instant, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.decisions.carrying import can_carry
 from loom.kernel.decisions.resuming import build_claimed
 from loom.kernel.decisions.sizes import size_of
 from loom.kernel.decisions.starting import describe_parent, encode_child_started, encode_trace_length
 from loom.kernel.digests import child_id, digest_of, digest_of_text, grant_hash
+from loom.kernel.events import NewEvent
 from loom.kernel.heads import Status
+from loom.kernel.kinds import kind_of
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.parks import MessageWait, TimerWait, Wait, children_of, why_unsatisfiable
 from loom.kernel.raw_json import RawJson, encode
@@ -34,6 +37,7 @@ _WAIT_KINDS = {"TimerWait": "timer", "ChildWait": "child", "GroupWait": "group",
 
 A = TypeVar("A")
 _Parameters = dict[str, Any]
+_Work = Collection[tuple[str, str | None]]  # executions that a call may make runnable, each with its queue if known
 
 
 @dataclass(slots=True)
@@ -46,7 +50,7 @@ class FunctionCall(Generic[A]):
     is_recognised: bool
     incarnations: tuple[Incarnation, ...] = ()  # of the executions that it starts
     size: int = 0  # of its payloads
-    work: Mapping[str, str | None] | None = None  # the executions that it may make runnable, with their queue if known
+    work: _Work = ()
 
 
 def is_recognised(call: c.Call[Any]) -> bool:
@@ -85,7 +89,7 @@ def _make(
     read: Callable[[Row], A],
     incarnations: tuple[Incarnation, ...] = (),
     size: int = 0,
-    work: Mapping[str, str | None] | None = None,
+    work: _Work = (),
     **parameters: Any,
 ) -> FunctionCall[A]:
     address = {"namespace": call.namespace, "execution_id": call.execution_id}
@@ -135,7 +139,7 @@ def prepare_start(
         lambda row: _build_started(call, incarnation),
         (incarnation,),
         size=size_of(call.input, call.types),
-        work={call.execution_id: call.queue} if call.queue else None,
+        work=[(call.execution_id, call.queue)] if call.queue else (),
         incarnation=incarnation,
         **described,
         payload=encode(
@@ -159,28 +163,28 @@ def _build_started(call: c.Start, incarnation: Incarnation) -> c.Started:
 def _start_child(call: c.StartChild, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.ChildStarted] | None:
     if call.credential is None:
         return None
-    return _start_all(call, call.credential, [call], limits, incarnations, lambda items: items[0])
+    return _start_all(call, call.credential, [call], (), limits, incarnations, lambda started: started.items[0])
 
 
 def _start_children(
     call: c.StartChildren, limits: Limits, incarnations: Incarnations
 ) -> FunctionCall[c.ChildrenStarted] | None:
     children = [child.start_alone(call.namespace, call.execution_id, call.credential) for child in call.children]
-    return _start_all(
-        call, call.credential, children, limits, incarnations, lambda items: c.ChildrenStarted(items=items)
-    )
+    return _start_all(call, call.credential, children, call.events, limits, incarnations, lambda started: started)
 
 
 def _start_all(
     call: Any,
     own: Credential,
     children: list[c.StartChild],
+    events: tuple[NewEvent, ...],
     limits: Limits,
     incarnations: Incarnations,
-    answer: Callable[[tuple[c.ChildStarted, ...]], A],
-) -> FunctionCall[A] | None:
-    """Return the function that starts new children of one parent. `answer` makes the response from its items."""
-    if acting.current_operator() is not None or not _are_startable(children, limits):
+    answer: Callable[[c.ChildrenStarted], Any],
+) -> FunctionCall[Any] | None:
+    """Return the function that starts new children of one parent. `answer` makes the call's own response."""
+    carried = _describe_carried(events, limits)
+    if carried is None or acting.current_operator() is not None or not _are_startable(children, limits):
         return None
     taken = tuple(incarnations.take() for _ in children)
     refs = [
@@ -190,23 +194,24 @@ def _start_all(
         for child, incarnation in zip(children, taken, strict=True)
     ]
 
-    def read(row: Row) -> A:
+    def read(row: Row) -> Any:
         started = (
             c.ChildStarted(child=ref, seq=Sequence(seq), created=True) for seq, ref in enumerate(refs, row["first_seq"])
         )
-        return answer(tuple(started))
+        return answer(c.ChildrenStarted(items=tuple(started), pending=read_pending_work(row) if events else None))
 
     return _make(
         "make_children",
         call,
         read,
         taken,
-        size=sum(size_of(child.input, child.types) for child in children),
-        work={ref.execution_id: child.queue or None for child, ref in zip(children, refs, strict=True)},
+        size=carried["bytes"] + sum(size_of(child.input, child.types) for child in children),
+        work=[(ref.execution_id, child.queue or None) for child, ref in zip(children, refs, strict=True)],
         **_grant(own),
         children=[_describe_child(child, ref, own.execution) for child, ref in zip(children, refs, strict=True)],
         room=limits.log_events - limits.log_reserved,
         open_max=limits.children_open,
+        **carried,
         traceparent=current(),
     )
 
@@ -242,8 +247,20 @@ def _describe_child(child: c.StartChild, ref: ExecutionRef, parent: ExecutionRef
     }
 
 
+def _describe_carried(events: tuple[NewEvent, ...], limits: Limits) -> _Parameters | None:
+    """Return the parameters for events that travel with a call. None if only the kernel can write or refuse them."""
+    size = sum(size_of(event.payload, event.types) for event in events)
+    are_plain = all(can_carry(event) and _is_inline(event.payload, event.types, limits) for event in events)
+    if not are_plain or len(events) > limits.append_events or size > limits.append_bytes:
+        return None
+    described = [(event.kind, event.payload, None, kind_of(event.kind) is not None, event.types) for event in events]
+    return {"events": described, "bytes": size}
+
+
 def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Parked] | None:
     if (call.credential is None and call.incarnation is None) or not _is_parkable(call.waits) or call.set_meta:
+        return None
+    if (carried := _describe_carried(call.events, limits)) is None:
         return None
     messages = [wait.message for wait in call.waits if isinstance(wait, MessageWait)]
     waits = [encode(wait) for wait in call.waits]
@@ -251,7 +268,7 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
         "make_parks",
         call,
         lambda row: c.Parked(park_seq=row["park_seq"], token=Token(row["token"])),
-        size=sum(map(len, waits)),
+        size=carried["bytes"] + sum(map(len, waits)),
         **identify_writer(call),
         waits=waits,
         delays=[wait.timer.delay_ms if isinstance(wait, TimerWait) else None for wait in call.waits],
@@ -262,7 +279,9 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
         seen_cancel_seq=call.seen_cancel_seq,
         batch_id=call.batch_id,
         digest=digest_of(call),
-        room=limits.log_events,
+        room=limits.log_events - (limits.log_reserved + len(call.events) if call.events else 0),
+        **carried,
+        take_outcomes=call.take_outcomes,
         traceparent=current(),
     )
 
@@ -285,7 +304,7 @@ def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> Funct
         "make_resumes",
         call,
         lambda row: c.Resumed(resumed_seq=row["resumed_seq"], token=Token(row["token"])),
-        work={call.execution_id: None},
+        work=[(call.execution_id, None)],
         **(unowned if shown is None else _grant(shown)),
         park_seq=call.park_seq,
         wait=call.wait,
@@ -362,7 +381,7 @@ def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionC
         call,
         lambda row: c.Sent(inbox_seq=row["inbox_seq"], resumed=row["resumed"]),
         size=size_of(call.payload, call.types),
-        work={call.execution_id: None},
+        work=[(call.execution_id, None)],
         chain=_number_or_none(call.chain),
         message_id=call.message_id,
         name=call.name,

@@ -6,20 +6,23 @@ Once in a while, a poll first frees the executions of owners whose lease has exp
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.claiming import add_logs, choose_short_logs, claim_from, free
+from loom.kernel.decisions.claiming import add_logs, add_pending, choose_short_logs, claim_from, free
 from loom.kernel.decisions.resuming import build_claimed
 from loom.kernel.decisions.tails import TAIL_EVENTS, choose_tails
 from loom.kernel.digests import grant_hash
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
 from loom_event_store import rows
+from loom_event_store.postgres.calls import read_pending_work
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.tx_context import ContextSource
 from loom_event_store.postgres.writes import encode_writes
+from loom_event_store.rows import Row
 from loom_servicekit.database.postgres import Connection
 
 FREED_MAX = 500
@@ -31,7 +34,7 @@ async def claim_runnable(connection: Connection, call: c.ClaimRunnable) -> c.Cla
     statements = Statements(connection)
     found = await statements.all(
         "claim_runnable",
-        rows.head_from,
+        partial(claimed_from, call),
         namespace=call.namespace,
         queue=call.queue,
         workflows=list(call.workflows),
@@ -42,16 +45,18 @@ async def claim_runnable(connection: Connection, call: c.ClaimRunnable) -> c.Cla
         replay=call.replay,
         quarantined=call.quarantined,
     )
-    return await build_claims(statements, call, found)
+    return add_logs(found, await read_logs(statements, call, found))
 
 
-async def build_claims(statements: Statements, call: c.ClaimRunnable, heads: Iterable[Head]) -> c.Claims:
-    """Return the response to a poll for which these heads were claimed."""
-    claimed = [build_claimed(head, claim_from(call, head)) for head in heads]
-    return add_logs(claimed, await read_logs(statements, call, claimed))
+def claimed_from(call: c.ClaimRunnable, row: Row) -> c.Claimed:
+    """Read a row with a head that was claimed for this poll, and with its pending work."""
+    head = rows.head_from(row)
+    return add_pending(call, build_claimed(head, claim_from(call, head)), read_pending_work(row))
 
 
-async def read_logs(statements: Statements, call: c.ClaimRunnable, claimed: list[c.Claimed]) -> dict[int, list[Event]]:
+async def read_logs(
+    statements: Statements, call: c.ClaimRunnable, claimed: Sequence[c.Claimed]
+) -> dict[int, list[Event]]:
     """Return the logs and tails for a poll by `row_id`, without those that others have claimed since."""
     found: list[Any] = []
     if short := choose_short_logs(call, claimed):

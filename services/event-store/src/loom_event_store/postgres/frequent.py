@@ -17,7 +17,7 @@ from loom_event_store.offers import Offers
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.calls import FunctionCall, prepare, prepare_start
-from loom_event_store.postgres.hand_overs import HandOvers
+from loom_event_store.postgres.hand_overs import make_and_hand_over
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.rows import Row
@@ -31,7 +31,7 @@ class FrequentCalls:
         self._database = database
         self._limits = limits
         self._incarnations = incarnations
-        self._hand_overs = HandOvers(database, offers)
+        self._offers = offers
         self._batches_of = cache(lambda statement: Batches(partial(self._make_all, statement)))
 
     async def make(self, call: Any) -> Any:
@@ -71,7 +71,7 @@ class FrequentCalls:
         async def work(connection: Connection) -> list[Row | None]:
             nonlocal runs
             runs += 1
-            return await self._hand_overs.make(Statements(connection), statement, calls)
+            return await make_and_hand_over(Statements(connection), statement, calls, self._offers)
 
         try:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))

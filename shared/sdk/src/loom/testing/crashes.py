@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import secrets
+from dataclasses import replace
 from typing import Any
 
 from loom.errors import Stale
@@ -27,11 +29,19 @@ class CrashingStore:
     async def ask(self, call: Any) -> Any:
         if not self.is_counted(call):
             return await self.store.ask(call)
+        append, rest = _split(call)
+        if self._is_lost(append or call):
+            return await self.crash(call)
+        if append and self._is_lost(rest):
+            await self.store.ask(append)
+            return await self.crash(rest)
+        return await self.store.ask(call)
+
+    def _is_lost(self, write: Any) -> bool:
         self.writes += 1
-        if self.has_crashed or self._crash_at not in (self.writes, *_list_kinds(call)):
-            return await self.store.ask(call)
-        self.has_crashed = True
-        return await self.crash(call)
+        is_lost = not self.has_crashed and self._crash_at in (self.writes, *_list_kinds(write))
+        self.has_crashed |= is_lost
+        return is_lost
 
     def is_counted(self, call: Any) -> bool:
         """Return whether `crash_at` counts this call."""
@@ -48,6 +58,23 @@ class CrashingStore:
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.store, name)
+
+
+def _split(call: Any) -> tuple[c.Append | None, Any]:
+    """Return the events that travel with the call as an append, and the call without them.
+
+    They count as two writes, because a worker can't always join them.
+    """
+    if not isinstance(call, c.Park | c.StartChildren) or not call.events:
+        return None, call
+    append = c.Append(
+        namespace=call.namespace,
+        execution_id=call.execution_id,
+        credential=call.credential,
+        batch_id=secrets.token_hex(16),
+        events=call.events,
+    )
+    return append, replace(call, events=())
 
 
 def _list_kinds(call: Any) -> tuple[str, ...]:

@@ -49,6 +49,8 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.Append, "events"): limits.append_events,
         (c.AppendItem, "events"): limits.append_events,
         (c.AppendBatch, "items"): limits.append_events,
+        (c.Park, "events"): limits.append_events,
+        (c.StartChildren, "events"): limits.append_events,
         (c.StartChildren, "children"): limits.append_events,
         (c.DescribeWorkflows, "items"): c.DESCRIPTIONS_MAX,
         (c.RenewBatch, "credentials"): TOGETHER_MAX,

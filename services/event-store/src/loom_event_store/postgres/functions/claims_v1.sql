@@ -97,3 +97,14 @@ BEGIN
     END IF;
 END
 $$;
+
+-- Return the work that waits for the owner of a head that the same statement has claimed. VOLATILE, so that it sees what
+-- was committed before the claim.
+CREATE OR REPLACE FUNCTION event_store.pending_v1(
+    p_head bigint, p_incarnation bigint, OUT messages boolean, OUT outcomes boolean
+)
+LANGUAGE plpgsql VOLATILE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    SELECT pending.* INTO messages, outcomes FROM event_store.pending_work(p_head, p_incarnation) AS pending;
+END
+$$;

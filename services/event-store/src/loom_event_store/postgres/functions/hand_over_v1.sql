@@ -1,14 +1,20 @@
 -- Claim for polls that wait, in the transaction of a write that may have made the executions `ids` runnable (ADR 16).
 -- Each of these goes to the poll of its last owner, who may still have the workflow in memory, or else to the first poll
 -- that can run it. `claims_v1` decides what that poll gets, as it does for any other, so older executions come first.
--- Returns a JSON array of the claimed heads, each with the number of its poll from 1. Null if there are none.
+-- Returns a JSON array of the claimed heads, each with the number of its poll from 1, its pending work, and its log or
+-- tail while there is room. Null if there are none.
 -- Locking: that of `claims_v1`. It waits for no head, because this transaction has locked one that it can claim.
 
 DO $$ BEGIN
     CREATE TYPE event_store.poll_v1 AS (
-        queue text, workflows text[], max integer, grant_hash text, owner text, ttl_ms bigint, replay integer
+        queue text, workflows text[], max integer, grant_hash text, owner text, ttl_ms bigint, replay integer,
+        tails_from bigint
     );
-    CREATE TYPE event_store.offer_v1 AS (namespace text, ids text[], polls event_store.poll_v1[]);
+    CREATE TYPE event_store.offer_v1 AS (
+        namespace text, ids text[], polls event_store.poll_v1[],
+        log_events integer, tail_events integer, -- of the longest log and tail to return
+        bytes bigint -- of all logs and tails together
+    );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
@@ -20,8 +26,11 @@ DECLARE
     chosen record;
     served bigint[] := '{}';
     claimed heads;
+    log json;
+    room bigint := p_offer.bytes;
     handed json[];
 BEGIN
+    PERFORM check_isolation();
     FOREACH wanted IN ARRAY p_offer.ids LOOP
         SELECT poll.* INTO chosen
           FROM (SELECT * FROM heads WHERE namespace = p_offer.namespace AND execution_id = wanted LIMIT 1) AS h,
@@ -39,7 +48,14 @@ BEGIN
             p_offer.namespace, chosen.queue, chosen.workflows, chosen.max, chosen.grant_hash, chosen.owner,
             chosen.ttl_ms, chosen.replay
         ) LOOP
-            handed := handed || json_build_object('poll', chosen.ordinality, 'head', claimed);
+            log := CASE WHEN chosen.replay IS NULL THEN NULL WHEN claimed.last_seq >= chosen.tails_from THEN (
+                SELECT json_agg(e) FROM tails_v1(ARRAY[claimed.head], ARRAY[claimed.token], p_offer.tail_events, room) AS e
+            ) WHEN claimed.last_seq <= p_offer.log_events AND claimed.log_bytes <= room THEN (
+                SELECT json_agg(e ORDER BY seq) FROM events AS e WHERE head = claimed.head
+            ) END;
+            room := room - coalesce(octet_length(log::text), 0);
+            SELECT handed || json_build_object('poll', chosen.ordinality, 'head', claimed, 'pending', pending, 'log', log)
+              INTO handed FROM pending_work(claimed.head, claimed.incarnation) AS pending;
             DELETE FROM outbox -- the hint of this write, which would wake other polls for nothing
              WHERE head = claimed.head AND topic = 'loom.notify-resume.v1' AND xmin = pg_current_xact_id()::xid;
         END LOOP;

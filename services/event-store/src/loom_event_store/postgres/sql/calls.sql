@@ -8,7 +8,7 @@ SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END A
 
 -- name: make_children
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
-  FROM own.start_children_v3(:calls) WHERE (SELECT own.hurry_for(:offer));
+  FROM own.start_children_v4(:calls) WHERE (SELECT own.hurry_for(:offer));
 
 -- name: make_claims
 SELECT item, (claimed).* FROM own.claim_v2(:calls);
@@ -29,7 +29,7 @@ SELECT * FROM own.append_v4(:calls);
 SELECT * FROM own.consume_v1(:calls);
 
 -- name: make_parks
-SELECT * FROM own.park_v2(:calls);
+SELECT * FROM own.park_v3(:calls);
 
 -- name: make_resumes
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed

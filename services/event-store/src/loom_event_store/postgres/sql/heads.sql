@@ -36,7 +36,9 @@ SELECT nextval(pg_get_serial_sequence('own.heads', 'head')) AS id FROM generate_
 SELECT own.apply_change_v1(:rows::jsonb, :now);
 
 -- name: claim_runnable
-SELECT * FROM own.claims_v1(:namespace, :queue, :workflows, :max, :grant_hash, :owner, :ttl_ms, :replay, :quarantined);
+SELECT claimed.*, pending.*
+  FROM own.claims_v1(:namespace, :queue, :workflows, :max, :grant_hash, :owner, :ttl_ms, :replay, :quarantined) AS claimed,
+       own.pending_v1(claimed.head, claimed.incarnation) AS pending;
 
 -- name: claimed_logs
 SELECT * FROM own.logs_v1(:heads, :tokens);

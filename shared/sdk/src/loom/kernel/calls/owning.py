@@ -26,6 +26,8 @@ class Claimed:
 
     `log`: the whole log or its tail, if it came with the response. It is the JSON text that ReadEvents would return,
     and not a part of this response, because older clients don't read payloads in it.
+
+    `pending`: the work that waits for the new owner, as after an append. Only polls with `replay` get it.
     """
 
     credential: Credential
@@ -33,6 +35,7 @@ class Claimed:
     ttl_ms: int
     head: Head
     log: str | None = None
+    pending: PendingWork | None = None
 
 
 @strict_dataclass

@@ -17,6 +17,7 @@ from loom.ids import (
 from loom.kernel.calls.call import Call
 from loom.kernel.calls.owning import Claimed
 from loom.kernel.calls.starting import StartIfAbsent
+from loom.kernel.events import NewEvent
 from loom.kernel.parks import Wait
 from loom.kernel.raw_json import NULL, RawJson
 from loom.kernel.records import NewMeta
@@ -37,6 +38,12 @@ class Park(Call[Parked]):
 
     `seen_cancel_seq`: the cancel request that the workflow has seen. An open request that it hasn't seen answers the
     park at once, as does a message that is already in the inbox.
+
+    `events`: events of steps or of the application, without positions, to append right before the park. The store
+    writes both or neither.
+
+    `take_outcomes`: if children that have already ended satisfy a wait, answer the park with their outcomes at once.
+    Otherwise the supervisor does that a little later.
     """
 
     namespace: Namespace
@@ -47,6 +54,8 @@ class Park(Call[Parked]):
     waits: tuple[Wait, ...]
     seen_cancel_seq: Sequence | None = None
     set_meta: NewMeta | None = None
+    events: tuple[NewEvent, ...] = ()
+    take_outcomes: bool = False
 
 
 @lenient_dataclass

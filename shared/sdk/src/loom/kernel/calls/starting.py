@@ -19,6 +19,8 @@ from loom.ids import (
     strict_dataclass,
 )
 from loom.kernel.calls.call import Call
+from loom.kernel.calls.writing import PendingWork
+from loom.kernel.events import NewEvent
 from loom.kernel.heads import Status
 from loom.kernel.raw_json import NULL, RawJson
 from loom.kernel.records import NewMeta
@@ -146,9 +148,13 @@ class NewChild:
 
 @lenient_dataclass
 class ChildrenStarted:
-    """One item for each child, in the same order. It is null if this child was not started."""
+    """One item for each child, in the same order. It is null if this child was not started.
+
+    `pending`: the work that waits for the parent, as after an append. It is only returned to calls with `events`.
+    """
 
     items: tuple[ChildStarted | None, ...]
+    pending: PendingWork | None = None
 
 
 @strict_dataclass
@@ -156,12 +162,17 @@ class StartChildren(Call[ChildrenStarted]):
     """Start up to 100 children of one parent, each independently of the others.
 
     If a child was not started, send `start_child` with its `batch_id` as the Idempotency-Key to get the reason.
+
+    `events`: events of steps or of the application, without positions, to append right before those of the children.
+    The call is then all or nothing: unless every child is new and can start, nothing is written, and all items are
+    null.
     """
 
     namespace: Namespace
     execution_id: ExecutionId
     credential: Credential
     children: tuple[NewChild, ...]  # each key once
+    events: tuple[NewEvent, ...] = ()
 
 
 @strict_dataclass

@@ -10,7 +10,6 @@ from loom.errors import (
     LoomError,
     OrderViolation,
     SequenceConflict,
-    TooLarge,
     UnchangedMismatch,
 )
 from loom.ids import Sequence
@@ -21,7 +20,7 @@ from loom.kernel.decisions.ending import cancelled_payload, end, read_cancel_req
 from loom.kernel.decisions.owning import check_together, read_pending_work
 from loom.kernel.decisions.repeats import first_event, named_head
 from loom.kernel.decisions.resuming import consume_message, consume_outcome
-from loom.kernel.decisions.sizes import check_batch_size, check_payload_size, check_result, size_of
+from loom.kernel.decisions.sizes import check_payload_size, check_sizes
 from loom.kernel.decisions.storing import replace_meta, write_transcripts
 from loom.kernel.digests import digest_of
 from loom.kernel.events import NewEvent
@@ -29,8 +28,6 @@ from loom.kernel.guards import authorize_writer, check_own, require_live
 from loom.kernel.heads import Head, Status
 from loom.kernel.kinds import AUDIT_KINDS, TERMINAL_KINDS, EventKind, is_progress, kind_of
 from loom.kernel.legality import Writer, check_appendable, check_legal
-from loom.kernel.limits import Limits
-from loom.kernel.records import NewTranscript
 from loom.kernel.view import View
 
 MAX_JUMP = 2**31
@@ -92,20 +89,6 @@ def _read_pending_after(view: View, changes: ChangeBuilder, call: c.Append) -> c
         edges = (changes.edge(edge.child_key) or edge for edge in view.edges_of_parent(changes.head.ref))
         outcomes = any(edge.ended and edge.consumed_at_seq is None and not edge.ignored for edge in edges)
     return replace(pending, messages=messages > 0, outcomes=outcomes)
-
-
-def check_sizes(events: tuple[NewEvent, ...], limits: Limits, transcripts: tuple[NewTranscript, ...] = ()) -> None:
-    """Raise Invalid if there are no events, TooLarge if they and the transcripts exceed a limit."""
-    if not events:
-        raise Invalid("an append needs at least one event")
-    if len(events) > limits.append_events:
-        raise TooLarge(f"{len(events)} events, at most {limits.append_events} per append: split them")
-    for event in events:
-        check_payload_size(event.payload, "an event", limits, event.types)
-        if event.kind in TERMINAL_KINDS:
-            check_result(event.payload, limits, event.types)
-    sizes = (size_of(event.payload, event.types) for event in events)
-    check_batch_size([*sizes, *(len(each.data) for each in transcripts)], limits)
 
 
 def check_sequences(head: Head, call: c.Append) -> None:

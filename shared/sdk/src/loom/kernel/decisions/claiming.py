@@ -9,7 +9,7 @@ from loom.errors import LoomError
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, TxContext, WriteHead
-from loom.kernel.decisions.owning import claim
+from loom.kernel.decisions.owning import claim, read_pending_work
 from loom.kernel.decisions.quarantine import clear_lost_owner, shorten_terms
 from loom.kernel.decisions.resuming import build_claimed, is_held
 from loom.kernel.decisions.tails import choose_tails, read_tail, wants_tail
@@ -82,11 +82,16 @@ def is_still_held(call: c.ClaimRunnable, head: Head, tx: TxContext) -> bool:
 
 def build_claims(view: View, call: c.ClaimRunnable, claimed: Iterable[c.Claimed]) -> c.Claims:
     """Return the response to a poll, with short logs and tails if the worker replays them."""
-    items = tuple(claimed)
+    items = tuple(add_pending(call, item, read_pending_work(view, item.head)) for item in claimed)
     short = choose_short_logs(call, items)
     long, bytes_max = choose_tails(call, items)
     logs = {head.row_id: view.events(head.row_id, Sequence(1), head.last_seq) for head in short}
     return add_logs(items, logs | {head.row_id: read_tail(view, head, bytes_max) for head in long})
+
+
+def add_pending(call: c.ClaimRunnable, claimed: c.Claimed, pending: c.PendingWork) -> c.Claimed:
+    """Return the claim with the work that waits for its owner, who then needn't read an empty inbox."""
+    return claimed if call.replay is None else replace(claimed, pending=pending)
 
 
 def choose_short_logs(call: c.ClaimRunnable, claimed: Iterable[c.Claimed]) -> tuple[Head, ...]:

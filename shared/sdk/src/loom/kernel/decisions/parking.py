@@ -9,9 +9,10 @@ from loom.errors import IllegalTransition, Invalid
 from loom.ids import ExecutionRef, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, TxContext, WriteEvents
+from loom.kernel.decisions.carrying import add_carried
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.repeats import first_event, named_head
-from loom.kernel.decisions.resuming import answer_wait, answer_with_message, reopen, take_token
+from loom.kernel.decisions.resuming import answer_with_message, answer_with_outcomes, reopen, take_token
 from loom.kernel.decisions.storing import replace_meta
 from loom.kernel.digests import digest_of
 from loom.kernel.events import Event
@@ -21,6 +22,7 @@ from loom.kernel.kinds import EventKind
 from loom.kernel.legality import check_legal
 from loom.kernel.parks import (
     ChildWait,
+    Edge,
     GroupWait,
     MessageWait,
     Operator,
@@ -41,8 +43,9 @@ def park(view: View, call: c.Park, tx: TxContext) -> Change:
     """Park the owner's execution.
 
     A cancel request that the workflow has not seen, a message in the inbox, or outcomes that are already in the log
-    answer the park at once (I16, I57). Raises Invalid for waits that nothing can answer, IllegalTransition for a child
-    that was not started.
+    answer the park at once (I16, I57). With `take_outcomes`, so do children that have ended.
+
+    Raises Invalid for waits that nothing can answer, IllegalTransition for a child that was not started.
     """
     check_own(call.credential, call.namespace, call.execution_id)
     earlier = named_head(view, call)
@@ -54,10 +57,12 @@ def park(view: View, call: c.Park, tx: TxContext) -> Change:
     assert head is not None
     check_legal(EventKind.EXECUTION_SUSPENDED, writer, head)
     _check_waits(call.waits)
-    changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
+    changes = ChangeBuilder(view, tx, head)
+    add_carried(changes, call.events)
+    changes.with_idempotency_key(call.batch_id, digest_of(call))
     _prepare_edges(changes, call.waits)
     park_seq = suspend(changes, call.waits, seen_cancel_seq=call.seen_cancel_seq)
-    answered = _answer_at_once(changes, call.seen_cancel_seq)
+    answered = _answer_at_once(changes, call)
     if call.set_meta is not None:
         changes.write(replace_meta(view, head, call.set_meta, tx))
     if answered is None:
@@ -133,24 +138,27 @@ def _stamp_timer(wait: Wait, now: Instant) -> Wait:
     return wait
 
 
-def _answer_at_once(changes: ChangeBuilder, seen_cancel_seq: Sequence | None) -> Sequence | None:
-    if has_unseen_cancel(changes.head, seen_cancel_seq):
+def _answer_at_once(changes: ChangeBuilder, call: c.Park) -> Sequence | None:
+    if has_unseen_cancel(changes.head, call.seen_cancel_seq):
         return reopen(changes, by="park")
     found = _find_oldest_message(changes)
     if found is not None:
         return answer_with_message(changes, *found, by="park")
-    met = next((wait for wait in changes.head.waits if _is_met_by_log(changes, wait)), None)
-    if met is None:
-        return None
-    take_token(changes)
-    return answer_wait(changes, met, by="park")
+    for wait in changes.head.waits:
+        edges = _list_usable_edges(changes, wait, call.take_outcomes)
+        if (answer := answer_from_children(wait, edges)) is not None:
+            take_token(changes)
+            return answer_with_outcomes(changes, wait, tuple(edges[key] for key in answer.keys), by="park")
+    return None
 
 
-def _is_met_by_log(changes: ChangeBuilder, wait: Wait) -> bool:
-    """Return whether the log has every outcome that the wait needs. No child that ends later would answer it."""
+def _list_usable_edges(changes: ChangeBuilder, wait: Wait, take_outcomes: bool) -> dict[str, Edge]:
+    """Return the edges that may answer the wait at once.
+
+    Outcomes that the log has already always count, because no child that ends later would answer the wait.
+    """
     edges = {key: edge for key in children_of(wait) if (edge := changes.edge(key)) is not None}
-    consumed = {key: edge for key, edge in edges.items() if edge.consumed_at_seq is not None}
-    return answer_from_children(wait, consumed) is not None
+    return {key: edge for key, edge in edges.items() if take_outcomes or edge.consumed_at_seq is not None}
 
 
 def has_unseen_cancel(head: Head, seen_cancel_seq: Sequence | None) -> bool:

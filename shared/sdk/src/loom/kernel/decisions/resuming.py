@@ -92,11 +92,16 @@ def _answer(changes: ChangeBuilder, call: c.Resume) -> Sequence:
     edges = _find_answering_edges(changes, wait, call.keys)
     if bump:
         take_token(changes)
+    return answer_with_outcomes(changes, wait, edges, by="operator" if isinstance(wait, OperatorWait) else "resume")
+
+
+def answer_with_outcomes(changes: ChangeBuilder, wait: Wait, edges: tuple[Edge, ...], *, by: str) -> Sequence:
+    """Copy these outcomes into the log, with those of the park's other ended children, and answer the wait."""
     for edge in edges:
         consume_outcome(changes, edge, wait.id)
     if edges:
         _consume_other_children(changes)
-    return answer_wait(changes, wait, call.keys, by="operator" if isinstance(wait, OperatorWait) else "resume")
+    return answer_wait(changes, wait, tuple(edge.child_key for edge in edges), by=by)
 
 
 def _consume_other_children(changes: ChangeBuilder) -> None:

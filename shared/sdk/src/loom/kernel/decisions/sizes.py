@@ -4,10 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from loom.errors import TooLarge
+from loom.errors import Invalid, TooLarge
+from loom.kernel.events import NewEvent
+from loom.kernel.kinds import TERMINAL_KINDS
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
-from loom.kernel.records import NewMeta
+from loom.kernel.records import NewMeta, NewTranscript
+
+
+def check_sizes(events: tuple[NewEvent, ...], limits: Limits, transcripts: tuple[NewTranscript, ...] = ()) -> None:
+    """Raise Invalid if there are no events, TooLarge if they and the transcripts exceed a limit."""
+    if not events:
+        raise Invalid("an append needs at least one event")
+    if len(events) > limits.append_events:
+        raise TooLarge(f"{len(events)} events, at most {limits.append_events} per append: split them")
+    for event in events:
+        check_payload_size(event.payload, "an event", limits, event.types)
+        if event.kind in TERMINAL_KINDS:
+            check_result(event.payload, limits, event.types)
+    sizes = (size_of(event.payload, event.types) for event in events)
+    check_batch_size([*sizes, *(len(each.data) for each in transcripts)], limits)
 
 
 def size_of(payload: RawJson, types: RawJson | None = None) -> int:

@@ -22,22 +22,22 @@ class Batch:
     def __init__(self, limits: Limits) -> None:
         self.events: list[NewEvent] = []
         self._limits = limits
-        self._bytes = 0
+        self.bytes = 0
 
     def add(self, *events: NewEvent) -> bool:
         """Add all events and return True, or add none and return False if they don't fit."""
         size = sum([size_of(event.payload, event.types) for event in events])
         is_over = len(self.events) + len(events) > self._limits.append_events
-        if self.events and (is_over or self._bytes + size > self._limits.append_bytes):
+        if self.events and (is_over or self.bytes + size > self._limits.append_bytes):
             return False
         self.events += events
-        self._bytes += size
+        self.bytes += size
         return True
 
     def remove_last(self) -> None:
         """Remove the last event."""
         last = self.events.pop()
-        self._bytes -= size_of(last.payload, last.types)
+        self.bytes -= size_of(last.payload, last.types)
 
 
 def split_into_batches(groups: Iterable[tuple[NewEvent, ...]], limits: Limits) -> Iterator[tuple[NewEvent, ...]]:

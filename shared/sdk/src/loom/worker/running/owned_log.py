@@ -6,6 +6,7 @@ import asyncio
 import logging
 import secrets
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
+from contextlib import suppress
 from functools import partial
 from random import Random
 from typing import TypeVar
@@ -19,6 +20,7 @@ from loom.errors import (
     LimitReached,
     NotFound,
     OwnershipLost,
+    Refused,
     StoreUnavailable,
     Superseded,
     Unauthenticated,
@@ -27,6 +29,8 @@ from loom.ids import Instant
 from loom.ids import Sequence as Seq
 from loom.kernel import calls as c
 from loom.kernel.backoff import full_jitter_ms
+from loom.kernel.decisions.carrying import can_carry
+from loom.kernel.decisions.sizes import size_of
 from loom.kernel.events import Event, NewEvent
 from loom.kernel.kinds import EventKind, kind_of
 from loom.kernel.limits import Limits, filling_of
@@ -41,6 +45,7 @@ from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.log_records import count_logged
 from loom.worker.running import event_factory
 from loom.worker.running.batches import Batch
+from loom.worker.running.gates import Gates
 from loom.worker.running.pickup import Pickup
 from loom.worker.running.run_trace import RunTrace
 
@@ -49,6 +54,7 @@ _COPIED = frozenset({EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME})
 _FROM_A_RESUME = _COPIED | {EventKind.EXECUTION_RESUMED}
 
 PAGE = 1_000
+CARRIED_BYTES = 64 << 10  # of the events that travel with another call, and of the inputs of its children
 
 _Answer = TypeVar("_Answer")
 
@@ -89,11 +95,12 @@ class OwnedLog:
         valid_until: float,
         trace: RunTrace,
         codec: Codec | None,
+        gates: Gates,
     ) -> None:
         self.credential = claimed.credential
         self.last_seq = Seq(0)  # the last written event that the workflow function has
         self.cancel_seq = claimed.head.cancel_seq  # the newest cancel request, whether the workflow has seen it or not
-        self.pending: c.PendingWork | None = None  # the last report
+        self.pending = claimed.pending  # the last report
         self.has_unchecked_work = True  # until `take_pending_work`
         self.wake = asyncio.Event()  # set by each report, and when a step ends
         self.values = Values(self._ask, claimed.credential.namespace, codec, claimed.head.subject)
@@ -108,6 +115,7 @@ class OwnedLog:
         self._limits = limits
         self._rng = rng
         self._trace = trace
+        self._gates = gates
         self._pickup = Pickup(claimed)
         self._lost: Exception | None = None
         self._unwritten = Batch(limits)  # events that the workflow function has, but the store does not
@@ -344,13 +352,18 @@ class OwnedLog:
             for event in recorded:
                 await self._write((event,))
             raise
-        for nth, event in enumerate(recorded):
-            self._observe(self._as_written(event, first_seq + nth))
+        self._observe_written(recorded, first_seq)
         return Seq(first_seq + len(recorded))
 
+    def _observe_written(self, recorded: Iterable[NewEvent], first_seq: int) -> None:
+        for nth, event in enumerate(recorded):
+            self._observe(self._as_written(event, first_seq + nth))
+
+    async def _code(self, events: Iterable[NewEvent]) -> tuple[NewEvent, ...]:
+        return tuple([await self.values.code_event(event) for event in events] if self._codes_everything else events)
+
     async def _write(self, events: tuple[NewEvent, ...], ignore_outcomes: tuple[str, ...] = ()) -> Seq:
-        if self._codes_everything:
-            events = tuple([await self.values.code_event(event) for event in events])
+        events = await self._code(events)
         own, meta = self.credential, self._board.unwritten
         call = c.Append(
             namespace=own.namespace,
@@ -419,22 +432,79 @@ class OwnedLog:
         """Delete the reports and the checkpoint of a step with the append that writes its end, or with the next one."""
         self._spent[step] = checkpoint
 
+    # Calls that take the recorded events along.
+
+    @property
+    def can_carry(self) -> bool:
+        """True if the recorded events can travel with a park or a start of children, instead of being written first."""
+        is_possible = self._gates.has_replay_5 and not self._is_write_first and not self._spent
+        return is_possible and self._unwritten.bytes <= CARRIED_BYTES and all(map(can_carry, self._unwritten.events))
+
+    async def start_children(self, events: Sequence[NewEvent], children: Sequence[c.NewChild]) -> list[c.ChildStarted]:
+        """Write the recorded events and `events`, and start the children, all in one call. Pass `events` on.
+
+        Return an empty list if that isn't possible, for example because a key has a child. Nothing was written then.
+        """
+        own, recorded = self.credential, self._unwritten.events
+        is_small = sum(size_of(child.input, child.types) for child in children) <= CARRIED_BYTES
+        is_small &= len(recorded) + len(events) <= self._limits.append_events
+        if not is_small or not self.can_carry or self._board.unwritten is not None:
+            return []
+        call = c.StartChildren(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            children=tuple(children),
+            events=await self._code((*recorded, *events)),
+        )
+        try:
+            with self._trace.anticipate(len(call.events)):
+                answer = await self._ask(call)
+        except (Refused, Invalid):
+            return []
+        started = [item for item in answer.items if item is not None]
+        if started:
+            assert started[0].seq is not None, "with events, all children are new"
+            first_seq = Seq(started[0].seq - len(events))
+            self._mark_carried(first_seq)
+            await self._apply_written(events, first_seq)
+        if answer.pending is not None:
+            self.on_pending_work(answer.pending)
+        return started
+
+    def _mark_carried(self, next_seq: int) -> None:
+        """Note that the recorded events have been written, right before `next_seq`."""
+        recorded, self._unwritten = self._unwritten.events, Batch(self._limits)
+        self._observe_written(recorded, next_seq - len(recorded))
+
     async def park(self, waits: Iterable[Wait], seen_cancel_seq: Seq | None) -> c.Parked:
         """Park the execution until one of `waits` is satisfied. The worker no longer owns it afterwards."""
+        waits = tuple(waits)
+        if not self.can_carry:
+            await self.flush()
+        if self._gates.has_replay_5:
+            with suppress(EventRejected):  # an older store may be back; if not, separate calls show what is wrong
+                return await self._park(waits, seen_cancel_seq, take_outcomes=True)
         await self.flush()
+        return await self._park(waits, seen_cancel_seq, take_outcomes=False)
+
+    async def _park(self, waits: tuple[Wait, ...], seen_cancel_seq: Seq | None, *, take_outcomes: bool) -> c.Parked:
         own, meta = self.credential, self._board.unwritten
         call = c.Park(
             namespace=own.namespace,
             execution_id=own.execution_id,
             credential=own,
             batch_id=secrets.token_hex(16),
-            waits=tuple(waits),
+            waits=waits,
             seen_cancel_seq=seen_cancel_seq,
             set_meta=meta,
+            events=await self._code(self._unwritten.events),
+            take_outcomes=take_outcomes,
         )
         with tracing.park(own.execution):
             parked = await self._write_call(call)
             tracing.annotate(park_seq=parked.park_seq)
+        self._mark_carried(parked.park_seq)
         if meta is not None:
             self._board.mark_written(meta)
         self._warn_of_filling(self.last_seq, parked.park_seq)

@@ -81,6 +81,7 @@ BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a know
 REASON_CHARS_MAX = 1_000
 GRACE_S = 1.0  # for cancelled steps to finish
 REPEATED = "A resume can't help, because the event log has this error or the workflow's reaction to it"
+_WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
 
 logger = logging.getLogger("loom.worker.run")
 
@@ -148,6 +149,7 @@ class Run:
             valid_until=requested_at + claimed.ttl_ms / 1000,
             trace=self._trace,
             codec=runtime.codec,
+            gates=runtime.gates,
         )
         retry = choose_retry(workflow.retry, runtime.retry)
         self._attempts = Attempts(claimed.credential, runtime.threads, self._log.wake, seat, self._log, retry)
@@ -276,7 +278,7 @@ class Run:
                 continue
             elif new_commands := self._instance.take_new_commands():
                 await self._start(new_commands)
-            elif self._log.has_unwritten:
+            elif self._log.has_unwritten and (self._is_busy() or not self._log.can_carry):
                 await self._catch_up()  # the response may report new messages or outcomes
             elif self._is_busy():
                 await self._wait_until(self._next_due())
@@ -294,8 +296,10 @@ class Run:
         """Record new commands as started, in the order of their calls. Then start all that are still wanted."""
         for command in new_commands:
             self._remember_wait(command)
-        for events in split_into_batches(list(self._make_start_events(new_commands)), self._runtime.limits):
-            await self._append(*events)
+        groups = list(self._make_start_events(new_commands))
+        if not await self._begin_with_events(new_commands, groups):
+            for events in split_into_batches(groups, self._runtime.limits):
+                await self._append(*events)
         for starts_child, group in groupby(new_commands, lambda command: isinstance(command.request, BeginChild)):
             commands = list(group)
             if starts_child and len(commands) > 1 and not self._stopping:
@@ -305,7 +309,7 @@ class Run:
                     await self._begin(command)
 
     def _remember_wait(self, command: Command) -> None:
-        if not isinstance(command.request, (Sleep, AwaitMessage, AwaitChild, AwaitGroup)):
+        if not isinstance(command.request, _WAITS):
             return
         self._waits[command.id] = command
         self._instance.watch(command)
@@ -353,6 +357,8 @@ class Run:
             await self._record_end(command, event_factory.step_failed(command, error, self._now()))
         else:
             await self._log.record(event_factory.step_completed(command, self._now()))
+            if request.execution_id == self._own.execution_id:
+                await self._log.flush()  # its response reports the message, so that no park is needed
 
     async def _begin_child(self, command: Command, request: ChildRequest) -> None:
         """Start or attach a child. If the key already has one, for example from the previous run, use that."""
@@ -372,12 +378,32 @@ class Run:
             payload = {"key": request.key, "child": started.child, "workflow": request.workflow}
             await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
 
+    async def _begin_with_events(self, new_commands: list[Command], groups: list[tuple[NewEvent, ...]]) -> bool:
+        """If the commands only start new children and wait, do that in the call that writes their events.
+
+        Return False if nothing was written. A child's key for retries can be random, because a later owner finds
+        both its events or neither.
+        """
+        commands = [command for command in new_commands if not isinstance(command.request, _WAITS)]
+        are_new = all(isinstance(each.request, BeginChild) and each.started_seq is None for each in commands)
+        if not are_new or not 0 < len(commands) <= self._runtime.limits.append_events:
+            return False
+        if self._stopping or self._children_to_ignore or not self._log.can_carry:
+            return False
+        children = [child for each in commands if (child := await self._make_child(each, secrets.token_hex(16)))]
+        events = [event for group in groups for event in group]
+        started = await self._log.start_children(events, children) if len(children) == len(commands) else []
+        for command, item in zip(commands, started, strict=False):
+            assert isinstance(command.request, BeginChild)
+            await self._record_child(command, command.request, item)
+        return bool(started)
+
     async def _begin_together(self, commands: list[Command]) -> None:
         """Start the children of these commands with as few calls as possible.
 
         Leave those that the store refuses to `_begin`, which gets the reason. An older store refuses all.
         """
-        wanted = [(command, child) for command in commands if (child := await self._make_child(command))]
+        wanted = [(each, child) for each in commands if (child := await self._make_child(each, self._effect_key(each)))]
         for some in split_children(wanted, self._runtime.limits):
             call = c.StartChildren(
                 namespace=self._own.namespace,
@@ -395,14 +421,14 @@ class Run:
                 assert isinstance(command.request, BeginChild)
                 await self._record_child(command, command.request, item)
 
-    async def _make_child(self, command: Command) -> c.NewChild | None:
+    async def _make_child(self, command: Command, batch_id: str) -> c.NewChild | None:
         """Return the child that the command asks for, None if its input is too large."""
         assert isinstance(command.request, BeginChild)
         try:
             input = await self._log.values.write_packed(command.request.input)
         except (Refused, Invalid):
             return None
-        return replace(command.request, input=input).make_child(self._effect_key(command))
+        return replace(command.request, input=input).make_child(batch_id)
 
     def _effect_key(self, command: Command) -> str:
         """Return an idempotency key: the same for every attempt at this command, and different for all others."""

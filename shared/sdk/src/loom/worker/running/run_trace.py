@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 from loom import tracing
 from loom.errors import OwnershipLost
@@ -38,6 +40,15 @@ class RunTrace:
             self._tally.events += 1
         else:
             self.log.observe(event, link=self._link)
+
+    @contextmanager
+    def anticipate(self, events: int) -> Iterator[None]:
+        """Count events during the call that writes them, because that call passes on the length of the trace."""
+        self._tally.events += events
+        try:
+            yield
+        finally:
+            self._tally.events -= events
 
     def begin(self, now: Instant) -> None:
         """Begin the segment. Call this after the replay, with `now` on the store's clock."""

@@ -3,7 +3,7 @@
 -- Locking: leaves out the calls whose head is locked. The next statement reads the heads, edges and inboxes.
 
 DO $$ BEGIN
-    CREATE TYPE event_store.park_call_v2 AS (
+    CREATE TYPE event_store.park_call_v3 AS (
         namespace text, execution_id text, incarnation bigint,
         token bigint, -- null in unfenced mode
         grant_hash text,
@@ -14,12 +14,14 @@ DO $$ BEGIN
         names text[], message_keys text[], -- of the messages waited for
         seen_cancel_seq bigint, batch_id text, digest text,
         room bigint, -- how many events the log may have
-        traceparent text
+        traceparent text,
+        events event_store.new_event_v4[], bytes bigint, -- to write before the park, and their size
+        take_outcomes boolean
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.park_v2(p_calls event_store.park_call_v2[])
+CREATE OR REPLACE FUNCTION event_store.park_v3(p_calls event_store.park_call_v3[])
 RETURNS TABLE (item integer, park_seq bigint, token bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
@@ -46,11 +48,12 @@ BEGIN
          ) AS waits (stamped)
     ), parked AS (
         UPDATE heads AS h SET
-            last_seq = last_seq + 1, status = 'parked', park_seq = last_seq + 1, waits = stored,
+            last_seq = last_seq + cardinality(events) + 1, park_seq = last_seq + cardinality(events) + 1,
+            status = 'parked', waits = stored,
             wake_at = (SELECT min((w->'timer'->>'wake_at')::bigint) FROM jsonb_array_elements(stored) AS w),
             unknown_tail = false, owner = NULL,
             claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
-            log_bytes = log_bytes + octet_length(payload), status_at = now
+            log_bytes = log_bytes + bytes + octet_length(payload), status_at = now
           FROM given
          WHERE h.head = given.head
            AND (given.incarnation IS NULL OR h.incarnation = given.incarnation)
@@ -64,11 +67,17 @@ BEGIN
                SELECT e.batch_id FROM events AS e
                 WHERE e.head = h.head AND e.batch_id >= given.batch_id ORDER BY e.batch_id LIMIT 1
            ) -- otherwise it is a retry
-           AND must_wait(h, stored, keys, names, message_keys)
-        RETURNING h, h.head, park_seq, h.token, ordinality, payload, kinds, batch_id, digest, given.traceparent
+           AND must_wait(h, stored, keys, names, message_keys, take_outcomes)
+        RETURNING h, h.head, park_seq, h.token, ordinality, payload, kinds, events, batch_id, digest, given.traceparent
     ), logged AS (
-        INSERT INTO events (head, seq, kind, payload, fence, kernel, batch_id, batch_digest, traceparent, recorded_at)
-        SELECT head, park_seq, 'EXECUTION_SUSPENDED', payload, token, true, batch_id, digest, traceparent, now
+        INSERT INTO events (
+            head, seq, kind, payload, types, fence, kernel, batch_id, batch_digest, traceparent, recorded_at
+        )
+        SELECT head, park_seq - cardinality(events) - 1 + e.ordinality, e.kind, e.payload, e.types, token, e.kernel,
+               NULL, NULL, traceparent, now
+          FROM parked, unnest(events) WITH ORDINALITY AS e
+         UNION ALL
+        SELECT head, park_seq, 'EXECUTION_SUSPENDED', payload, NULL, token, true, batch_id, digest, traceparent, now
           FROM parked
     ), hinted AS (
         INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
@@ -81,7 +90,7 @@ $$;
 -- Return true if no wait is satisfied yet, and the edges of the children in p_keys can stay as they are. Call it with
 -- the head locked.
 CREATE OR REPLACE FUNCTION event_store.must_wait(
-    h event_store.heads, p_waits jsonb, p_keys text[], p_names text[], p_message_keys text[]
+    h event_store.heads, p_waits jsonb, p_keys text[], p_names text[], p_message_keys text[], p_take_outcomes boolean
 ) RETURNS boolean
 LANGUAGE plpgsql VOLATILE AS $$
 DECLARE
@@ -89,7 +98,10 @@ DECLARE
     consumed boolean;
 BEGIN
     IF cardinality(p_keys) > 0 THEN
-        SELECT bool_or(edge IS NULL OR ignored OR judged), bool_or(consumed_at_seq IS NOT NULL) INTO strange, consumed
+        SELECT bool_or(
+                   edge IS NULL OR ignored OR judged OR p_take_outcomes AND status <> 'open' AND consumed_at_seq IS NULL
+               ), bool_or(consumed_at_seq IS NOT NULL)
+          INTO strange, consumed
           FROM unnest(p_keys) AS wanted (key) LEFT JOIN LATERAL edge_named(h.head, h.incarnation, wanted.key) ON true;
         IF strange OR consumed AND EXISTS (
             SELECT 1 FROM jsonb_array_elements(p_waits) AS w WHERE is_met(h, w, members_of(w), '{}')

@@ -4,7 +4,7 @@
 -- from the parent.
 
 DO $$ BEGIN
-    CREATE TYPE event_store.new_child_v3 AS (
+    CREATE TYPE event_store.new_child_v4 AS (
         id text, incarnation bigint, key text, workflow text, code_version text,
         queue text, -- null for the parent's queue
         delay_ms bigint, timeout_ms bigint, on_parent_close text, scope text, input_digest text,
@@ -12,18 +12,19 @@ DO $$ BEGIN
         described text, payload text, -- the first event of the child's log, before and after the name of its queue
         types text
     );
-    CREATE TYPE event_store.start_children_call_v3 AS (
+    CREATE TYPE event_store.start_children_call_v4 AS (
         namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text,
-        children event_store.new_child_v3[],
+        children event_store.new_child_v4[],
         room bigint, -- how many events the parent's log may have
         open_max bigint, -- how many of its children may be open
-        traceparent text
+        traceparent text,
+        events event_store.new_event_v4[], bytes bigint -- to write before those of the children, and their size
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.start_children_v3(p_calls event_store.start_children_call_v3[])
-RETURNS TABLE (item integer, first_seq bigint)
+CREATE OR REPLACE FUNCTION event_store.start_children_v4(p_calls event_store.start_children_call_v4[])
+RETURNS TABLE (item integer, first_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
 SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
@@ -34,26 +35,29 @@ BEGIN
     PERFORM check_isolation();
     PERFORM limit_waits(cardinality(p_calls));
     free_heads := lock_free(p_calls);
-    RETURN QUERY SELECT number, added.first_seq
+    RETURN QUERY SELECT number, added.*
       FROM generate_subscripts(p_calls, 1) AS number,
            add_children(free_heads[number], p_calls[number], generation) AS added;
 END
 $$;
 
--- Start the children of one call, whose parent is locked. Returns the sequence of the first, or no row.
+-- Start the children of one call, whose parent is locked. Returns the sequence of the first and the work that
+-- waits for the parent, or no row.
 CREATE OR REPLACE FUNCTION event_store.add_children(
-    p_head bigint, given event_store.start_children_call_v3, generation bigint
-) RETURNS TABLE (first_seq bigint)
+    p_head bigint, given event_store.start_children_call_v4, generation bigint
+) RETURNS TABLE (first_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE AS $$
 DECLARE
     parent event_store.heads;
     now bigint := instant();
     rules integer;
     n integer := cardinality(given.children);
+    carried integer := cardinality(given.events);
 BEGIN
     SELECT * INTO parent FROM heads AS h
      WHERE head = p_head AND holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now);
-    IF NOT FOUND OR parent.status <> 'running' OR parent.unknown_tail OR parent.last_seq + n > given.room OR EXISTS (
+    first_seq := parent.last_seq + carried + 1;
+    IF NOT FOUND OR parent.status <> 'running' OR parent.unknown_tail OR first_seq + n - 1 > given.room OR EXISTS (
         SELECT 1 FROM unnest(given.children) AS new -- not with EXISTS inside, which might read whole tables (H56)
          WHERE num_nonnulls(
             (SELECT head FROM heads WHERE namespace = parent.namespace AND execution_id = new.id),
@@ -89,7 +93,11 @@ BEGIN
         SELECT head, 1, 'EXECUTION_STARTED', first_event, types, 0, true, NULL, NULL, given.traceparent, now
           FROM inserted JOIN children USING (incarnation)
          UNION ALL
-        SELECT parent.head, parent.last_seq + ordinality, 'CHILD_STARTED', started, NULL, parent.token, true, batch_id,
+        SELECT parent.head, parent.last_seq + ordinality, kind, payload, types, parent.token, kernel, NULL, NULL,
+               given.traceparent, now
+          FROM unnest(given.events) WITH ORDINALITY
+         UNION ALL
+        SELECT parent.head, first_seq + ordinality - 1, 'CHILD_STARTED', started, NULL, parent.token, true, batch_id,
                digest, given.traceparent, now
           FROM children
     ), linked AS (
@@ -104,10 +112,10 @@ BEGIN
     INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
     SELECT hint.*, given.traceparent, now FROM inserted, runnable_hint(h, 'started') AS hint;
     UPDATE heads SET
-        last_seq = last_seq + n, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
-        log_bytes = log_bytes + (SELECT sum(octet_length(started)) FROM unnest(given.children))
+        last_seq = first_seq + n - 1, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+        log_bytes = log_bytes + given.bytes + (SELECT sum(octet_length(started)) FROM unnest(given.children))
      WHERE head = parent.head;
-    first_seq := parent.last_seq + 1;
-    RETURN NEXT;
+    RETURN QUERY SELECT first_seq, pending.*, parent.cancel_seq
+      FROM pending_work(parent.head, parent.incarnation) AS pending;
 END
 $$;

@@ -1,0 +1,25 @@
+"""Events that travel with a park or a start of children, so that they need no call and no commit of their own."""
+
+from __future__ import annotations
+
+from loom.errors import Invalid
+from loom.kernel.decisions.change_builder import ChangeBuilder
+from loom.kernel.decisions.sizes import check_sizes
+from loom.kernel.events import NewEvent
+from loom.kernel.kinds import kind_of
+from loom.kernel.legality import LEGAL
+
+
+def can_carry(event: NewEvent) -> bool:
+    """Return whether the event is ordinary work: it depends on no other row, and changes nothing but the log."""
+    return LEGAL[kind_of(event.kind)] == LEGAL[None] and event.position is None
+
+
+def add_carried(changes: ChangeBuilder, events: tuple[NewEvent, ...]) -> None:
+    """Add the events of a writer who may park or start children. Raises Invalid, TooLarge or LimitReached."""
+    if events:
+        check_sizes(events, changes.tx.limits)
+    for event in events:
+        if not can_carry(event):
+            raise Invalid(f"{event.kind} can't travel with this call, or not with a position: append it first")
+        changes.add(event.kind, event.payload, types=event.types, reserved=False)
