@@ -85,7 +85,7 @@ services:
   key:
     <<: *loom
     restart: "no"
-    command: [key, create, compose, --scope, "read,start,send,work,operate,admin,serve", --out, /keys/key]
+    command: [key, create, compose, --scope, "read,start,send,work,operate,admin,serve,decide", --out, /keys/key]
     environment:
       LOOM_ACCESS_KEYS: /keys/keys
 

@@ -3,7 +3,8 @@ no network and no API key.
 
 loom dev examples/agent.py
 loom start travel "a weekend by the sea" --id trip
-loom send trip approval true --key book-1
+loom approvals
+loom decide trip book_train true
 python examples/agent.py trip
 """
 
@@ -32,7 +33,9 @@ async def think(messages: list[ModelMessage], _: AgentInfo) -> AsyncIterator[str
             await asyncio.sleep(0.5)
 
 
-agent = Agent(FunctionModel(stream_function=think), name="travel", capabilities=[LoomDurability(stream=True)])
+agent = Agent(
+    FunctionModel(stream_function=think), name="travel", capabilities=[LoomDurability(stream=True, approvals=True)]
+)
 
 
 @agent.tool_plain

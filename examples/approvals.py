@@ -2,21 +2,14 @@
 
 loom dev examples/approvals.py
 loom start purchase trip-7 1250 --id trip-7
-loom send trip-7 approval '{"by": "grace", "granted": true}' --key trip-7
+loom approvals
+loom decide trip-7 purchase true --as grace
 """
 
-from dataclasses import dataclass
 from datetime import timedelta
 
 import loom
-
-
-@dataclass
-class Approval:
-    """The payload of the message."""
-
-    by: str
-    granted: bool
+from loom.worker.approvals import Decided
 
 
 @loom.step
@@ -27,12 +20,13 @@ async def book(subject: str, amount: int) -> str:
 
 @loom.workflow
 async def purchase(ctx: loom.Context, subject: str, amount: int) -> str:
-    """Book at once if the amount is small, otherwise after an approval. An approval that arrives early is kept."""
+    """Book at once if the amount is small, otherwise after an approval."""
     if amount >= 1000:
         try:
-            approval: Approval = await ctx.receive("approval", key=subject, timeout=timedelta(days=14), type=Approval)
+            show = {"subject": subject, "amount": amount}
+            granted = await ctx.approval("purchase", show=show, type=Decided[bool], timeout=timedelta(days=14))
         except loom.MessageTimeout:
             return f"no decision on {subject} within two weeks"
-        if not approval.granted:
-            return f"{approval.by} rejected {subject}"
+        if not granted.value:
+            return f"{granted.by} rejected {subject}"
     return await book(subject, amount)

@@ -34,6 +34,8 @@ HERE = (
     "acquire_if_parked",
     "claim",
     "send",
+    "decide",
+    "withdraw_message",
     "cancel",
     "terminate",
     "start",
@@ -135,6 +137,7 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
     unmarked = [name for name, text in FUNCTIONS.items() if "event_store.mark()" not in add_marks(text)]
 
     assert unmarked == [
+        "approvals_v1",
         "edges_v1",
         "fence",
         "for_0d46146",

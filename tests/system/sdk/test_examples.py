@@ -67,7 +67,8 @@ def test_approvals_example_waits_for_an_approval(granted: bool | None, answer: s
 
     async def send(execution: Any) -> None:
         if granted is not None:
-            await execution.send("approval", {"by": "grace", "granted": granted}, key="trip")
+            await asyncio.sleep(60)
+            await execution.decide("purchase", granted, decided_by="grace")
 
     result = play("approvals", "purchase", "trip", 1250 if answer else 999, send=send)
 
@@ -185,7 +186,8 @@ def test_agent_example_books_after_an_approval():
     """examples/agent.py runs."""
 
     async def send(execution: Any) -> None:
-        await execution.send("approval", True, key="book-1")
+        await asyncio.sleep(60)
+        await execution.decide("book_train", True)
 
     answer = play("agent", "travel", "a weekend by the sea", send=send)
 

@@ -38,6 +38,10 @@ MESSAGE_CONSUMED            r      -       -         pr             -        k  
 MESSAGE_SET_ASIDE           r      -       -         pr             -        -      -
 CHILD_STARTED               r      -       -         pr             -        -      -
 CHILD_OUTCOME               r      -       -         pr             -        k      -
+MESSAGE_REPLIED             r      -       -         pr             -        -      -
+MESSAGE_REJECTED            r      -       -         pr             -        -      -
+APPROVAL_REQUESTED          r      -       -         pr             -        -      -
+APPROVAL_CLOSED             r      -       -         pr             -        prk    -
 (any-other)                 r      k       -         prk            -        -      -
 """
 """Statuses: p pending, r running, k parked, e ended. Store: events written by start, park, resume, send, cancel, claim.

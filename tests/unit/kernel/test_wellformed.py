@@ -62,6 +62,8 @@ CALLS = (
     c.Fail(**SEEN, batch_id="k"),
     c.Delete(**SEEN, credential=HELD),
     c.Send(**AT, chain="*", message_id="m", name="paid", key="k", sender=HELD),
+    c.WithdrawMessage(**AT, message_id="m"),
+    c.Decide(**AT, key="refund", decision=NULL, decided_by="ada", batch_id="k"),
     c.SetMeta(**AT, credential=HELD, meta=NULL, tags=("a",)),
     c.PutTranscript(**AT, credential=HELD, ref="a/b", data=b"data"),
     c.DeleteTranscript(**AT, credential=HELD, ref="a/b"),
@@ -132,6 +134,9 @@ def test_list_contains_every_call_that_writes():
 @pytest.mark.parametrize("text", ["", "a\x00b", "a\ud800b", "x" * 5_000], ids=["empty", "NUL", "surrogate", "long"])
 def test_invalid_text_is_refused_and_named(change, path, text):
     """Ids, kinds, names and keys can't be empty, too long or contain NUL or lone surrogates. Errors name the field."""
+    if not text and path.endswith(".message.name"):  # the wait for a decision
+        return check_wellformed(change(text), Limits())
+
     error = check_refused(Invalid, lambda: check_wellformed(change(text), Limits()))
 
     assert error.extensions["member"] == path

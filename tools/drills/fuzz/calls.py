@@ -16,8 +16,10 @@ from loom.retention import paths as r
 from loom.retention.policies import OwnPolicy
 from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule, TimerKey
 from loom.wire.paths import BY_CALL, Path
+from loom_conformance.approvals import decide_call, start_asking
 from loom_conformance.expiring import read_logs, select_completed
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
+from loom_conformance.requests import ID, start_asked, start_replied
 from loom_conformance.waits import message
 
 Make = Callable[[Harness], Awaitable[Any]]
@@ -143,6 +145,29 @@ async def _continue_as_new(harness: Harness) -> c.ContinueAsNew:
 async def _send(harness: Harness) -> c.Send:
     execution = await harness.start()
     return c.Send(**execution.at, chain=execution.chain.chain, message_id=mint(), name="paid")
+
+
+# --- requests and approvals -------------------------------------------------------------------------------------------
+
+
+@makes(c.ReadReply)
+async def _read_reply(harness: Harness) -> c.ReadReply:
+    return c.ReadReply(**(await start_replied(harness)).at, message_id=ID)
+
+
+@makes(c.WithdrawMessage)
+async def _withdraw_message(harness: Harness) -> c.WithdrawMessage:
+    return c.WithdrawMessage(**(await start_asked(harness)).at, message_id=ID)
+
+
+@makes(c.ListApprovals)
+async def _list_approvals(harness: Harness) -> c.ListApprovals:
+    return c.ListApprovals(**(await start_asking(harness, show={"cents": 900}, schema={"type": "boolean"})).at)
+
+
+@makes(c.Decide)
+async def _decide(harness: Harness) -> c.Decide:
+    return decide_call(await start_asking(harness))
 
 
 # --- resuming and ending ----------------------------------------------------------------------------------------------

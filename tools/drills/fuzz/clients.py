@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from loom_conformance.approvals import KEY, start_asking
 from loom_conformance.harness import Harness
-from loom_event_store.clients import listing, results, sending, starting
+from loom_conformance.requests import ID, start_replied
+from loom_event_store.clients import asking, deciding, listing, results, sending, starting
 from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.updates import route as updates
 
@@ -47,3 +49,18 @@ async def _updates(harness: Harness) -> Parts:
 async def _list(harness: Harness) -> Parts:
     await harness.start()
     return {"namespace": harness.namespace}, {}
+
+
+@makes(asking.ASK)
+async def _ask(harness: Harness) -> Parts:
+    return {**(await harness.start()).at, "name": "add-item"}, {"sku": "tea"}
+
+
+@makes(asking.REPLY)
+async def _get_reply(harness: Harness) -> Parts:
+    return {**(await start_replied(harness)).at, "message_id": ID}, {}
+
+
+@makes(deciding.DECIDE)
+async def _decide_approval(harness: Harness) -> Parts:
+    return {**(await start_asking(harness)).at, "key": KEY}, {"cents": 900}

@@ -46,7 +46,7 @@ def _check_log(head: Head, log: list[Event]) -> Iterator[str]:
 
 
 def _check_messages(head: Head, log: list[Event], after: Tables) -> Iterator[str]:
-    consumed = sorted(row.consumed_at_seq for row in after.inbox[head.row_id] if row.consumed_at_seq is not None)
+    consumed = sorted(row.consumed_at_seq for row in after.inbox[head.row_id] if row.consumed_at_seq)  # 0: withdrawn
     if consumed != [event.seq for event in log if event.kind == "MESSAGE_CONSUMED"]:
         yield f"I16: the consumed messages of {head.execution_id} differ from those in its log"
     numbers = [message.inbox_seq for message in after.inbox[head.row_id]]

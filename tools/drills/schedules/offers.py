@@ -14,6 +14,7 @@ from loom.kernel.heads import ENDED, Status
 from loom.kernel.parks import children_of
 from loom.kernel.raw_json import RawJson
 from loom.wire.paths import PATHS
+from loom_conformance.approvals import FOR_DECISION, KEY, requested, timed_out
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
@@ -124,6 +125,10 @@ def append(scenario: Scenario) -> Iterator[Any]:
         yield scenario.it.append_call(event("CHILD_OUTCOME", child_key="k"))
         yield scenario.it.append_call("order.placed", ignore_outcomes=("k",))
     yield from (scenario.it.append_call(message) for message in _consume_unread(scenario))
+    if scenario.store.rows.approval_rows:
+        yield scenario.it.append_call(timed_out())
+        yield scenario.it.append_call(requested("another"))
+        yield scenario.it.append_call(event("EXECUTION_MESSAGE_REPLIED", 1, message_id="received"))
 
 
 def _consume_unread(scenario: Scenario) -> Iterator[Any]:
@@ -154,11 +159,42 @@ def park(scenario: Scenario) -> Iterator[Any]:
     if "it" in scenario.executions:
         seen_cancel_seq = scenario.it.head.cancel_seq
         yield scenario.it.park_call(timer(), message(), seen_cancel_seq=seen_cancel_seq)
+        if scenario.store.rows.approval_rows:
+            yield scenario.it.park_call(FOR_DECISION)
         if {"child", "ended"} & set(scenario.executions):
             yield scenario.it.park_call(child("k"), message("no message"), seen_cancel_seq=seen_cancel_seq)
             yield scenario.it.park_call(
                 child("k"), seen_cancel_seq=seen_cancel_seq, events=_CARRIED, take_outcomes=True
             )
+
+
+@_offer
+def decide(scenario: Scenario) -> Iterator[Any]:
+    for name in ("ada", "bob") if scenario.store.rows.approval_rows else ():
+        yield c.Decide(**_at(scenario), key=KEY, decision=RawJson.of(name), decided_by=name, batch_id=scenario.name())
+
+
+@_offer
+def list_approvals(scenario: Scenario) -> Iterator[Any]:
+    yield from (c.ListApprovals(**_at(scenario)) for _ in scenario.store.rows.approval_rows)
+
+
+@_offer
+def withdraw_message(scenario: Scenario) -> Iterator[Any]:
+    yield from (c.WithdrawMessage(**_at(scenario), message_id=id) for id in _list_messages(scenario))
+
+
+@_offer
+def read_reply(scenario: Scenario) -> Iterator[Any]:
+    yield from (c.ReadReply(**_at(scenario), message_id=id) for id in _list_messages(scenario))
+
+
+def _list_messages(scenario: Scenario) -> list[str]:
+    return list(scenario.store.rows.inboxes[scenario.it.head.row_id]) if "it" in scenario.executions else []
+
+
+def _at(scenario: Scenario) -> dict[str, Any]:
+    return {"namespace": scenario.namespace, "execution_id": scenario.it.ref.execution_id}
 
 
 @_offer

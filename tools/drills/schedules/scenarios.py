@@ -11,7 +11,8 @@ from loom.kernel.heads import LeaderLease
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
-from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, group, message, timer
+from loom_conformance.approvals import FOR_DECISION, requested
+from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, event, group, message, timer
 from tools.drills.schedules.tables import Numbers
 
 NOW = 1_700_000_000_000
@@ -168,6 +169,22 @@ def unread_message_and_outcome(scenario: Scenario) -> None:
     scenario.put(it=it, ended=kid)
 
 
+def open_approval_and_requests(scenario: Scenario) -> None:
+    """Give a running execution an open approval, a request that it has received, and an unread one."""
+    it = _start_owned(scenario)
+    it.send(message_id="received")
+    it.send(message_id="unread")
+    it.append(requested(), event("MESSAGE_CONSUMED", message_id="received"))
+    scenario.put(it=it)
+
+
+def parked_on_approval(scenario: Scenario) -> None:
+    """Park an execution on an approval, and on a timer that is due."""
+    it = _start_owned(scenario)
+    it.append(requested())
+    scenario.put(it=it.park(timer(), FOR_DECISION))
+
+
 def unfenced_execution(scenario: Scenario) -> None:
     """Start an execution in unfenced mode."""
     it = scenario.start_unfenced(id="a")
@@ -262,6 +279,8 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     overdue_cancel,
     parked_with_expired_lease,
     overdue_deadline,
+    open_approval_and_requests,
+    parked_on_approval,
     unknown_token,
 )
 

@@ -13,8 +13,10 @@ import asyncpg
 
 from loom.errors import LoomError
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.change import (
     Write,
+    WriteApproval,
     WriteEdge,
     WriteEvents,
     WriteGrant,
@@ -47,6 +49,7 @@ class Tables:
     events: dict[int, list[Event]] = field(default_factory=lambda: defaultdict(list))
     edges: list[Edge] = field(default_factory=list)
     inbox: dict[int, list[InboxMessage]] = field(default_factory=lambda: defaultdict(list))
+    approvals: dict[int, list[Approval]] = field(default_factory=lambda: defaultdict(list))
     pins: dict[int, list[Pin]] = field(default_factory=lambda: defaultdict(list))
     grants: dict[int, list[GrantRow]] = field(default_factory=lambda: defaultdict(list))
     hints: dict[int, list[Envelope]] = field(default_factory=lambda: defaultdict(list))
@@ -61,6 +64,9 @@ def from_memory(memory: Rows) -> Tables:
     hints: dict[int, list[Envelope]] = defaultdict(list)
     for head, envelope in memory.outbox.values():
         hints[head].append(envelope)
+    approvals: dict[int, list[Approval]] = defaultdict(list)
+    for approval in memory.approval_rows.values():
+        approvals[approval.head].append(approval)
     return Tables(
         heads=dict(memory.heads),
         events=defaultdict(list, {head: list(events) for head, events in memory.log.items()}),
@@ -69,6 +75,7 @@ def from_memory(memory: Rows) -> Tables:
         pins=defaultdict(list, {head: list(pins.values()) for head, pins in memory.pin_rows.items()}),
         grants=defaultdict(list, {head: list(grants) for head, grants in memory.granted.items()}),
         hints=hints,
+        approvals=approvals,
         leader_leases=list(memory.leader_leases.values()),
     )
 
@@ -88,6 +95,7 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
     writes += [WriteEvents(of(head), tuple(events)) for head, events in tables.events.items() if events]
     writes += [WriteEdge(edge) for edge in tables.edges]
     writes += [WriteMessage(of(head), message) for head, messages in tables.inbox.items() for message in messages]
+    writes += [WriteApproval(replace(row, head=of(head))) for head, some in tables.approvals.items() for row in some]
     writes += [WritePin(of(head), pin) for head, pins in tables.pins.items() for pin in pins]
     writes += [WriteGrant(of(head), grant) for head, grants in tables.grants.items() for grant in grants]
     writes += [WriteHint(of(head), envelope) for head, envelopes in tables.hints.items() for envelope in envelopes]
@@ -113,6 +121,7 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
     for table, name, of, order in (
         ("events", "events", rows.event_from, "events.seq"),
         ("inbox", "inbox", rows.message_from, "inbox.inbox_seq"),
+        ("approvals", "approvals", rows.approval_from, "approvals.number"),
         ("pins", "pins", rows.pin_from, "pins.owner"),
         ("grants", "grants", rows.grant_from, "grants.token"),
         ("outbox", "hints", rows.envelope_from, "outbox.id"),
@@ -132,7 +141,7 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
 _LABELLED = re.compile(r"\b\d{15,19}\b|~c[a-z2-7]{26}|\b[0-9a-f]{64}\b")
 _INSTANT = re.compile(r"\b1[67]\d{11}\b")
 _ENUM = re.compile(r"<\w+\.\w+: ('[^']*')>")
-_SURROGATE = re.compile(r"\b(head|row_id|parent_head)=(-?\d+)")
+_SURROGATE = re.compile(r"\b(head|row_id|parent_head|number)=(-?\d+)")
 
 
 def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *, timeless: bool = False) -> str:
@@ -146,6 +155,7 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
         lines.append(repr(replace(head, row_id=0, parent_head=None if head.parent_head is None else 0)))
         for rows_of in (tables.events, tables.inbox, tables.pins, tables.grants):
             lines += map(repr, sorted(rows_of[head.row_id], key=_order))
+        lines += (_SURROGATE.sub(r"\1=", repr(approval)) for approval in tables.approvals[head.row_id])
         hints = (f"{each.hint!r} {each.traceparent}" for each in tables.hints[head.row_id])
         lines += sorted(hints, key=lambda hint: _LABELLED.sub("", hint))
     places = {head.incarnation: _place(head) for head in tables.heads.values()}

@@ -12,8 +12,8 @@ from typing import Any
 from starlette.types import Receive
 
 from loom.kernel import calls as c
-from loom.kernel.hints import ChildDone, Hint, NotifyResume
-from loom.kernel.kinds import TERMINAL_KINDS
+from loom.kernel.hints import REPLIED, ChildDone, Hint, NotifyResume
+from loom.kernel.kinds import REPLY_KINDS, TERMINAL_KINDS
 from loom.stores.event_store import EventStore, is_enough
 from loom_event_store.offers import HandsOver, Offers
 from loom_servicekit.bus.port import MessageBus, Subscription
@@ -21,9 +21,9 @@ from loom_servicekit.bus.port import MessageBus, Subscription
 HELD_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
 LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
 
-_Place = tuple[str, str, str]  # `claims`, `events`, `end` or `news`; the namespace; the queue or execution
-_Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews
-_Found = c.Claims | c.Log | c.News
+_Place = tuple[str, str, str]  # `claims`, `events`, `end`, `news` or `replies`; the namespace; the queue or execution
+_Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews | c.ReadReply
+_Found = c.Claims | c.Log | c.News | c.Reply
 _Watcher = Callable[[str], None]  # gets the id of the execution
 _kind = attrgetter("kind")
 _ENDING = (c.Cancel, c.ContinueAsNew, c.Delete, c.Fail, c.Terminate)
@@ -133,6 +133,8 @@ class LongPolls:
                 end = ("end", call.namespace, execution_id)
                 if (end in self._queues or end in self._watchers) and may_end(write):
                     self._notify(end)
+                if ("replies", call.namespace, execution_id) in self._queues:
+                    self._notify_replies(call.namespace, execution_id, None if may_end(write) else list_replied(write))
                 if getattr(call, "credential", None) is None:
                     self._notify(("news", call.namespace, execution_id))
 
@@ -163,6 +165,10 @@ class LongPolls:
     async def _on_hint(self, hint: Hint) -> None:
         if isinstance(hint, ChildDone):
             self._notify(("news", hint.namespace, hint.parent))
+        if isinstance(hint, NotifyResume) and hint.reason.startswith(REPLIED):
+            return self._notify_replies(hint.namespace, hint.execution, [hint.reason.removeprefix(REPLIED)])
+        if isinstance(hint, NotifyResume) and hint.reason in ("ended", "continued"):
+            self._notify_replies(hint.namespace, hint.execution, None)
         if isinstance(hint, NotifyResume):
             for kind in ("events", "news"):
                 self._notify((kind, hint.namespace, hint.execution))
@@ -170,6 +176,12 @@ class LongPolls:
                 self._notify(("claims", hint.namespace, hint.queue))
             if hint.queue is None or hint.reason == "continued":  # otherwise it has just become runnable
                 self._notify(("end", hint.namespace, hint.execution))
+
+    def _notify_replies(self, namespace: str, execution_id: str, message_ids: Iterable[str] | None) -> None:
+        """Wake the polls for the replies to these messages, or with None to all. An execution may have thousands."""
+        queues: dict[Hashable, _PollQueue] = self._queues.get(("replies", namespace, execution_id)) or {}
+        for kind in queues if message_ids is None else queues.keys() & message_ids:
+            queues[kind].notify_next()
 
     def _notify_all(self) -> None:
         """Let one poll of every queue ask the store, because hints may have been lost."""
@@ -257,6 +269,8 @@ def _places_of(call: _Poll) -> list[_Place]:
     """Return what the poll waits for, at least one place."""
     if isinstance(call, c.ClaimRunnable):
         return [("claims", call.namespace, call.queue)]
+    if isinstance(call, c.ReadReply):
+        return [("replies", call.namespace, call.execution_id)]
     if isinstance(call, c.ReadEvents):
         return [("end" if call.from_seq == c.END else "events", call.namespace, call.execution_id)]
     return [("news", call.namespace, execution_id) for execution_id in {item.execution_id for item in call.items}]
@@ -264,7 +278,16 @@ def _places_of(call: _Poll) -> list[_Place]:
 
 def _kind_of(call: _Poll, waiter: asyncio.Event) -> Hashable:
     """Return the key of the poll's queue. Equal polls for claims compete, so they share one; others have their own."""
+    if isinstance(call, c.ReadReply):
+        return call.message_id
     return (call.workflows, call.replay, call.quarantined) if isinstance(call, c.ClaimRunnable) else waiter
+
+
+def list_replied(call: Any) -> list[str]:
+    """Return the ids of the messages whose reply the call has written, or that it has withdrawn."""
+    if isinstance(call, c.WithdrawMessage):
+        return [call.message_id]
+    return [event.message_id for event in getattr(call, "events", ()) if event.kind in REPLY_KINDS]
 
 
 def may_end(call: Any) -> bool:

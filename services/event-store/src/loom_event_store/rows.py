@@ -9,6 +9,7 @@ from typing import Any, Protocol, TypeVar, cast
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Token
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.change import WriteHint
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
@@ -148,9 +149,32 @@ def edge_row(edge: Edge) -> Parameters:
 
 
 message_from = _make_reader(
-    InboxMessage, {name: name for name in _columns(InboxMessage)}, payload=RawJson, types=RawJson, resumed=bool
+    InboxMessage,
+    {name: name for name in _columns(InboxMessage)},
+    payload=RawJson,
+    types=RawJson,
+    resumed=bool,
+    reply=RawJson,
+    reply_types=RawJson,
 )
 """Read a row of `inbox`."""
+
+approval_from = _make_reader(
+    Approval,
+    {name: name for name in _columns(Approval)},
+    incarnation=Incarnation,
+    chain=Chain,
+    show=RawJson,
+    schema=RawJson,
+    decision=RawJson,
+    by=lambda text: tuple(json.loads(text)),
+)
+"""Read a row of `approvals`."""
+
+
+def approval_row(approval: Approval) -> Parameters:
+    """Return the columns of an approval."""
+    return {**plain_row(approval), "by": encode(approval.by)}
 
 
 def meta_from(row: Row) -> Meta:

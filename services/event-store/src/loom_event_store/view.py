@@ -7,8 +7,9 @@ from abc import abstractmethod
 from collections.abc import Callable, Iterable
 from typing import Any, TypeVar
 
-from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow
@@ -197,6 +198,23 @@ class SqlView(SqlAuditView):
 
     def last_inbox_seq(self, head: int) -> int:
         return self._number("last_inbox_seq", head=head)
+
+    # Approvals.
+
+    def approval(self, chain: Chain, key: str) -> Approval | None:
+        return self._first("approval", rows.approval_from, chain=int(chain), key=key)
+
+    def open_approvals(
+        self, namespace: Namespace, head: int | None, after: int, limit: int, now: Instant
+    ) -> tuple[Approval, ...]:
+        if head is None:
+            return self._all(
+                "open_approvals", rows.approval_from, namespace=namespace, after=after, limit=limit, now=now
+            )
+        return self._all("open_approvals_of", rows.approval_from, head=head, after=after, limit=limit, now=now)
+
+    def oldest_approvals(self, limit: int, now: Instant) -> tuple[Approval, ...]:
+        return self._all("oldest_approvals", rows.approval_from, limit=limit, now=now)
 
     # Meta and transcripts.
 

@@ -7,7 +7,7 @@ from typing import Any
 from loom.kernel import calls as c
 from loom.kernel.parks import TimerWait
 from loom_event_store.end_hints import EndHints
-from loom_event_store.longpolls import LongPolls, may_end
+from loom_event_store.longpolls import LongPolls, list_replied, may_end
 from loom_event_store.relay import Relay
 
 _OF_SERVICES = frozenset({c.Heartbeat, c.AcquireLeadership, c.ResignLeadership})
@@ -33,6 +33,8 @@ class Wakeups:
         if type(call) in _OF_SERVICES:
             return
         self._polls.notify_written(call)
+        if list_replied(call):
+            self._relay.wake()  # its caller may wait at another event store
         if type(call) in _OF_OWNERS and not may_end(call):
             return
         if isinstance(call, c.Append) and not self._polls.is_awaited(call):
@@ -49,7 +51,7 @@ class Wakeups:
                 return self._polls.notify_runnable(call.namespace, call.queue)
             case c.StartChildren(children=(first, *_)):
                 return self._polls.notify_runnable(call.namespace, first.queue)
-            case c.Resume():
+            case c.Resume() | c.Decide():
                 return self._polls.notify_runnable(call.namespace, None)
             case c.Park() if answer.answered_seq is not None:
                 return self._polls.notify_runnable(call.namespace, None)

@@ -22,6 +22,8 @@ from loom.kernel.prose.commands import Commands
 from loom.old_spellings import show_warnings
 from loom.worker.isolation.trial import is_trial
 from loom_cli import (
+    approvals,
+    asking,
     conformance,
     database,
     dev,
@@ -57,6 +59,8 @@ COMMANDS: tuple[Command, ...] = (
     new.COMMAND,
     workflows.COMMAND,
     *execution_commands.COMMANDS,
+    asking.COMMAND,
+    *approvals.COMMANDS,
     resuming.COMMAND,
     *heads.COMMANDS,
     waiting.COMMAND,

@@ -139,7 +139,7 @@ async def _send(args: Namespace, session: Session) -> Exit:
         raise Invalid("--arg and --arg-file are for the workflow to start: add --start WORKFLOW, or leave them out")
     if args.subject and args.start is None:
         raise Invalid("--subject is for the workflow to start: add --start WORKFLOW, or leave it out")
-    payload, codec = _choose_payload(args, session.output), load_codec(args.codec, session.output.warn)
+    payload, codec = choose_payload(args, session.output), load_codec(args.codec, session.output.warn)
     given = read_arguments(args.arg or (), args.arg_file, session.output.warn)
     async with session.connect(args.url) as server:
         values = Values(server.store.ask, args.namespace, codec, args.subject)
@@ -167,7 +167,7 @@ async def _send(args: Namespace, session: Session) -> Exit:
     return Exit.COMPLETED
 
 
-def _choose_payload(args: Namespace, output: Output) -> Packed:
+def choose_payload(args: Namespace, output: Output) -> Packed:
     """Return the payload from PAYLOAD or its file. Raises Invalid."""
     if args.payload_file is None:
         return Packed(NULL) if args.payload is None else read_word(args.payload, output.warn)

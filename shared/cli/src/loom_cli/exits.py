@@ -67,6 +67,8 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
             return CHECK_URL
         case e.NotFound() if "namespace" in error.extensions:
             return "pass --namespace or set LOOM_NAMESPACE to a namespace that your API key may use"
+        case e.NotFound() if "key" in error.extensions:
+            return commands.format("approvals")
         case e.NotFound() | e.Gone():
             return commands.format("list")
         case e.Deleted():

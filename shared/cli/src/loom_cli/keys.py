@@ -34,7 +34,7 @@ def _declare(parser: ArgumentParser) -> None:
         type=allowance,
         action="append",
         metavar="SCOPES[:NAMESPACE]",
-        help="read, start, send, work, operate, admin, serve; repeatable (default: read)",
+        help="read, start, send, decide, work, operate, admin, serve; repeatable (default: read)",
     )
     parser.add_argument(
         "--expires", type=duration, metavar="DURATION", help="time until the key expires (default: never)"

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from loom.kernel import calls as c
 from loom_conformance import (
     append,
+    approvals,
     attaching,
     auditing,
     chains,
@@ -24,6 +25,7 @@ from loom_conformance import (
     news,
     ownership,
     records,
+    requests,
     resume,
     retries,
     rivals,
@@ -47,6 +49,8 @@ SUITES: tuple[Suite, ...] = (
     records.SUITE,
     engines.SUITE,
     messages.SUITE,
+    requests.SUITE,
+    approvals.SUITE,
     news.SUITE,
     tails.SUITE,
     children.SUITE,

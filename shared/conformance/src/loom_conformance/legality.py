@@ -7,9 +7,10 @@ from collections.abc import Awaitable, Callable
 from loom.errors import IllegalTransition, Invalid, LoomError, NotParked, ResumeContended, Stale
 from loom.kernel.events import NewEvent
 from loom.kernel.heads import Status
-from loom.kernel.kinds import AUDIT_KINDS, TERMINAL_KINDS, EventKind
+from loom.kernel.kinds import AUDIT_KINDS, REPLY_KINDS, TERMINAL_KINDS, EventKind
 from loom.kernel.legality import CALL_OF, LEGAL, Writer, is_legal
 from loom.kernel.parks import locate_park
+from loom_conformance.approvals import requested, timed_out
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import Execution, Harness, event
@@ -47,6 +48,10 @@ async def _start_in_status(harness: Harness, writer: Writer, status: Status, kin
         return execution
     kid = await execution.start_child("kid")
     await kid.end()
+    if kind in REPLY_KINDS:
+        await execution.append(_new_event(EventKind.MESSAGE_CONSUMED))
+    if kind == EventKind.EXECUTION_APPROVAL_CLOSED:
+        await execution.append(requested())
     if status is Status.PARKED:
         await execution.park(timer(0), timer(FAR_MS, id="far"))
     if status is Status.CONTINUED:
@@ -67,7 +72,11 @@ def _new_event(kind: str) -> NewEvent:
             return NewEvent(kind=kind, message_id=MAIL)
         case EventKind.CHILD_OUTCOME:
             return NewEvent(kind=kind, child_key="kid")
-    return event(kind)
+        case EventKind.EXECUTION_APPROVAL_REQUESTED:
+            return requested()
+        case EventKind.EXECUTION_APPROVAL_CLOSED:
+            return timed_out()
+    return event(kind, message_id=MAIL if kind in REPLY_KINDS else None)
 
 
 def _write(execution: Execution, writer: Writer, kind: str) -> Awaitable[object]:
@@ -110,7 +119,12 @@ def _has_cell(writer: Writer, status: Status, kind: str) -> bool:
     """Return whether the combination exists. Operators have two calls; a pending execution has no child or request."""
     if writer is Writer.OPERATOR:
         return kind in (EventKind.EXECUTION_FAILED, EventKind.EXECUTION_CANCELLED)
-    pending = (EventKind.CHILD_OUTCOME, EventKind.EXECUTION_CANCELLED)
+    pending = (
+        EventKind.CHILD_OUTCOME,
+        EventKind.EXECUTION_CANCELLED,
+        EventKind.EXECUTION_APPROVAL_CLOSED,
+        *REPLY_KINDS,
+    )
     return status is not Status.PENDING or writer is not Writer.UNFENCED or kind not in pending
 
 

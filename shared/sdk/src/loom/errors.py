@@ -6,7 +6,7 @@
     |- Refused             accept it: a retry fails too
     |  |- NotFound, ExecutionGone (Deleted, Gone), ForeignCredential, CredentialRequired, NotParked, NotClaimable,
     |  |  AlreadyExists, SequenceConflict, OrderViolation, IllegalTransition, ExecutionPinned, LimitReached, InboxFull,
-    |  |  UnchangedMismatch, UnknownWorkflow, FleetBehind
+    |  |  UnchangedMismatch, UnknownWorkflow, FleetBehind, AlreadyDecided, RequestRejected, Unanswered
     |- Superseded          stop: another worker owns the execution
     |  |- Stale, LostHistory
     |- Contended           try again later
@@ -147,6 +147,24 @@ class FleetBehind(Refused):
     code, status, title = "fleet-behind", 409, "A running service doesn't support this feature gate"
 
 
+class AlreadyDecided(Refused):
+    """The approval isn't open any more. `extensions` has its `state`, and `decided_by` if a known caller was first."""
+
+    code, status, title = "already-decided", 409, "The approval is no longer open"
+
+
+class RequestRejected(Refused):
+    """The workflow rejected the request, or its payload has the wrong type. `detail` is the reason."""
+
+    code, status, title = "rejected", 422, "The workflow rejected the request"
+
+
+class Unanswered(Refused):
+    """The request will never get a reply: it was withdrawn, or the run ended without replying."""
+
+    code, status, title = "unanswered", 409, "The request has no reply, and won't get one"
+
+
 class Superseded(LoomError):
     """The credential is no longer valid: stop writing, another worker may own the execution."""
 
@@ -220,7 +238,7 @@ class Fatal(WorkflowError):
 
 
 class MessageTimeout(WorkflowError):
-    """`ctx.receive` reached its timeout before a message arrived."""
+    """`ctx.receive`, `ctx.request` or `ctx.approval` reached its timeout first."""
 
 
 class _Failed(WorkflowError):
@@ -258,6 +276,18 @@ class ChildFailed(_Failed):
 
 class ExecutionFailed(_Failed):
     """The execution ended without a result. `type_name` is `cancelled`, `continued`, `failed` or the exception's."""
+
+
+class ReplyTimeout(TimeoutError):
+    """`ask` reached its timeout. If `withdrawn` is true, the workflow will never see the request.
+
+    Otherwise it may still reply. Ask again with `message_id` as the `id` to get that reply.
+    """
+
+    def __init__(self, text: str, *, message_id: str, withdrawn: bool) -> None:
+        super().__init__(text)
+        self.message_id = message_id
+        self.withdrawn = withdrawn
 
 
 class LoopRunning(RuntimeError):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from loom_event_store.clients import cancelling, listing, results, sending, starting
+from loom_event_store.clients import asking, cancelling, deciding, listing, results, sending, starting
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.updates import route as updates
 from loom_servicekit.api.routes import Route
@@ -16,6 +16,9 @@ OPERATIONS = (
     sending.SEND,
     updates.UPDATES,
     listing.LIST,
+    asking.ASK,
+    asking.REPLY,
+    deciding.DECIDE,
 )
 
 SCHEMAS: dict[str, Any] = {
@@ -23,6 +26,8 @@ SCHEMAS: dict[str, Any] = {
     **sending.SCHEMAS,
     **updates.SCHEMAS,
     **listing.SCHEMAS,
+    **asking.SCHEMAS,
+    **deciding.SCHEMAS,
 }
 """The OpenAPI components that the operations refer to."""
 

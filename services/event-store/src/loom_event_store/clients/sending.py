@@ -24,17 +24,22 @@ MESSAGE_ID = idempotency_key("The id of the message. If you repeat the request w
 
 async def send_message(backend: Backend, request: ClientRequest) -> Response:
     """Send the body to the execution that has the id now."""
-    call = c.Send(
+    call = await build_message(backend, request, request.get(MESSAGE_ID) or secrets.token_hex(16))
+    await backend.ask(call)
+    return respond({"id": call.execution_id, "message_id": call.message_id}, 202)
+
+
+async def build_message(backend: Backend, request: ClientRequest, message_id: str) -> c.Send:
+    """Return the call that sends the body. A large one is stored first."""
+    return c.Send(
         namespace=request.namespace,
         execution_id=request.execution_id,
         chain=ANY,
-        message_id=request.get(MESSAGE_ID) or secrets.token_hex(16),
+        message_id=message_id,
         name=request[NAME],
         key=request.get(KEY),
         payload=await write_value(backend, request, request.read_body()),
     )
-    await backend.ask(call)
-    return respond({"id": call.execution_id, "message_id": call.message_id}, 202)
 
 
 SCHEMAS = {

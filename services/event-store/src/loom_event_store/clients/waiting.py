@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import math
 from dataclasses import replace
+from typing import Any, TypeVar, cast
 
 from starlette.types import Message
 
@@ -12,6 +13,8 @@ from loom.kernel import calls as c
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.parameters import WAIT_MAX_MS
 from loom_event_store.clients.requests import ClientRequest
+
+A = TypeVar("A")
 
 CROWDED_MS = 500  # of a request whose body has no room among those that wait; with more, others would get `busy`
 
@@ -30,10 +33,10 @@ class Wait:
         """The time that is left, 0 if the wait is over."""
         return 0 if self._polls.stopping else max(0, math.ceil((self._deadline - self._clock()) * 1000))
 
-    async def poll(self, call: c.ReadEvents, at_most_ms: int = WAIT_MAX_MS) -> c.Log:
+    async def poll(self, call: c.Query[A], at_most_ms: int = WAIT_MAX_MS) -> A:
         """Hold one long poll. It may return without news while time is left, so call this in a loop."""
-        log: c.Log = await self._polls.ask(replace(call, wait_ms=min(self.left_ms, at_most_ms)), self.receive)
-        return log
+        found: A = await self._polls.ask(replace(cast(Any, call), wait_ms=min(self.left_ms, at_most_ms)), self.receive)
+        return found
 
     async def receive(self) -> Message:
         """Return the connection's next message, as ASGI does."""

@@ -27,7 +27,7 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
     """Return the function for an append, or None if only the kernel can decide it."""
     if not _has_only_events(call) or len(call.events) > limits.append_events:
         return None
-    if call.events[0].message_id is None:
+    if call.events[0].kind != EventKind.MESSAGE_CONSUMED:
         statement, parameters = "make_appends", _describe_work(call.events, limits)
     else:
         statement, parameters = "make_consumptions", _describe_message(*call.events)

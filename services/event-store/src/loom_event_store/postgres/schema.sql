@@ -174,11 +174,41 @@ CREATE TABLE event_store.inbox (
     consumed_at_seq bigint, -- in the log of the run that consumed it, perhaps an earlier one of the chain
     consumed_at     bigint,
     types           text, -- of the payload
+    reply_status    text, -- replied, rejected or withdrawn
+    reply           text,
+    reply_types     text,
     PRIMARY KEY (head, message_id)
 );
 
 CREATE UNIQUE INDEX inbox_in_order ON event_store.inbox (head, inbox_seq);
 CREATE INDEX inbox_waiting ON event_store.inbox (head, name, inbox_seq) WHERE consumed_at_seq IS NULL;
+
+CREATE TABLE event_store.approvals (
+    number       bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    head         bigint NOT NULL, -- the run that asked
+    namespace    text COLLATE "C" NOT NULL,
+    execution_id text COLLATE "C" NOT NULL,
+    incarnation  bigint NOT NULL,
+    chain        bigint NOT NULL,
+    workflow     text NOT NULL,
+    key          text COLLATE "C" NOT NULL,
+    show         text NOT NULL,
+    schema       text NOT NULL,
+    "by"         text NOT NULL, -- a JSON array of names
+    problem      text,
+    status       text NOT NULL,
+    requested_at bigint NOT NULL,
+    expires_at   bigint,
+    closed_at    bigint,
+    decision     text,
+    decided_by   text,
+    batch_id     text -- of the decision
+);
+
+CREATE UNIQUE INDEX approvals_by_key ON event_store.approvals (chain, key);
+CREATE INDEX approvals_of_head ON event_store.approvals (head, status, number);
+CREATE INDEX approvals_open ON event_store.approvals (namespace, number) WHERE status = 'open';
+CREATE INDEX approvals_oldest ON event_store.approvals (number) WHERE status = 'open';
 
 CREATE TABLE event_store.metas (
     head    bigint  PRIMARY KEY,

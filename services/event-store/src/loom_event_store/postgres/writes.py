@@ -44,6 +44,8 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("move_messages", {"head": head, "to": to, "consumed_since": since})
         case k.WriteMessage(head=head, message=message):
             return _row("message", {"head": head, **rows.plain_row(message)})
+        case k.WriteApproval(approval=approval):
+            return _row("approval", rows.approval_row(approval))
         case k.WriteMeta(head=head, meta=meta):
             return _row("meta", {"head": head, **rows.plain_row(meta)})
         case k.RemoveTranscript(head=head, ref=ref):

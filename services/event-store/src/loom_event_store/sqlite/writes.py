@@ -27,6 +27,7 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
                 statements.run("write_head", **row)
             if head.ended:
                 statements.run("orphan_edges", head=head.row_id, incarnation=head.incarnation)
+                statements.run("close_approvals", head=head.row_id, at=head.ended_at)
         case k.WriteEvents(head=head, events=events):
             for event in events:
                 statements.run("write_event", **rows.event_row(head, event))
@@ -39,6 +40,9 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             statements.run("move_value_uses", head=head, to=to)
         case k.WriteMessage(head=head, message=message):
             statements.run("write_message", head=head, **rows.plain_row(message))
+        case k.WriteApproval(approval=approval):
+            name = "open_approval" if approval.status == "open" else "close_approval"
+            statements.run(name, **rows.approval_row(approval))
         case k.WriteMeta(head=head, meta=meta):
             statements.run("write_meta", head=head, **{**rows.plain_row(meta), "tags": json.dumps(meta.tags)})
         case k.WriteTranscript():
@@ -109,4 +113,5 @@ def _remove_rows(statements: Statements, write: k.RemoveRows) -> None:
         statements.run(f"remove_{table}", head=write.head)
     statements.run("remove_audits", head=write.head)
     statements.run("remove_repairs", head=write.head)
+    statements.run("remove_approvals", head=write.head)
     statements.run("remove_edges", head=write.head, parent_incarnation=write.parent.incarnation)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 from loom.client.following import StepUpdate
+from loom.clock import Duration
+from loom.errors import MessageTimeout
 from loom.worker.context import Context, current_context
 from loom.worker.step_calls.variables import workflow_only
 from loom.worker.this_step import this_step
@@ -65,6 +67,8 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
     - `stream`: report the model's text while it is written, for readers with `client.follow`
     - `models`: further models by name, which a run can choose: `agent.run(wish, model="small")`
     - `name`: the beginning of the steps' names, by default the agent's name
+    - `approvals`: ask with `ctx.approval` instead, under the tool's name. People answer with `loom decide`
+    - `approvers`, `approval_timeout`: its `by` and `timeout`; each implies `approvals`. A timeout denies the call
 
     PydanticAI raises its UserError if the agent has no name, or if you pass further tools to a single run.
     """
@@ -80,10 +84,20 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
     )
 
     def __init__(
-        self, *, stream: bool = False, models: Mapping[str, Model] | None = None, name: str | None = None
+        self,
+        *,
+        stream: bool = False,
+        models: Mapping[str, Model] | None = None,
+        name: str | None = None,
+        approvals: bool = False,
+        approvers: Sequence[str] | None = None,
+        approval_timeout: Duration | None = None,
     ) -> None:
         super().__init__(models=models, name=name)
         self._stream = stream
+        self._uses_approvals = approvals or approvers is not None or approval_timeout is not None
+        self._approvers = approvers
+        self._approval_timeout = approval_timeout
 
     @property
     def in_durable_context(self) -> bool:
@@ -102,13 +116,24 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
     async def handle_deferred_tool_calls(
         self, ctx: RunContext[AgentDepsT], *, requests: DeferredToolRequests
     ) -> DeferredToolResults | None:
-        """Wait for the messages that approve or deny these calls."""
+        """Wait for the decisions or messages that approve or deny these calls."""
         workflow = current_context()
         if workflow is None:
             return None
-        answers = await asyncio.gather(*(_ask_for_approval(workflow, call) for call in requests.approvals))
+        ask = self._await_decision if self._uses_approvals else _ask_for_approval
+        answers = await asyncio.gather(*(ask(workflow, call) for call in requests.approvals))
         keys = [call.tool_call_id for call in requests.approvals]
         return requests.build_results(approvals=dict(zip(keys, answers, strict=True)))
+
+    async def _await_decision(self, workflow: Context, call: ToolCallPart) -> bool | ToolDenied:
+        show = {"tool": call.tool_name, "args": call.args_as_dict()}
+        try:
+            answer: bool | _Denial = await workflow.approval(
+                call.tool_name, show=show, type=bool | _Denial, by=self._approvers, timeout=self._approval_timeout
+            )
+        except MessageTimeout:
+            return ToolDenied("Nobody approved the call in time.")
+        return ToolDenied(answer.deny) if isinstance(answer, _Denial) else answer
 
     async def durable_sleep(self, seconds: float) -> None:
         """Wait between two polls of a provider's batch job, without a worker."""

@@ -9,6 +9,8 @@ from collections.abc import AsyncIterator, Iterable
 from dataclasses import dataclass, field, replace
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
+from loom.client.approvals import OpenApproval, encode_decision, list_approvals
+from loom.client.asking import await_reply
 from loom.client.audits import audit_one, audit_pages, repair_one
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
@@ -35,13 +37,15 @@ from loom.ids import (
     Sequence,
 )
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.raw_json import NULL, RawJson
 from loom.stores.event_store import EventStore
 
 P = ParamSpec("P")
 R = TypeVar("R")
+A = TypeVar("A")
 
 DEFAULT_URL = "http://127.0.0.1:7300"
 """The address of `loom dev`."""
@@ -159,6 +163,101 @@ class Client:
         """
         call = await self._outgoing.build_send(
             execution_id, name, payload, key=key, id=id, chain=chain, start=start, args=args
+        )
+        return await self.store.ask(call)
+
+    @overload
+    async def ask(
+        self,
+        execution_id: str,
+        name: str,
+        payload: Any = None,
+        *,
+        type: type[A],
+        timeout: Duration | None = None,
+        key: str | None = None,
+        id: str | None = None,
+        chain: SeenChain = ANY,
+        start: WorkflowRef[..., Any] | str | None = None,
+        args: tuple[Any, ...] = (),
+    ) -> A: ...
+    @overload
+    async def ask(
+        self,
+        execution_id: str,
+        name: str,
+        payload: Any = None,
+        *,
+        type: Any = Any,
+        timeout: Duration | None = None,
+        key: str | None = None,
+        id: str | None = None,
+        chain: SeenChain = ANY,
+        start: WorkflowRef[..., Any] | str | None = None,
+        args: tuple[Any, ...] = (),
+    ) -> Any: ...
+    async def ask(
+        self,
+        execution_id: str,
+        name: str,
+        payload: Any = None,
+        *,
+        type: Any = Any,
+        timeout: Duration | None = None,
+        key: str | None = None,
+        id: str | None = None,
+        chain: SeenChain = ANY,
+        start: WorkflowRef[..., Any] | str | None = None,
+        args: tuple[Any, ...] = (),
+    ) -> Any:
+        """Send a request and return the workflow's reply, converted to `type`.
+
+            total = await client.ask("cart-7", "add-item", item, type=int, timeout=10)
+
+        The other arguments and errors are those of `send`. If you ask again with the same `id`, you get the same reply.
+        Raises RequestRejected if the workflow rejects the request, and Unanswered if its run ends without a reply.
+
+        Raises ReplyTimeout, a TimeoutError, after `timeout`. Without an `id`, a request that the workflow hasn't
+        received by then is withdrawn. With an `id` it stays, so that you can ask again.
+        """
+        message_id, timeout_ms = id or secrets.token_hex(16), ms_of(timeout)
+        await self.send(execution_id, name, payload, key=key, id=message_id, chain=chain, start=start, args=args)
+        call = c.ReadReply(
+            namespace=self.namespace, execution_id=ExecutionId(execution_id), message_id=message_id, chain=chain
+        )
+        reply = await await_reply(self.store, call, timeout_ms, withdraws=not id)
+        form = (await self._values.read(reply.payload or NULL)).parse()
+        types = None if reply.types is None else await self._values.read(reply.types)
+        return self._converter.unpack(form, types, type, f"the reply to {name}")
+
+    async def approvals(self, execution_id: str | None = None) -> AsyncIterator[OpenApproval]:
+        """Yield the approvals that wait for a decision, oldest first: of one execution, or of the whole namespace.
+
+        async for approval in client.approvals():
+            print(approval.execution_id, approval.key, approval.show)
+        """
+        of = None if execution_id is None else ExecutionId(execution_id)
+        async for approval in list_approvals(self.store, c.ListApprovals(namespace=self.namespace, execution_id=of)):
+            yield OpenApproval.of(approval)
+
+    async def decide(
+        self, execution_id: str, key: str, decision: Any, *, decided_by: str | None = None, chain: SeenChain = ANY
+    ) -> Approval:
+        """Decide an approval: `await client.decide("order-17", "refund", True)`. No worker has to run.
+
+        You decide under the name of your API key or token. Without access control, `decided_by` is your name.
+
+        Raises NotFound if the workflow hasn't asked yet, Forbidden if you may not decide, Invalid if the decision
+        doesn't fit its type, and AlreadyDecided if somebody else or the timeout was first.
+        """
+        call = c.Decide(
+            namespace=self.namespace,
+            execution_id=ExecutionId(execution_id),
+            key=key,
+            chain=chain,
+            decision=encode_decision(decision),
+            decided_by=decided_by,
+            batch_id=secrets.token_hex(16),
         )
         return await self.store.ask(call)
 
@@ -405,6 +504,47 @@ class Execution(Generic[R]):
     async def send(self, name: str, payload: Any = None, *, key: str | None = None, id: str | None = None) -> c.Sent:
         """Send a message. See `Client.send`."""
         return await self._client.send(self.id, name, payload, key=key, id=id, chain=self.chain)
+
+    @overload
+    async def ask(
+        self,
+        name: str,
+        payload: Any = None,
+        *,
+        type: type[A],
+        timeout: Duration | None = None,
+        key: str | None = None,
+        id: str | None = None,
+    ) -> A: ...
+    @overload
+    async def ask(
+        self,
+        name: str,
+        payload: Any = None,
+        *,
+        type: Any = Any,
+        timeout: Duration | None = None,
+        key: str | None = None,
+        id: str | None = None,
+    ) -> Any: ...
+    async def ask(
+        self,
+        name: str,
+        payload: Any = None,
+        *,
+        type: Any = Any,
+        timeout: Duration | None = None,
+        key: str | None = None,
+        id: str | None = None,
+    ) -> Any:
+        """Send a request and return the workflow's reply. See `Client.ask`."""
+        return await self._client.ask(
+            self.id, name, payload, type=type, timeout=timeout, key=key, id=id, chain=self.chain
+        )
+
+    async def decide(self, key: str, decision: Any, *, decided_by: str | None = None) -> Approval:
+        """Decide an approval. See `Client.decide`."""
+        return await self._client.decide(self.id, key, decision, decided_by=decided_by, chain=self.chain)
 
     async def cancel(self, *, reason: str | None = None, deadline: Duration | None = None) -> c.CancelRequested:
         """Ask the execution to stop. See `Client.cancel`."""

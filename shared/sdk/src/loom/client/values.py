@@ -35,6 +35,7 @@ _VALUES: dict[str, tuple[Place, ...]] = {
     EventKind.EXECUTION_STARTED: (("input",),),
     EventKind.STEP_COMPLETED: (("result",), ("arguments",)),
     EventKind.MESSAGE_CONSUMED: (("payload",),),
+    EventKind.EXECUTION_MESSAGE_REPLIED: (("payload",),),
     EventKind.CHILD_OUTCOME: (("outcome",), ("outcome", "details")),
     EventKind.EXECUTION_COMPLETED: ((),),
 }

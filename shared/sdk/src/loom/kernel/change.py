@@ -8,6 +8,7 @@ from typing import Any
 
 from loom.errors import LoomError
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Token
+from loom.kernel.approvals import Approval
 from loom.kernel.audit_rows import AuditRow
 from loom.kernel.calls import RepairRecord
 from loom.kernel.calls.describing import WorkflowDescription
@@ -93,6 +94,16 @@ class WriteMessage:
 
     head: int
     message: InboxMessage
+
+
+@dataclass(frozen=True, slots=True)
+class WriteApproval:
+    """Insert an open approval under the next number, or close the one with the same chain and key.
+
+    The end of a run needs no such writes: a store that writes an ended head closes its open approvals as `ended`.
+    """
+
+    approval: Approval
 
 
 @dataclass(frozen=True, slots=True)
@@ -209,8 +220,8 @@ class WriteRepair:
 class RemoveRows:
     """Delete every row of the execution except its head.
 
-    These are events, meta, transcripts, reports, inbox, grants, refusals, pins, and the edges to its children. Values
-    that no other execution uses are unused since `at`.
+    These are events, meta, transcripts, reports, inbox, approvals, grants, refusals, pins, and the edges to its
+    children. Values that no other execution uses are unused since `at`.
     """
 
     head: int
@@ -279,6 +290,7 @@ JsonWrite = (
     | MoveEdge
     | MoveMessages
     | WriteMessage
+    | WriteApproval
     | WriteMeta
     | RemoveTranscript
     | WriteReport

@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.change import Change, Refusal, TxContext
 from loom.kernel.decisions import (
     appending,
+    approving,
     auditing,
     continuing,
     describing,
@@ -31,6 +32,7 @@ from loom.kernel.decisions import (
     queueing,
     reading,
     repairing,
+    replying,
     resuming,
     siblings,
     starting,
@@ -62,6 +64,8 @@ DECISIONS: dict[type, Decision] = {
     c.Resume: resuming.resume,
     c.AcquireIfParked: resuming.acquire_if_parked,
     c.Send: messaging.send,
+    c.WithdrawMessage: replying.withdraw_message,
+    c.Decide: approving.decide,
     c.Cancel: ending.cancel,
     c.Terminate: ending.terminate,
     c.Fail: ending.fail,
@@ -94,6 +98,8 @@ ANSWERS: dict[type, Callable[[View, Any, Limits], Any]] = {
     c.ReadEvents: reading.read_events,
     c.ReadPark: reading.read_park,
     c.ReadInbox: reading.read_inbox,
+    c.ReadReply: replying.read_reply,
+    c.ListApprovals: approving.list_approvals,
     c.ReadChildren: reading.read_children,
     c.ReadPins: reading.read_pins,
     c.ReadOwnership: reading.read_ownership,

@@ -11,7 +11,7 @@ from typing import Any
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.limits import Limits
-from loom.kernel.parks import Group, Operator
+from loom.kernel.parks import Group, Message, Operator
 from loom.kernel.records import NewMeta
 
 GREATEST = 2**63 - 1
@@ -103,6 +103,8 @@ def _text_form(cls: Any, member: str) -> TextForm:
     if cls is c.Start and member == "execution_id":
         return NEW_ID
     if cls in (c.SetMeta, NewMeta) and member in ("name", "state"):
+        return _CLEARABLE
+    if cls in (Message, c.ReadInbox) and member == "name":  # the decision of an approval has an empty one
         return _CLEARABLE
     return _PROSE if cls is Operator or member in ("reason", "description", "failure") else _TEXTS.get(member, _NAME)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import field
 from enum import StrEnum
+from typing import Literal
 
 from loom.ids import (
     Chain,
@@ -144,9 +145,12 @@ class Head:
         return self.grant_hash is not None and self.lease_until is not None and self.lease_until > now
 
 
+ReplyStatus = Literal["replied", "rejected", "withdrawn"]
+
+
 @lenient_dataclass
 class InboxMessage:
-    """A message in the inbox. `consumed_at_seq` is null until the workflow has received it."""
+    """A message in the inbox. `consumed_at_seq` is null until the workflow has received it, 0 if withdrawn."""
 
     message_id: str
     inbox_seq: int
@@ -159,6 +163,9 @@ class InboxMessage:
     consumed_at_seq: Sequence | None = None
     consumed_at: Instant | None = None
     resumed: bool = False  # the send itself answered a park
+    reply_status: ReplyStatus | None = field(default=None, metadata={"hidden": True})
+    reply: RawJson | None = field(default=None, metadata={"hidden": True})
+    reply_types: RawJson | None = field(default=None, metadata={"hidden": True})
 
 
 @lenient_dataclass

@@ -7,6 +7,9 @@ from typing import ClassVar
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence, lenient_dataclass
 
+REPLIED = "replied:"
+"""Begins the `reason` of the NotifyResume that announces a reply. The id of the message follows."""
+
 
 @lenient_dataclass
 class ChildDone:

@@ -59,6 +59,10 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     EventKind.MESSAGE_SET_ASIDE: _OWN,
     EventKind.CHILD_STARTED: _OWN,
     EventKind.CHILD_OUTCOME: _CONSUMING,
+    EventKind.EXECUTION_MESSAGE_REPLIED: _OWN,
+    EventKind.EXECUTION_MESSAGE_REJECTED: _OWN,
+    EventKind.EXECUTION_APPROVAL_REQUESTED: _OWN,
+    EventKind.EXECUTION_APPROVAL_CLOSED: {**_OWN, Writer.STORE: LIVE},
 }
 
 CALL_OF: dict[EventKind, str] = {

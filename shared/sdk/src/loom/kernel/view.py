@@ -6,8 +6,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Protocol
 
-from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.audit_rows import AuditView
 from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
@@ -91,6 +92,13 @@ class View(AuditView, Protocol):
     def waiting_messages(self, head: int) -> int: ...
 
     def last_inbox_seq(self, head: int) -> int: ...
+
+    def approval(self, chain: Chain, key: str) -> Approval | None: ...
+
+    def open_approvals(
+        self, namespace: Namespace, head: int | None, after: int, limit: int, now: Instant
+    ) -> tuple[Approval, ...]:
+        """Return the approvals of a head, or of all, that are open at `now` and have a number above `after`."""
 
     def open_children(self, parent: ExecutionRef) -> int: ...
 
@@ -221,6 +229,9 @@ class View(AuditView, Protocol):
 
     def without_message(self, limit: int) -> tuple[Head, ...]:
         """Return heads parked on a message."""
+
+    def oldest_approvals(self, limit: int, now: Instant) -> tuple[Approval, ...]:
+        """Return approvals of all namespaces that are open at `now`. Their `show` and `schema` may be left out."""
 
     def queues(self, limit: int) -> tuple[tuple[Namespace, str], ...]:
         """Return the queues with running or waiting executions, ordered by namespace and name."""

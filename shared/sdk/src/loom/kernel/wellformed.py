@@ -12,12 +12,12 @@ from loom.ids import Credential
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.forms import NEW_ID, has_lone_surrogate, number_form, text_form
-from loom.kernel.kinds import EventKind
+from loom.kernel.kinds import REPLY_KINDS, EventKind
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
 
 _KINDS_WITH = {
-    "message_id": (EventKind.MESSAGE_CONSUMED,),
+    "message_id": (EventKind.MESSAGE_CONSUMED, *REPLY_KINDS),
     "child_key": (EventKind.CHILD_OUTCOME,),
     "wait": (EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME),
 }

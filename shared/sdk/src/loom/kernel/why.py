@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
 from loom.ids import ExecutionId, Instant, WorkflowKey
+from loom.kernel.approvals import DECISION, Approval
 from loom.kernel.calls import Cause, Reason
 from loom.kernel.heads import LIVE, Head, Pin, Status
 from loom.kernel.limits import Limits, filling_of
@@ -38,6 +39,7 @@ BY_URGENCY = (
     "no-worker",
     "workers-full",
     "timer-overdue",
+    "approval",
     "message",
     "satisfied",
     "runnable",
@@ -49,6 +51,9 @@ BY_URGENCY = (
     "children",
 )
 """Codes of reasons that can hold up an execution. Those that need action come before those that pass by themselves."""
+
+_BESIDE_A_STEP = ("message", "timer", "children", "child")
+"""Codes of the waits that a running execution may have. They don't hold it up."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,7 +67,8 @@ class Diagnostics:
     don't know its replay rules aren't counted. `outdated`: how many of these poll, if no other worker does. `known`:
     the workflows that workers of its queue poll for.
 
-    `running_steps`: the ids of its running steps, if it was cancelled and has an owner.
+    `running_steps`: the ids of its running steps, if it was cancelled and has an owner. `approvals`: its open ones.
+    `noted`: the waits of its other branches, if it is running.
     """
 
     edges: dict[str, Edge]
@@ -76,6 +82,8 @@ class Diagnostics:
     pins: tuple[Pin, ...]
     limits: Limits
     now: Instant
+    approvals: tuple[Approval, ...] = ()
+    noted: tuple[Wait, ...] = ()
 
 
 def why(head: Head, diagnostics: Diagnostics) -> tuple[Reason, ...]:
@@ -95,7 +103,14 @@ def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
             yield Reason(code="deleted", since=head.status_at, detail=head.final_status)
         case ended:
             yield Reason(code=str(ended), since=head.ended_at)
+    yield from map(explain_approval, diagnostics.approvals)
     yield from _why_beside(head, diagnostics)
+
+
+def explain_approval(approval: Approval) -> Reason:
+    """Return the reason for an open approval."""
+    by = " or ".join(approval.by) or None
+    return Reason(code="approval", key=approval.key, detail=by, since=approval.requested_at, until=approval.expires_at)
 
 
 def _why_parked(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
@@ -116,7 +131,7 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
                 yield Reason(code="timer", since=head.status_at, until=timer.wake_at)
             else:
                 yield Reason(code="timer-overdue", since=timer.wake_at)
-        case MessageWait(message=message):
+        case MessageWait(message=message) if message.name != DECISION:
             yield Reason(code="message", since=head.status_at, message=message.name, key=message.key)
         case OperatorWait(operator=operator):
             yield Reason(code="blocked", since=head.status_at, detail=format_block(operator))
@@ -142,6 +157,8 @@ def _why_not_running(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         yield Reason(code="unfenced")
     elif head.holds_lease(diagnostics.now):
         yield Reason(code="owned", owner=head.owner, until=head.lease_until)
+        reasons = (reason for wait in diagnostics.noted for reason in _why_waiting(head, wait, diagnostics))
+        yield from (replace(reason, since=None) for reason in reasons if reason.code in _BESIDE_A_STEP)
     elif head.queue is None:
         yield Reason(code="no-queue")
     else:
@@ -213,7 +230,12 @@ def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
 
 def locate_culprit(causes: Sequence[Cause]) -> tuple[tuple[Cause, ...], Reason]:
     """Return the path from the first of `causes` to the one that holds it up, and the reason why that one waits."""
-    found = ((place, reason) for place, cause in enumerate(causes) for reason in cause.reasons)
+    found = (
+        (place, reason)
+        for place, cause in enumerate(causes)
+        for reason in cause.reasons
+        if cause.head.status is Status.PARKED or reason.code not in _BESIDE_A_STEP
+    )
     place, reason = min(found, key=lambda pair: _rank(pair[1]), default=(0, Reason(code="", text="waits for nothing")))
     way = [causes[place]]
     for cause in reversed(causes[:place]):

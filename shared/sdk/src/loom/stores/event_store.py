@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, Protocol, TypeVar, runtime_checkable
 
 from loom.ids import ExecutionRef, Sequence
-from loom.kernel.calls import Call, Claims, Log, News
+from loom.kernel.calls import Call, Claims, Log, News, Reply
 from loom.kernel.heads import ENDED, Status
 from loom.kernel.hints import Envelope
 
@@ -24,8 +24,10 @@ class EventStore(Protocol):
         """Make a call and return its answer: `started = await store.ask(Start(..))`. Raises a LoomError if it fails."""
 
 
-def is_enough(found: Claims | Log | News) -> bool:
+def is_enough(found: Claims | Log | News | Reply) -> bool:
     """Return whether a long poll can end: there is something to return, or the execution has ended."""
+    if isinstance(found, Reply):
+        return found.is_final
     if isinstance(found, Claims | News):
         return bool(found.items)
     return bool(found.events or found.reports) or found.status in {*ENDED, Status.DELETED}

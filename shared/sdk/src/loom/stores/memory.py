@@ -12,8 +12,9 @@ from typing import Any, TypeVar
 from loom import acting
 from loom.clock import Clock, SystemClock
 from loom.errors import LoomError
-from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.audit_rows import Noted
 from loom.kernel.change import (
     ROWS_KEPT,
@@ -31,6 +32,7 @@ from loom.kernel.change import (
     TxContext,
     UseValues,
     Write,
+    WriteApproval,
     WriteAudit,
     WriteDescription,
     WriteEdge,
@@ -89,6 +91,8 @@ class Rows(AuditRows):
         self.batches: dict[tuple[int, str], Event] = {}
         self.edges: dict[tuple[Incarnation, str], Edge] = {}
         self.inboxes: dict[int, dict[str, InboxMessage]] = defaultdict(dict)
+        self.approval_rows: dict[tuple[Chain, str], Approval] = {}
+        self.last_approval = 0
         self.meta_rows: dict[int, Meta] = {}
         self.transcript_rows: dict[int, dict[str, WriteTranscript]] = defaultdict(dict)
         self.report_rows: dict[int, list[StepReport]] = defaultdict(list)
@@ -167,6 +171,18 @@ class Rows(AuditRows):
 
     def last_inbox_seq(self, head: int) -> int:
         return max((message.inbox_seq for message in self.inboxes[head].values()), default=0)
+
+    def approval(self, chain: Chain, key: str) -> Approval | None:
+        return self.approval_rows.get((chain, key))
+
+    def open_approvals(
+        self, namespace: Namespace, head: int | None, after: int, limit: int, now: Instant
+    ) -> tuple[Approval, ...]:
+        rows = (row for row in self.approval_rows.values() if row.namespace == namespace and head in (None, row.head))
+        return tuple(islice((row for row in rows if row.number > after and row.is_open(now)), limit))
+
+    def oldest_approvals(self, limit: int, now: Instant) -> tuple[Approval, ...]:
+        return tuple(islice((row for row in self.approval_rows.values() if row.is_open(now)), limit))
 
     def open_children(self, parent: ExecutionRef) -> int:
         return sum(not edge.ended for edge in self.edges_of_parent(parent))
@@ -424,6 +440,11 @@ class Rows(AuditRows):
                 self._move_messages(head, to, consumed_since)
             case WriteMessage(head, message):
                 self.inboxes[head][message.message_id] = message
+            case WriteApproval(approval):
+                self.last_approval += approval.status == "open"
+                first = self.approval(approval.chain, approval.key)
+                number = self.last_approval if first is None else first.number
+                self.approval_rows[approval.chain, approval.key] = replace(approval, number=number)
             case WriteMeta(head, meta):
                 self.meta_rows[head] = meta
             case WriteTranscript(head, ref):
@@ -496,7 +517,8 @@ class Rows(AuditRows):
         for message in list(self.inboxes[head].values()):
             if message.consumed_at is None or message.consumed_at >= consumed_since:
                 self.inboxes[to][message.message_id] = self.inboxes[head].pop(message.message_id)
-        moved = set(list_digests(text for row in self.inboxes[to].values() for text in (row.payload, row.types)))
+        texts = ((row.payload, row.types, row.reply, row.reply_types) for row in self.inboxes[to].values())
+        moved = set(list_digests(text for some in texts for text in some))
         self.value_uses[to] |= {key for key in self.value_uses[head] if key[1] in moved}
 
     def _write_head(self, head: Head) -> None:
@@ -508,6 +530,9 @@ class Rows(AuditRows):
         self.heads[head.row_id] = head
         self.ids[head.namespace, head.execution_id] = head.row_id
         self.incarnations[head.incarnation] = head.row_id
+        for key, row in self.approval_rows.items() if head.ended else ():
+            if row.head == head.row_id and row.status == "open":
+                self.approval_rows[key] = replace(row, status="ended", closed_at=head.ended_at)
 
     def _forget(self, head: Head) -> None:
         del self.heads[head.row_id]
@@ -532,6 +557,7 @@ class Rows(AuditRows):
             self.transcript_rows,
         ):
             table.pop(head, None)
+        self.approval_rows = {key: row for key, row in self.approval_rows.items() if row.head != head}
         self.batches = {key: event for key, event in self.batches.items() if key[0] != head}
         self.edges = {key: edge for key, edge in self.edges.items() if edge.parent.incarnation != parent.incarnation}
 

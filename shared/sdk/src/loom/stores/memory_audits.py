@@ -134,7 +134,7 @@ def _page(numbers: Iterable[int], after: int, limit: int) -> tuple[int, ...]:
 
 
 def _tally(rows: Iterable[Edge | InboxMessage]) -> Tally:
-    consumed = [row.consumed_at_seq for row in rows if row.consumed_at_seq is not None]
+    consumed = [row.consumed_at_seq for row in rows if row.consumed_at_seq]  # a withdrawn message has 0
     return Tally(len(consumed), sum(consumed))
 
 

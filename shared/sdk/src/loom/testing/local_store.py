@@ -44,7 +44,7 @@ class LocalStore(MemoryEventStore):
             while not found.items and call.owner not in self._leaving and vain_polls == self._vain_polls:
                 await self.wait_for_change()
                 found = await super().ask(call)
-        elif isinstance(call, c.ReadEvents) and call.wait_ms:
+        elif isinstance(call, c.ReadEvents | c.ReadReply) and call.wait_ms:
             while not is_enough(found):
                 await self.wait_for_change(call.execution_id)
                 found = await super().ask(call)

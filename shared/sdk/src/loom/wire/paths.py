@@ -68,7 +68,7 @@ class Path:
         return self.method in ("POST", "PUT") and not self.has_bytes
 
 
-READ, START, SEND, WORK, OPERATE, ADMIN, SERVE = Scope
+READ, START, SEND, WORK, OPERATE, ADMIN, SERVE, DECIDE = Scope
 
 PATHS: tuple[Path, ...] = (
     Path(c.Start, START, "POST", _N + "/executions", "Start an execution", 201),
@@ -96,6 +96,10 @@ PATHS: tuple[Path, ...] = (
     Path(c.Evict, OPERATE, "POST", _E + "/evict", "Take an execution away from its owner"),
     Path(c.Send, SEND | WORK, "POST", _E + "/messages", "Send a message", 201),
     Path(c.ReadInbox, READ, "GET", _E + "/inbox", "Read waiting messages"),
+    Path(c.ReadReply, READ, "GET", _E + "/messages/{message_id}/reply", "Read the reply to a message", long_poll=True),
+    Path(c.WithdrawMessage, SEND, "DELETE", _E + "/messages/{message_id}", "Withdraw an unread message"),
+    Path(c.ListApprovals, READ, "GET", _N + "/approvals", "List open approvals"),
+    Path(c.Decide, DECIDE, "POST", _E + "/approvals/{key}", "Decide an approval"),
     Path(c.StartChild, WORK, "POST", _E + "/children", "Start a child", 201),
     Path(c.StartChildren, WORK, "POST", _E + "/children:batch", "Start several children", 201),
     Path(c.Attach, WORK, "POST", _E + "/attach", "Adopt an existing execution as a child", 201),

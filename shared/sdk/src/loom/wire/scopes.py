@@ -19,6 +19,7 @@ class Scope(Flag):
     OPERATE = auto()
     ADMIN = auto()
     SERVE = auto()
+    DECIDE = auto()
 
     def __str__(self) -> str:
         return ",".join(scope.name.lower() for scope in Scope if scope in self and scope.name)

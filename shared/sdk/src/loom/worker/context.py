@@ -7,6 +7,7 @@ import uuid
 from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator
 from contextlib import AbstractAsyncContextManager
 from datetime import UTC, datetime
+from functools import partial
 from random import Random
 from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
 
@@ -17,6 +18,7 @@ from loom.clock import Duration, ms_of
 from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.kinds import kind_of
+from loom.worker.approvals import Approvals
 from loom.worker.effects.commands import (
     ID_CHARS_MAX,
     RUN_CHARS_MAX,
@@ -24,6 +26,7 @@ from loom.worker.effects.commands import (
     AwaitChild,
     AwaitGroup,
     AwaitMessage,
+    AwaitRequest,
     BeginChild,
     ChildRequest,
     Commands,
@@ -37,6 +40,7 @@ from loom.worker.effects.status import StatusBoard
 from loom.worker.event_loop import groups, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.received import Names, Received, match_types
+from loom.worker.requests import Request
 from loom.worker.steps import Step
 
 P = ParamSpec("P")
@@ -68,6 +72,7 @@ class Context:
         self._outcomes: dict[str, Any] = {}  # by child key: result or error, in the order of the log
         self._children: dict[str, tuple[ChildRequest, asyncio.Future[Any]]] = {}
         self.board = StatusBoard()
+        self._approvals = Approvals(commands, run)
         self._now = Instant(0)
         self._generators: dict[str, Random] = {}
 
@@ -143,10 +148,80 @@ class Context:
         """
         timeout_ms, types = ms_of(timeout), match_types(name, type)
         called = name if isinstance(name, str) else "receive"  # without the names, so that a deploy may add one
-        future = self._commands.ask(called, AwaitMessage(types, check_key(key), returns_name=called != name))
+        return self._await_message(called, AwaitMessage(types, check_key(key), returns_name=called != name), timeout_ms)
+
+    def _await_message(self, called: str, wait: AwaitMessage, timeout_ms: int | None) -> asyncio.Future[Any]:
+        future = self._commands.ask(called, wait)
         if timeout_ms is not None:
-            self._commands.ask(f"{called}~timeout", Sleep(timeout_ms, event=" or ".join(types)), future)
+            self._commands.ask(f"{called}~timeout", Sleep(timeout_ms, event=" or ".join(wait.types)), future)
         return future
+
+    @overload
+    def request(
+        self, name: str | Names, *, key: str | None = None, timeout: Duration | None = None, type: type[R]
+    ) -> asyncio.Future[Request[R]]: ...
+    @overload
+    def request(
+        self, name: str | Names, *, key: str | None = None, timeout: Duration | None = None, type: Any = Any
+    ) -> asyncio.Future[Request[Any]]: ...
+    def request(
+        self, name: str | Names, *, key: str | None = None, timeout: Duration | None = None, type: Any = Any
+    ) -> asyncio.Future[Request[Any]]:
+        """Wait for a message whose sender waits for your reply, as `client.ask` does.
+
+            request = await ctx.request("add-item", type=Item)
+            await request.reply(cart.add(request.payload))  # or request.reject("sold out")
+
+        The arguments are those of `receive`. A request whose payload doesn't match `type` is rejected with the reason,
+        and the wait continues.
+        """
+        wait = AwaitRequest(match_types(name, type), check_key(key), False, partial(Request, self._commands))
+        return self._await_message(name if isinstance(name, str) else "request", wait, ms_of(timeout))
+
+    @overload
+    async def approval(
+        self, name: str, *, show: Any = None, by: Iterable[str] | None = None, timeout: Duration | None = None
+    ) -> bool: ...
+    @overload
+    async def approval(
+        self,
+        name: str,
+        *,
+        show: Any = None,
+        type: type[R],
+        by: Iterable[str] | None = None,
+        timeout: Duration | None = None,
+    ) -> R: ...
+    @overload
+    async def approval(
+        self,
+        name: str,
+        *,
+        show: Any = None,
+        type: Any,
+        by: Iterable[str] | None = None,
+        timeout: Duration | None = None,
+    ) -> Any: ...
+    async def approval(
+        self,
+        name: str,
+        *,
+        show: Any = None,
+        type: Any = bool,
+        by: Iterable[str] | None = None,
+        timeout: Duration | None = None,
+    ) -> Any:
+        """Ask people for a decision and return it. They see it in `loom approvals`, and answer with `loom decide`.
+
+            if await ctx.approval("refund", show={"cents": 900}, by=["finance"], timeout=timedelta(days=7)):
+                await refund(order)
+
+        `show` is any JSON value. `type` is that of the decision. `by` lists the names of the API keys or tokens that
+        may decide, by default all with the scope `decide`. Neither `show` nor the decision goes through the codec.
+
+        Raises MessageTimeout after `timeout`. The store accepts either one decision or the timeout, never both.
+        """
+        return await self._approvals.ask(name, show, type, by, ms_of(timeout))
 
     def timeout(self, duration: Duration) -> AbstractAsyncContextManager[None]:
         """Limit the time for a block of code, like asyncio.timeout: `async with ctx.timeout(60):`.

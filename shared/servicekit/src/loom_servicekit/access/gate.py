@@ -41,7 +41,7 @@ SCHEME = {"key": {"type": "http", "scheme": "bearer", "description": "An API key
 _BURST_S = 2
 _CALLERS = 10_000
 _CALLER = "loom.caller"
-_BY_HAND = Scope.OPERATE | Scope.ADMIN
+_BY_HAND = Scope.OPERATE | Scope.ADMIN | Scope.DECIDE
 _UNKNOWN = (
     "the key is missing, unknown, expired or meant for another service: set LOOM_API_KEY, or send the header "
     "`Authorization: Bearer KEY`"

@@ -91,7 +91,7 @@ BEGIN
                ) -- otherwise it is a retry
             RETURNING
                 h.head, h.incarnation, h.token, h.last_seq, h.cancel_seq, h.final_status, ordinality AS item, events,
-                h.last_seq - cardinality(events) + 1 AS first_seq, batch_id, digest, given.traceparent
+                h.replay, h.last_seq - cardinality(events) + 1 AS first_seq, batch_id, digest, given.traceparent
         ), logged AS (
             INSERT INTO events (
                 head, seq, kind, payload, types, position, fence, kernel, batch_id, batch_digest, traceparent,
@@ -101,11 +101,14 @@ BEGIN
                 CASE WHEN number = 1 THEN batch_id END, CASE WHEN number = 1 THEN digest END, traceparent, now
               FROM changed, unnest(events) WITH ORDINALITY AS event (kind, payload, position, kernel, types, number)
         )
-        SELECT head, final_status, item, first_seq, last_seq, cancel_seq, pending.*
+        SELECT head, final_status, replay, item, first_seq, last_seq, cancel_seq, pending.*
           FROM changed CROSS JOIN LATERAL pending_work(head, incarnation) AS pending
     LOOP
         IF done.final_status IS NOT NULL AND done.head = ANY (with_edges) THEN
             ended := ended || done.head;
+        END IF;
+        IF done.final_status IS NOT NULL AND done.replay >= 5 THEN -- other logs have no approvals
+            PERFORM close_approvals(done.head, now);
         END IF;
         item := done.item;
         first_seq := done.first_seq;

@@ -47,6 +47,9 @@ BEGIN
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
                 PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);
             END IF;
+            IF (new_row->>'replay')::integer >= 5 AND new_row->>'ended_at' IS NOT NULL THEN
+                PERFORM close_approvals((new_row->>'head')::bigint, at);
+            END IF;
         WHEN 'events' THEN
             INSERT INTO events SELECT * FROM jsonb_populate_recordset(NULL::events, item->'rows');
         WHEN 'edge' THEN
@@ -84,13 +87,20 @@ BEGIN
             INSERT INTO value_uses (head, namespace, digest) -- of the messages that have moved
             SELECT (new_row->>'to')::bigint, namespace, digest FROM value_uses AS used
              WHERE head = (new_row->>'head')::bigint AND EXISTS (
-                SELECT 1 FROM inbox WHERE head = (new_row->>'to')::bigint AND refers_to(used.digest, payload, types)
+                SELECT 1 FROM inbox WHERE head = (new_row->>'to')::bigint
+                   AND (refers_to(used.digest, payload, types) OR refers_to(used.digest, reply, reply_types))
              )
             ON CONFLICT DO NOTHING;
         WHEN 'message' THEN
             INSERT INTO inbox SELECT * FROM jsonb_populate_record(NULL::inbox, new_row)
-            ON CONFLICT (head, message_id) DO UPDATE SET (resumed, consumed_at_seq, consumed_at)
-                = (excluded.resumed, excluded.consumed_at_seq, excluded.consumed_at);
+            ON CONFLICT (head, message_id) DO UPDATE SET (
+                resumed, consumed_at_seq, consumed_at, reply_status, reply, reply_types
+            ) = (
+                excluded.resumed, excluded.consumed_at_seq, excluded.consumed_at, excluded.reply_status, excluded.reply,
+                excluded.reply_types
+            );
+        WHEN 'approval' THEN
+            PERFORM write_approval(new_row);
         WHEN 'meta' THEN
             INSERT INTO metas SELECT * FROM jsonb_populate_record(NULL::metas, new_row)
             ON CONFLICT (head) DO UPDATE SET (version, fence, meta, name, tags, state) = (

@@ -12,6 +12,7 @@ BEGIN
      ORDER BY digest FOR UPDATE;
     PERFORM remove_value_uses(head, at) FROM (SELECT DISTINCT head FROM value_uses WHERE head = ANY (p_heads)) AS users;
     DELETE FROM inbox WHERE head = ANY (p_heads);
+    DELETE FROM approvals WHERE head = ANY (p_heads);
     DELETE FROM grants WHERE head = ANY (p_heads);
     DELETE FROM refusals WHERE head = ANY (p_heads);
     DELETE FROM audits WHERE head = ANY (p_heads); -- before their pins, like every writer of both

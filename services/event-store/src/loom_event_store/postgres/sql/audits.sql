@@ -40,7 +40,7 @@ SELECT wanted.number, heads.*, audits.version AS audit_version, audits.incarnati
       FROM own.edges AS edges WHERE parent_head = wanted.number AND parent_incarnation = heads.incarnation
  ) AS below
  CROSS JOIN LATERAL (
-    SELECT count(consumed_at_seq) AS messages, sum(consumed_at_seq) AS messages_total,
+    SELECT count(nullif(consumed_at_seq, 0)) AS messages, sum(consumed_at_seq) AS messages_total,
            count(*) > count(consumed_at_seq) AS has_unread
       FROM own.inbox WHERE head = wanted.number
  ) AS received

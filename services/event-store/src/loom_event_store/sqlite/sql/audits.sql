@@ -30,7 +30,7 @@ SELECT wanted.value AS number, heads.*, audits.version AS audit_version, audits.
        min(CASE WHEN edges.status = 'open' AND NOT EXISTS (
            SELECT 1 FROM heads AS child WHERE child.incarnation = child_incarnation AND child.status <> 'deleted'
        ) THEN child_key END) AS lost_child,
-       (SELECT count(consumed_at_seq) FROM inbox WHERE head = wanted.value) AS messages,
+       (SELECT count(nullif(consumed_at_seq, 0)) FROM inbox WHERE head = wanted.value) AS messages,
        (SELECT total(consumed_at_seq) FROM inbox WHERE head = wanted.value) AS messages_total,
        EXISTS (SELECT 1 FROM inbox WHERE head = wanted.value AND consumed_at_seq IS NULL) AS has_unread
   FROM json_each(:numbers) AS wanted

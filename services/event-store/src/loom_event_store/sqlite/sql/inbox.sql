@@ -16,15 +16,17 @@ SELECT * FROM inbox INDEXED BY inbox_waiting
 
 -- name: write_message
 INSERT INTO inbox (
-    head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at
+    head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at,
+    reply_status, reply, reply_types
 ) VALUES (
     :head, :message_id, :inbox_seq, :name, :key, :payload, :types, :sender, :sent_at, :resumed, :consumed_at_seq,
-    :consumed_at
+    :consumed_at, :reply_status, :reply, :reply_types
 )
 ON CONFLICT (head, message_id) DO UPDATE SET
     inbox_seq = excluded.inbox_seq, name = excluded.name, key = excluded.key, payload = excluded.payload,
     types = excluded.types, sender = excluded.sender, sent_at = excluded.sent_at, resumed = excluded.resumed,
-    consumed_at_seq = excluded.consumed_at_seq, consumed_at = excluded.consumed_at;
+    consumed_at_seq = excluded.consumed_at_seq, consumed_at = excluded.consumed_at,
+    reply_status = excluded.reply_status, reply = excluded.reply, reply_types = excluded.reply_types;
 
 -- name: move_messages
 -- unread messages and those consumed since :consumed_since; the others stay with the log that consumed them

@@ -35,7 +35,10 @@ INSERT INTO value_uses (head, namespace, digest)
 SELECT :to, namespace, digest FROM value_uses
  WHERE head = :head AND EXISTS (
     SELECT 1 FROM inbox
-     WHERE inbox.head = :to AND instr(payload || coalesce(types, ''), '{"loom.value":"' || value_uses.digest) > 0
+     WHERE inbox.head = :to AND instr(
+        payload || coalesce(types, '') || coalesce(reply, '') || coalesce(reply_types, ''),
+        '{"loom.value":"' || value_uses.digest
+     ) > 0
  )
 ON CONFLICT DO NOTHING;
 

@@ -7,6 +7,8 @@ execution sends its `credential`. Other callers send the `incarnation` that they
 """
 
 # ruff: noqa: F403 - a new call needs no line here
+from loom.kernel.calls.approving import *
+from loom.kernel.calls.asking import *
 from loom.kernel.calls.auditing import *
 from loom.kernel.calls.call import *
 from loom.kernel.calls.describing import *

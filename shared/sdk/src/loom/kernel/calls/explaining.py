@@ -178,8 +178,8 @@ class Needs:
 class ListNeeds(Query[Needs]):
     """List executions that need action, in all namespaces.
 
-    They have a finding of the audit, are blocked, have no worker, wait for a message, or are overdue. The call
-    reads a limited number of rows, however many executions there are.
+    They have a finding of the audit, are blocked, have no worker, wait for an approval or a message, or are
+    overdue. The call reads a limited number of rows, however many executions there are.
     """
 
 

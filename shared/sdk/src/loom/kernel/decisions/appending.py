@@ -15,6 +15,7 @@ from loom.errors import (
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, RemoveReports, RemoveTranscript, TxContext
+from loom.kernel.decisions import approving, replying
 from loom.kernel.decisions.change_builder import ChangeBuilder, PendingEdges, merge_changes
 from loom.kernel.decisions.ending import cancelled_payload, end, read_cancel_request
 from loom.kernel.decisions.owning import check_together, read_pending_work
@@ -24,6 +25,7 @@ from loom.kernel.decisions.sizes import check_payload_size, check_sizes
 from loom.kernel.decisions.storing import replace_meta, write_transcripts
 from loom.kernel.digests import digest_of
 from loom.kernel.events import NewEvent
+from loom.kernel.features import REPLAY_5
 from loom.kernel.guards import authorize_writer, check_own, require_live
 from loom.kernel.heads import Head, Status
 from loom.kernel.kinds import AUDIT_KINDS, TERMINAL_KINDS, EventKind, is_progress, kind_of
@@ -32,6 +34,13 @@ from loom.kernel.view import View
 
 MAX_JUMP = 2**31
 """How much a position may exceed the last one."""
+
+_OF_REPLAY_5 = {
+    EventKind.EXECUTION_MESSAGE_REPLIED: replying.reply,
+    EventKind.EXECUTION_MESSAGE_REJECTED: replying.reply,
+    EventKind.EXECUTION_APPROVAL_REQUESTED: approving.request,
+    EventKind.EXECUTION_APPROVAL_CLOSED: approving.withdraw,
+}
 
 
 def append(view: View, call: c.Append, tx: TxContext) -> Change:
@@ -132,12 +141,22 @@ def _record(changes: ChangeBuilder, event: NewEvent, writer: Writer) -> None:
             _consume_named_child(changes, event)
         case EventKind.EXECUTION_CANCELLED:
             _end_as_cancelled(changes, event)
+        case kind if kind in _OF_REPLAY_5 and kind is not None:
+            _require_replay_5(changes, kind)
+            _OF_REPLAY_5[kind](changes, event)
         case kind if kind in TERMINAL_KINDS and kind is not None:
             end(changes, kind, event.payload, types=event.types, position=event.position)
         case _:
             changes.add(event.kind, event.payload, types=event.types, position=event.position, reserved=False)
     if is_progress(event.kind):
         changes.reset_claim_counts()
+
+
+def _require_replay_5(changes: ChangeBuilder, kind: str) -> None:
+    """Keep older workers away from the log. Raises IllegalTransition while older servers may still run."""
+    if REPLAY_5 not in changes.tx.features and changes.head.replay < 5:
+        raise IllegalTransition(f"{kind} needs the feature gate {REPLAY_5}: finish the upgrade and turn it on")
+    changes.raise_replay(5)
 
 
 def _consume_named_message(changes: ChangeBuilder, event: NewEvent) -> None:

@@ -8,11 +8,13 @@ from typing import Any
 
 from loom.errors import LimitReached
 from loom.ids import Incarnation, Sequence
+from loom.kernel.approvals import Approval
 from loom.kernel.change import (
     Change,
     TxContext,
     UseValues,
     Write,
+    WriteApproval,
     WriteEdge,
     WriteEvents,
     WriteGrant,
@@ -32,7 +34,11 @@ from loom.kernel.view import View
 
 PendingEdges = dict[tuple[Incarnation, str], Edge]
 
-ALWAYS_FIT = TERMINAL_KINDS | {EventKind.EXECUTION_RESUMED, EventKind.EXECUTION_CANCEL_REQUESTED}
+ALWAYS_FIT = TERMINAL_KINDS | {
+    EventKind.EXECUTION_RESUMED,
+    EventKind.EXECUTION_CANCEL_REQUESTED,
+    EventKind.EXECUTION_APPROVAL_CLOSED,
+}
 """These kinds fit into a full log, so that the execution can still be resumed, cancelled and ended (I12, I29)."""
 COPIED = frozenset({EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME})
 """Kinds that the answer to a park copies into the log. While parked they are written together with a RESUMED only."""
@@ -51,6 +57,7 @@ class ChangeBuilder:
         self._other_writes: list[Write] = []
         self._edges: PendingEdges = {} if edges is None else edges
         self._messages: dict[str, InboxMessage] = {}
+        self._approvals: dict[str, Approval] = {}
         self._first: dict[str, str] = {}
 
     def with_idempotency_key(self, batch_id: str | None, digest: str) -> ChangeBuilder:
@@ -148,6 +155,14 @@ class ChangeBuilder:
     def write_message(self, message: InboxMessage) -> None:
         self._messages[message.message_id] = message
         self._other_writes.append(WriteMessage(self.head.row_id, message))
+
+    def approval(self, key: str) -> Approval | None:
+        """Return the chain's approval with this key, with the changes made so far. None: none was requested."""
+        return self._approvals.get(key) or self.view.approval(self.head.chain, key)
+
+    def write_approval(self, approval: Approval) -> None:
+        self._approvals[approval.key] = approval
+        self._other_writes.append(WriteApproval(approval))
 
     def write(self, *rows: Write) -> None:
         self._other_writes.extend(rows)

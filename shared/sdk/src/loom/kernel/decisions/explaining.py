@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel import open_waits
 from loom.kernel.circles import locate_way
 from loom.kernel.decisions.reading import read_ownership
 from loom.kernel.guards import require_found
@@ -67,8 +68,11 @@ def explain_alone(view: View, head: Head, limits: Limits) -> c.Reason:
 
 
 def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits) -> c.Cause:
+    is_owned = head.status is Status.RUNNING and head.holds_lease(now)
+    noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token) if is_owned else ()
     diagnostics = Diagnostics(
-        edges=view.awaited_edges([head])[head.incarnation],
+        noted=noted,
+        edges=view.awaited_edges([replace(head, waits=head.waits or noted)])[head.incarnation],
         circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
         outbox=view.hints(head.row_id),
         pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),
@@ -77,6 +81,7 @@ def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits) -> 
         known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
         running_steps=_read_running_steps(view, head),
         pins=view.pins(head.row_id),
+        approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
         limits=limits,
         now=now,
     )

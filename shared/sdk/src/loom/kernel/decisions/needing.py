@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.approvals import DECISION
 from loom.kernel.audits.examination import read_row
 from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
 from loom.kernel.heads import Head
@@ -16,6 +17,7 @@ from loom.kernel.parks import MessageWait, OperatorWait, TimerWait
 from loom.kernel.prose.events import format_block
 from loom.kernel.prose.reasons import format_messages, format_need, format_others
 from loom.kernel.view import View
+from loom.kernel.why import explain_approval
 
 LOOKED_MAX = 500
 """How many heads are read for each kind of need, and for each queue."""
@@ -37,6 +39,7 @@ def list_needs(view: View, call: c.ListNeeds, limits: Limits) -> c.Needs:
         _find_blocked(view),
         _find_without_worker(view, now),
         _find_overdue(view, now),
+        _find_without_decision(view, now),
         _find_without_message(view),
     )
     needs = [need for kind in kinds for need in _group(kind)]
@@ -60,7 +63,7 @@ def _group(found: Iterable[Needing]) -> Iterator[c.Need]:
 def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
     """Return the key of a group: executions with the same one need the same."""
     match reason.code:
-        case "blocked":
+        case "blocked" | "approval":
             return head.namespace, head.workflow, reason.detail or ""
         case "message" | "finding":
             return head.namespace, reason.detail or ""
@@ -76,7 +79,7 @@ def _need(group: list[Needing], *, more: bool) -> c.Need:
         code=reason.code,
         text=format_need(head, reason, count=len(group), more=more),
         namespace=head.namespace,
-        workflow=head.workflow if reason.code in ("blocked", "no-worker", "quarantined") else None,
+        workflow=head.workflow if reason.code in ("blocked", "approval", "no-worker", "quarantined") else None,
         queue=head.queue if reason.code in ("no-worker", "quarantined") else None,
         message=reason.message,
         key=reason.key,
@@ -101,9 +104,19 @@ def _find_blocked(view: View) -> Iterator[Needing]:
                 break
 
 
+def _find_without_decision(view: View, now: Instant) -> Iterator[Needing]:
+    """Yield each execution with an open approval once, whether it is parked or runs a step in another branch."""
+    approvals = view.oldest_approvals(LOOKED_MAX, now)
+    heads = view.heads_of(approval.incarnation for approval in approvals) if approvals else {}
+    for approval in approvals:
+        if head := heads.pop(approval.incarnation, None):
+            yield head, explain_approval(approval)
+
+
 def _find_without_message(view: View) -> Iterator[Needing]:
     for head in view.without_message(LOOKED_MAX):
-        if wanted := [wait.message for wait in head.waits if isinstance(wait, MessageWait)]:
+        messages = (wait.message for wait in head.waits if isinstance(wait, MessageWait))
+        if wanted := [message for message in messages if message.name != DECISION]:
             first, names = wanted[0], format_messages((message.name, None) for message in wanted)
             yield head, c.Reason(code="message", since=head.status_at, message=first.name, key=first.key, detail=names)
 

@@ -46,6 +46,8 @@ class Commands:
                 return commands.format("audit", execution.execution_id, repair=True)
             case "blocked":
                 return commands.format("resume", execution.execution_id)
+            case "approval":
+                return commands.format("decide", execution.execution_id, reason.key or "", "DECISION")
             case "message":
                 return commands.format("send", execution.execution_id, reason.message or "", "PAYLOAD", key=reason.key)
         return None

@@ -8,6 +8,7 @@ from typing import Any
 
 from loom.ids import Token, WorkflowKey
 from loom.kernel import parks as p
+from loom.kernel.approvals import DECISION
 from loom.kernel.events import Event
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.prose.times import show_duration, show_instant
@@ -87,6 +88,7 @@ def _format_resumed(form: Mapping[str, Any]) -> str:
 
 _RESUMED_BY = {
     "send": "the message arrived",
+    "decide": "the approval was decided",
     "park": "at once, without waiting",
     "cancel": "because of a cancel request",
     "operator": "by an operator",
@@ -99,8 +101,23 @@ def _format_cancel_heard(form: Mapping[str, Any]) -> str:
 
 
 def _format_message(form: Mapping[str, Any]) -> str:
+    if form["name"] == DECISION:
+        return f"the decision of {form['key']}"
     key = f" with key {form['key']}" if form.get("key") is not None else ""
     return f"{form['name']}{key}: {_value(form['payload'])}"
+
+
+def _format_approval_requested(form: Mapping[str, Any]) -> str:
+    by = f", by {' or '.join(form['by'])}" if form.get("by") else ""
+    within = f", within {show_duration(form['timeout_ms'])}" if form.get("timeout_ms") is not None else ""
+    return f"{form['key']}{by}{within}" + ("" if form.get("show") is None else f": {_value(form['show'])}")
+
+
+def _format_approval_closed(form: Mapping[str, Any]) -> str:
+    if form["status"] != "decided":
+        return f"{form['key']} {'timed out' if form['status'] == 'timed-out' else 'was withdrawn'}"
+    by = f" by {form['decided_by']}" if form["decided_by"] else ""
+    return f"{form['key']} was decided{by}: {_value(form['decision'])}"
 
 
 def _format_set_aside(form: Mapping[str, Any]) -> str:
@@ -173,6 +190,10 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.MESSAGE_SET_ASIDE: _format_set_aside,
     K.CHILD_STARTED: _format_child,
     K.CHILD_OUTCOME: _format_outcome,
+    K.EXECUTION_MESSAGE_REPLIED: _format_message,
+    K.EXECUTION_MESSAGE_REJECTED: _format_message,
+    K.EXECUTION_APPROVAL_REQUESTED: _format_approval_requested,
+    K.EXECUTION_APPROVAL_CLOSED: _format_approval_closed,
 }
 
 
@@ -190,6 +211,8 @@ def format_wait(wait: p.Wait) -> str:
             return f"child {child.key}"
         case p.GroupWait(group=group):
             return f"{_format_policy(group)} ({', '.join(group.members[:3])}{', …' if len(group.members) > 3 else ''})"
+        case p.MessageWait(message=message) if message.name == DECISION:
+            return f"approval {message.key}"
         case p.MessageWait(message=message):
             return f"message {message.name}" + (f" with key {message.key}" if message.key is not None else "")
         case p.OperatorWait(operator=operator):

@@ -19,8 +19,15 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
     match reason.code:
         case "blocked":
             return f"has been blocked for {past}: {reason.detail}"
+        case "message" if head.status is Status.RUNNING:
+            return f"waits for the message {_format_message(reason.message, reason.key)}"
+        case "timer" if head.status is Status.RUNNING:
+            return f"has a timer that fires in {left}"
         case "message":
             return f"has waited {past} for the message {_format_message(reason.message, reason.key)}"
+        case "approval":
+            by = f" by {reason.detail}" if reason.detail else ""
+            return f'has waited {past} for the approval "{reason.key}"{by}'
         case "timer":
             return f"sleeps for another {left}"
         case "timer-overdue":
@@ -126,6 +133,11 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return f"It continues when the message is sent. If not, it is cancelled at {show_second(head.deadline_at)}."
         case "message":
             return "Nothing happens until the message is sent."
+        case "approval" if reason.until is not None:
+            left = show_duration(reason.until - now)
+            return f"It continues when somebody decides, or when the approval times out in {left}."
+        case "approval":
+            return "It waits until somebody decides."
         case "timer":
             return f"Its timer fires at {show_second(reason.until or now)}."
         case "timer-overdue":
@@ -175,10 +187,12 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
 
 
 def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> str:
-    """Return the reason's text. If it is a wait for a message, name all messages that would end the park."""
+    """Return the reason's text. If the execution waits for messages, name them all."""
+    wanted = format_messages((other.message, other.key) for other in reasons if other.code == "message")
+    if reason.code in ("owned", "approval") and wanted:
+        return f"{reason.text}, and also waits for the message {wanted}"
     if reason.code != "message":
         return reason.text
-    wanted = format_messages((other.message, other.key) for other in reasons if other.code == "message")
     return reason.text.removesuffix(_format_message(reason.message, reason.key)) + wanted
 
 
@@ -201,6 +215,9 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
             return f"{number} {'has' if one else 'have'} an open finding of the audit: {reason.detail}"
         case "message":
             return f"{number} wait{'s' if one else ''} for the message {reason.detail}"
+        case "approval":
+            by = f" by {reason.detail}" if reason.detail else ""
+            return f"{number} of {head.workflow} wait{'s' if one else ''} for an approval{by}"
         case "no-worker" if reason.count:
             return f"{number} {'needs' if one else 'need'} an upgraded worker: {_format_outdated(head, reason.count)}"
         case "no-worker":

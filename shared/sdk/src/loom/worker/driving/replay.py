@@ -19,8 +19,10 @@ from loom.worker.driving import defaults
 from loom.worker.effects.commands import (
     AttachChild,
     AwaitChild,
+    AwaitDecision,
     AwaitGroup,
     AwaitMessage,
+    AwaitRequest,
     BeginChild,
     ChildRequest,
     Command,
@@ -69,6 +71,7 @@ class WorkflowInstance:
         self._indexed = 0  # how many of the new commands are in the tables above
         self._counted_from = Token(0)  # the first owner after the last park or eviction
         self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
+        self.unfit_requests: dict[Sequence, str] = {}  # by MESSAGE_CONSUMED: the ids of requests among them
         self._parked = False  # the log is inside a park: groups are evaluated at its end, with all outcomes
         self._changed_groups: dict[str, Command] = {}  # groups that got an outcome and aren't evaluated yet
 
@@ -303,8 +306,12 @@ class WorkflowInstance:
             raise NonDeterminism(f"the message {name}", f"{command.label} for {' or '.join(types)}", _at(event))
         place = _Place(command.id, f"the message {name}", types[name], StepFailed, name)
         message = self._decode(payload["payload"], event, place)
-        if isinstance(message, StepFailed):
+        if isinstance(message, StepFailed) and not isinstance(command.request, AwaitDecision):
             self._misfits[event.seq] = message
+            if isinstance(command.request, AwaitRequest):
+                self.unfit_requests[event.seq] = payload["message_id"]
+        elif isinstance(command.request, AwaitRequest):
+            self._fulfil(command, command.request.make_result(payload["message_id"], name, message))
         else:
             self._fulfil(command, Received(name, message) if command.request.returns_name else message)
 

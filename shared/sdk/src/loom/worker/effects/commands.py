@@ -6,6 +6,7 @@ import asyncio
 import contextvars
 import sys
 from collections import Counter
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, ClassVar, Literal
@@ -17,6 +18,7 @@ from loom.client.workflow_ref import Close, Scope
 from loom.errors import UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.events import NewEvent
 from loom.kernel.forms import text_form
 from loom.kernel.parks import Child, ChildWait, Group, GroupWait, Message, MessageWait, Timer, TimerWait, Wait
 from loom.kernel.raw_json import RawJson
@@ -204,6 +206,17 @@ class Emit:
 
 
 @dataclass(frozen=True, slots=True)
+class Announce:
+    """Write an event that the store acts on: a reply, or the request or withdrawal of an approval. It may refuse."""
+
+    TYPE: ClassVar[str] = "announce"
+
+    event: NewEvent
+    digested: Any  # what must be the same in every replay
+    has_value: bool = False  # the payload is a value of the user's, which goes through the codec
+
+
+@dataclass(frozen=True, slots=True)
 class Sleep:
     """Wait for `delay_ms` from the moment of the call. With `event` it is the timeout of a wait for that message."""
 
@@ -222,6 +235,18 @@ class AwaitMessage:
     types: dict[str, Any]  # the annotation of the payload, by name
     key: str | None
     returns_name: bool  # the result is a `Received`, not only the payload
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitRequest(AwaitMessage):
+    """Wait for a message that needs a reply. One that doesn't fit its type is rejected."""
+
+    make_result: Callable[[str, str, Any], Any]  # of the message's id, name and payload
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitDecision(AwaitMessage):
+    """Wait for the decision of an approval. No second one can come, so one that doesn't fit its type ends the wait."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -249,7 +274,7 @@ class AwaitGroup:
 
 
 ChildRequest = BeginChild | AttachChild
-Request = RunStep | SendMessage | ChildRequest | Emit | Sleep | AwaitMessage | AwaitChild | AwaitGroup
+Request = RunStep | SendMessage | ChildRequest | Emit | Announce | Sleep | AwaitMessage | AwaitChild | AwaitGroup
 LoggedRequest = RunStep | SendMessage | ChildRequest
 """Requests whose start is logged as STEP_STARTED, with the digest of their arguments."""
 
@@ -380,7 +405,7 @@ class Commands:
 
     def _add_digest(self, command: Command, compared: dict[str, Any]) -> None:
         if not self._has_fingerprints:
-            assert isinstance(command.request, LoggedRequest | Emit)
+            assert isinstance(command.request, LoggedRequest | Emit | Announce)
             command.digest = digest_value(command.request.digested)
             return
         try:

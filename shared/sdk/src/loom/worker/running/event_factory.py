@@ -33,8 +33,12 @@ def sleep_started(command: Command, wake_at: Instant) -> NewEvent:
 def emitted_events(command: Command, at: Instant) -> tuple[NewEvent, NewEvent]:
     """Build the application's own event, and the one that completes its `ctx.emit`."""
     assert isinstance(command.request, Emit)
-    done = _event(EventKind.STEP_COMPLETED, command, **_describe_arguments(command), at=at)
-    return NewEvent(kind=command.request.kind, payload=command.request.payload), done
+    return NewEvent(kind=command.request.kind, payload=command.request.payload), event_written(command, at)
+
+
+def event_written(command: Command, at: Instant) -> NewEvent:
+    """Build the event that completes a command which only writes another event, in the same append."""
+    return _event(EventKind.STEP_COMPLETED, command, **_describe_arguments(command), at=at)
 
 
 def step_completed(command: Command, at: Instant, result: Packed | None = None) -> NewEvent:

@@ -14,8 +14,10 @@ from typing import TypeVar
 from loom import tracing
 from loom.client.values import INLINE_BYTES, Codec, Values
 from loom.errors import (
+    AlreadyDecided,
     Contended,
     Forbidden,
+    IllegalTransition,
     Invalid,
     LimitReached,
     NotFound,
@@ -351,6 +353,9 @@ class OwnedLog:
         except EventRejected:
             for event in recorded:
                 await self._write((event,))
+            raise
+        except (AlreadyDecided, IllegalTransition):  # another caller was first: the run goes on without `events`
+            self._unwritten.add(*recorded if events else ())
             raise
         self._observe_written(recorded, first_seq)
         return Seq(first_seq + len(recorded))

@@ -22,6 +22,7 @@ from loom.client.payloads.converter import Packed
 from loom.client.values import Codec
 from loom.errors import (
     Continuation,
+    IllegalTransition,
     Invalid,
     NonDeterminism,
     NotReplaySafe,
@@ -46,6 +47,7 @@ from loom.worker.driving.deadlines import Deadlines
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (
+    Announce,
     AttachChild,
     AwaitChild,
     AwaitGroup,
@@ -64,9 +66,11 @@ from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.registry import Workflow
 from loom.worker.retry import Retry, choose_retry
 from loom.worker.running import event_factory
+from loom.worker.running.announcing import Announcer
 from loom.worker.running.batches import split_children, split_into_batches
 from loom.worker.running.gates import Gates
 from loom.worker.running.inbox import Inbox
+from loom.worker.running.open_waits import OpenWaits
 from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
 from loom.worker.running.run_trace import RunTrace
 from loom.worker.running.segments import TraceLog
@@ -154,6 +158,8 @@ class Run:
         retry = choose_retry(workflow.retry, runtime.retry)
         self._attempts = Attempts(claimed.credential, runtime.threads, self._log.wake, seat, self._log, retry)
         self._inbox = Inbox(self._log)
+        self._open_waits = OpenWaits(self._log)
+        self._announcer = Announcer(self._log, claimed.head.replay)
         # Derived from the claim. Deadlines of sleeps in the log are on the store's clock, which may differ from ours.
         self._clock_offset_ms = claimed.lease_until - claimed.ttl_ms - _loop_ms()
         self._waits: dict[str, Command] = {}  # open waits, oldest first
@@ -312,6 +318,7 @@ class Run:
         if not isinstance(command.request, _WAITS):
             return
         self._waits[command.id] = command
+        self._open_waits.mark_changed()
         self._instance.watch(command)
         self._log.has_unchecked_work = True
         if isinstance(command.request, Sleep):
@@ -342,6 +349,8 @@ class Run:
                 self._attempts.launch(command)
             case SendMessage():
                 await self._send(command, command.request)
+            case Announce():
+                await self._announcer.announce(command, command.request, self._now())
             case BeginChild() | AttachChild():
                 await self._begin_child(command, command.request)
 
@@ -540,7 +549,10 @@ class Run:
         """
         pending = self._log.take_pending_work()
         if pending.messages and (oldest := await self._inbox.take_oldest(self._waits.values())):
-            await self._append(event_factory.message_consumed(*oldest))
+            try:
+                await self._append(event_factory.message_consumed(*oldest))
+            except IllegalTransition:  # its sender has withdrawn it
+                self._log.has_unchecked_work = True
             return True
         return (
             pending.outcomes
@@ -551,6 +563,8 @@ class Run:
     async def _set_aside(self, consumed_seq: Sequence, error: StepFailed) -> None:
         """Record why a message didn't end its wait. The execution goes on waiting for one that fits."""
         logger.warning("%s: set aside the message %s of event %d: wrong type", self._own, error.name, consumed_seq)
+        if (message_id := self._instance.unfit_requests.pop(consumed_seq, None)) is not None:
+            return await self._announcer.reject_unfit(message_id, consumed_seq, error)
         await self._log.record(event_factory.message_set_aside(consumed_seq, error))
 
     async def _consume_outcomes(self) -> bool:
@@ -581,6 +595,7 @@ class Run:
     def _forget_closed(self) -> None:
         """Remove the waits that have ended or were cancelled."""
         for command in self._instance.take_closed_waits():
+            self._open_waits.mark_changed()
             if self._waits.pop(command.id, None) and isinstance(command.request, AwaitGroup):
                 self._children_to_ignore |= {
                     key for key in self._instance.missing_of(command) if not self._instance.locate_watcher(key)
@@ -618,6 +633,8 @@ class Run:
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()
         await self._log.write_status()
+        if (note_s := await self._open_waits.note(self._waits.values())) is not None:
+            seconds = note_s if seconds is None else min(seconds, note_s)
         alarm = None if seconds is None else asyncio.get_running_loop().call_later(seconds, self._log.wake.set)
         await self._log.wake.wait()
         if alarm is not None:

@@ -1,0 +1,19 @@
+-- name: approval
+SELECT * FROM own.approvals WHERE chain = :chain AND key = :key;
+
+-- name: open_approvals
+SELECT * FROM own.approvals
+ WHERE status = 'open' AND namespace = :namespace AND number > :after AND (expires_at IS NULL OR expires_at > :now)
+ ORDER BY number LIMIT :limit;
+
+-- name: open_approvals_of
+SELECT * FROM own.approvals
+ WHERE status = 'open' AND head = :head AND number > :after AND (expires_at IS NULL OR expires_at > :now)
+ ORDER BY number LIMIT :limit;
+
+-- name: oldest_approvals
+-- of all namespaces, without their long texts
+SELECT number, head, namespace, execution_id, incarnation, chain, workflow, key, 'null' AS show, '{}' AS schema, "by",
+       NULL AS problem, status, requested_at, expires_at, closed_at, decision, decided_by, batch_id
+  FROM own.approvals WHERE status = 'open' AND (expires_at IS NULL OR expires_at > :now)
+ ORDER BY number LIMIT :limit;

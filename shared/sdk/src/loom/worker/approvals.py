@@ -1,0 +1,135 @@
+"""A workflow's side of approvals: it asks, waits for the decision, and withdraws the question if it stops waiting."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any, Generic, TypeVar, get_args, get_origin
+
+from pydantic import PydanticUserError
+
+from loom.client.failures import describe
+from loom.client.payloads.annotations import locate_adapter
+from loom.client.payloads.plain import encode_plain
+from loom.errors import MessageTimeout, StepFailed
+from loom.kernel.approvals import DECISION
+from loom.kernel.events import NewEvent
+from loom.kernel.kinds import EventKind
+from loom.kernel.raw_json import RawJson, encode
+from loom.worker.effects.commands import Announce, AwaitDecision, Commands, Sleep, check_name
+from loom.worker.event_loop import waiting
+
+R_co = TypeVar("R_co", covariant=True)
+
+
+@dataclass(frozen=True, slots=True)
+class Decided(Generic[R_co]):
+    """A decision, and the name of the key or token that made it: `await ctx.approval("pay", type=Decided[bool])`."""
+
+    value: R_co
+    by: str | None
+
+    def __bool__(self) -> bool:
+        """Return the truth of the value, so that `if decided:` doesn't take a refusal for consent."""
+        return bool(self.value)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Question:
+    name: str
+    show: RawJson
+    type: Any
+    schema: RawJson
+    by: list[str]
+    timeout_ms: int | None
+
+
+class Approvals:
+    """The approvals of one run, which is number `run` of its chain."""
+
+    def __init__(self, commands: Commands, run: int) -> None:
+        self._commands = commands
+        self._suffix = f"@{run}" if run > 1 else ""
+        self._counts: Counter[str] = Counter()
+
+    async def ask(self, name: str, show: Any, type: Any, by: Iterable[str] | None, timeout_ms: int | None) -> Any:
+        """Return the decision. If one passes the store's check, but not a validator of its type, ask again."""
+        wants_name = (get_origin(type) or type) is Decided
+        type = (get_args(type) or (Any,))[0] if wants_name else type
+        question = _Question(
+            name=check_name(name),
+            show=encode_plain(show),
+            type=type,
+            schema=_make_schema(type),
+            by=_list_approvers(by),
+            timeout_ms=timeout_ms,
+        )
+        problem = None
+        while True:
+            ended = await self._ask_once(question, problem)
+            if ended.cancelled():
+                raise MessageTimeout(f"nobody decided {name} within {timeout_ms} ms")
+            if not isinstance(error := ended.exception(), StepFailed):
+                return ended.result() if wants_name else ended.result().value
+            problem = describe(error.type_name, error.message)["message"]
+
+    async def _ask_once(self, question: _Question, problem: str | None) -> asyncio.Future[Any]:
+        """Return the wait for the decision, once it is done. It is cancelled if the timeout was first in the store."""
+        name, key, ask = question.name, self._make_key(question.name), self._commands.ask
+        members = {"show": question.show, "schema": question.schema, "by": question.by}
+        payload = encode({"key": key, **members, "timeout_ms": question.timeout_ms, "problem": problem})
+        compared = {"key": key, "show": question.show.parse()}  # people must have seen what the code now acts on
+        event = NewEvent(kind=EventKind.EXECUTION_APPROVAL_REQUESTED, payload=payload)
+        requested = ask(f"approval {name}", Announce(event, compared), compared=compared)
+        annotation: Any = Decided
+        decision = ask(f"decision {name}", AwaitDecision({DECISION: annotation[question.type]}, key, False))
+        try:
+            await requested
+            sleep = None if question.timeout_ms is None else ask(f"decision {name}~timeout", Sleep(question.timeout_ms))
+            await waiting.wait([decision], sleep, asyncio.ALL_COMPLETED)
+            if not decision.done():
+                self._withdraw(name, key, "timed-out", decision)
+                await waiting.wait([decision], None, asyncio.ALL_COMPLETED)
+        except (asyncio.CancelledError, StepFailed):
+            if requested.cancelled() or requested.exception():
+                decision.cancel()
+            elif not decision.done():
+                self._withdraw(name, key, "withdrawn", decision)
+            raise
+        return decision
+
+    def _withdraw(self, name: str, key: str, status: str, decision: asyncio.Future[Any]) -> None:
+        """Close the approval and cancel the wait. If a person was first, the store refuses, and the decision comes."""
+        event = NewEvent(kind=EventKind.EXECUTION_APPROVAL_CLOSED, payload=encode({"key": key, "status": status}))
+        closed = self._commands.ask(f"withdraw {name}", Announce(event, key), compared={"key": key})
+        closed.add_done_callback(lambda _: closed.cancelled() or closed.exception() or decision.cancel())
+
+    def _make_key(self, name: str) -> str:
+        """Return a key that the chain hasn't used. Otherwise a late decision would answer the next question unseen."""
+        key = first = name + self._suffix
+        while self._counts[key]:
+            self._counts[first] += 1
+            key = f"{first}~{self._counts[first]}"
+        self._counts[key] += 1
+        return key
+
+
+def _make_schema(annotation: Any) -> RawJson:
+    """Return the JSON Schema of a decision. Raises TypeError if it has none."""
+    adapter = locate_adapter(annotation)
+    try:
+        if adapter is not None:
+            return encode_plain(adapter.json_schema())
+    except PydanticUserError:
+        pass
+    raise TypeError(f"a decision can't be a {annotation}, which has no JSON Schema: use a dataclass or a model")
+
+
+def _list_approvers(by: Iterable[str] | None) -> list[str]:
+    """Return the names, or none if everybody may decide. An empty list is a mistake, which mustn't let everybody."""
+    names: list[Any] = [by] if isinstance(by, str) else sorted(by or ())
+    if by is not None and not (names and all(isinstance(name, str) and name for name in names)):
+        raise TypeError(f"`by` needs the names of keys or tokens, not {by!r}: pass None to let everybody decide")
+    return names

@@ -1,0 +1,48 @@
+"""The writing of events that the store acts on: replies, and requests and withdrawals of approvals."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loom.client.payloads.converter import Packed
+from loom.errors import AlreadyDecided, IllegalTransition, StepFailed
+from loom.ids import Instant, Sequence
+from loom.kernel import calls as c
+from loom.kernel.features import REPLAY_5
+from loom.worker.effects.commands import Announce, Command
+from loom.worker.requests import build_rejection
+from loom.worker.running import event_factory
+from loom.worker.running.owned_log import OwnedLog
+
+
+class Announcer:
+    """Writes such events for one run. Its methods raise StepFailed, which blocks the execution, if the gate is off."""
+
+    def __init__(self, log: OwnedLog, replay: int) -> None:
+        self._log = log
+        self._is_gate_on = replay >= 5
+
+    async def announce(self, command: Command, request: Announce, now: Instant) -> None:
+        """Write the command's event together with its end. If the store refuses the event, fail the command."""
+        await self._check_gate()
+        event = request.event
+        if request.has_value:
+            value = await self._log.values.write_packed(Packed(event.payload, event.types))
+            event = replace(event, payload=value.json, types=value.types)
+        try:
+            await self._log.append(event, event_factory.event_written(command, now))
+        except (AlreadyDecided, IllegalTransition) as error:
+            await self._log.record(event_factory.step_failed(command, error, now))
+
+    async def reject_unfit(self, message_id: str, consumed_seq: Sequence, error: StepFailed) -> None:
+        """Set a request aside whose payload doesn't fit its type, and return the reason to its sender."""
+        await self._check_gate()
+        rejection = build_rejection(message_id, f"the payload of {error.name} doesn't fit: {error.message}")
+        await self._log.append(event_factory.message_set_aside(consumed_seq, error), rejection)
+
+    async def _check_gate(self) -> None:
+        """Ask the store, because an older one would accept the event as an application's own, and not act on it."""
+        self._is_gate_on = self._is_gate_on or REPLAY_5 in (await self._log.ask(c.ReadStore())).features
+        if not self._is_gate_on:
+            remedy = f"upgrade the services, run `loom features on {REPLAY_5}`, and resume the execution"
+            raise StepFailed("the store", "FeatureOff", f"replies and approvals need the gate {REPLAY_5}: {remedy}")
