@@ -21,13 +21,13 @@ from loom.retention.archives import Manifest
 from loom_cli.checks.database import check_database
 from loom_cli.checks.settings import DoctorSettings
 from loom_cli.database import SCHEMAS
-from loom_retention.archive import read_archived
 from loom_servicekit.database import migrations
 from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.migrations import APPLICATION, FileChanged, MigrationFault, migrate
 from loom_servicekit.database.schema_check import SchemaCheck, migrated_database
 from loom_servicekit.database.sqlite import NewerFile, UnknownFile, open_file, read_migrations
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
+from tests.fixtures.cli.processes import loom as run_loom
 from tests.fixtures.postgres import locate
 
 HERE = Path(__file__).parent
@@ -99,9 +99,9 @@ def read_retention(url):
 
 
 @contextmanager
-def todays_loom(folder, *words):
+def todays_loom(folder, *words, **variables):
     """Run `loom dev` and a worker for the old workflows. Yield the URL."""
-    with loom_dev(folder, "--port", "0", *words) as (_, started):
+    with loom_dev(folder, "--port", "0", *words, **variables) as (_, started):
         command = [*LOOM, "run", HERE / "programs" / "under_way.py", "--url", started["url"]]
         with subprocess.Popen(command, env=environ(PYTHONWARNINGS="ignore")) as worker:
             try:
@@ -157,11 +157,12 @@ def describe_file(path):
 
 async def test_executions_in_a_folder_finish(folder):
     """`loom dev` opens the folder, and everything continues where it was. The archive stays readable."""
-    with todays_loom(folder.parent) as url:
+    with todays_loom(folder.parent, LOOM_ARCHIVE=str(folder / "archive")) as url:
         await finish_executions(url)
         manifest = read_retention(url)
+        written = run_loom("archive", "get", "archived", "--url", url, cwd=folder)
 
-    assert len(list(read_archived(folder / "archive", manifest))) == 1 + manifest.events
+    assert written.stdout.count("\n") == 1 + manifest.events
 
 
 @pytest.mark.parametrize("name", PACKAGES)

@@ -93,20 +93,20 @@ async def fill_catalogue(catalogue: Catalogue) -> None:
     """Write a policy, a sweep report and an archive entry."""
     await catalogue.write_policy(Namespace("n"), RetentionPolicy(completed=5))
     await catalogue.write_sweep(Report(started_at=Instant(1), dry_run=False, finished=True, counts={}, items=()))
-    await catalogue.write_archive(
-        Manifest(
-            format=1,
-            namespace="n",
-            execution_id="e",
-            incarnation=Incarnation(7),
-            final_status="completed",
-            last_seq=Sequence(3),
-            events=3,
-            edges=0,
-            messages=0,
-            bytes=10,
-            sha256="0" * 64,
-            archived_at=Instant(2),
-            file="7.jsonl.zst",
-        )
+    manifest = Manifest(
+        format=1,
+        namespace="n",
+        execution_id="e",
+        incarnation=Incarnation(7),
+        final_status="completed",
+        last_seq=Sequence(3),
+        events=3,
+        edges=0,
+        messages=0,
+        bytes=10,
+        sha256="0" * 64,
+        archived_at=Instant(2),
+        file="7.jsonl.zst",
     )
+    await catalogue.archives.begin_batch("n/batch", Instant(2))
+    await catalogue.archives.extend_batch("n/batch", 1, [manifest])

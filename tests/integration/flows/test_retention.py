@@ -5,10 +5,10 @@ import pytest
 
 from loom.kernel.events import NewEvent
 from loom.retention.policies import RetentionPolicy
-from loom_retention.archive import FolderArchive
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
 from loom_retention.sweep import Sweeper
+from tests.fixtures.archives import make_archive
 from tests.fixtures.cluster import Cluster, on_child, on_group, on_message, on_timer
 from tests.fixtures.own_tables import tables_of_file
 
@@ -31,7 +31,8 @@ async def sweep(cluster: Cluster, tmp_path: Path) -> AsyncIterator[Sweep]:
         return (await sweeper.run(cluster.clock.now(), dry_run=False, proceed=has_lease)).counts
 
     with tables_of_file(tmp_path / "retention.db", SCHEMA) as tables:
-        sweeper = Sweeper(cluster.store, SqlCatalogue(tables), FolderArchive(tmp_path / "archive"), keep)
+        catalogue = SqlCatalogue(tables)
+        sweeper = Sweeper(cluster.store, catalogue, make_archive(cluster.store, catalogue, tmp_path / "archive"), keep)
         yield run
 
 

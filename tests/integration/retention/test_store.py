@@ -82,7 +82,8 @@ async def test_only_the_newest_sweep_reports_are_kept(catalogue: Catalogue) -> N
 async def test_archiving_an_incarnation_again_replaces_its_manifest(catalogue: Catalogue) -> None:
     """There is one row per incarnation. An id may have several, newest first."""
     for incarnation, archived_at in ((1, 10), (2, 20), (1, 30)):
-        await catalogue.write_archive(manifest(incarnation, archived_at))
+        await catalogue.archives.begin_batch(str(archived_at), Instant(archived_at))
+        await catalogue.archives.extend_batch(str(archived_at), 1, [manifest(incarnation, archived_at)])
 
-    found = await catalogue.read_archives(NAMESPACE, ExecutionId("e"))
+    found = await catalogue.archives.read(NAMESPACE, ExecutionId("e"))
     assert [(entry.incarnation, entry.archived_at) for entry in found] == [(1, 30), (2, 20)]

@@ -1,5 +1,4 @@
 import hashlib
-import json
 from base64 import b64encode
 from collections.abc import Awaitable, Callable
 from pathlib import Path
@@ -20,9 +19,10 @@ from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value
-from loom_retention.archive import PAGE, FolderArchive, read_archived
+from loom_retention.archive.rows import PAGE
 from loom_retention.catalogue import Catalogue
 from loom_retention.sweep import Sweeper, SweepSchedule
+from tests.fixtures.archives import make_archive, read_archived
 from tests.fixtures.executions import (
     NAMESPACE,
     append,
@@ -43,19 +43,13 @@ async def has_leader_lease() -> bool:
 
 
 @pytest.fixture
-def archive(tmp_path: Path) -> FolderArchive:
-    """Return an archive in a folder that does not exist yet."""
-    return FolderArchive(tmp_path / "archive")
-
-
-@pytest.fixture
 def sweep(
-    store: MemoryEventStore, catalogue: Catalogue, archive: FolderArchive, clock: ManualClock
+    store: MemoryEventStore, catalogue: Catalogue, tmp_path: Path, clock: ManualClock
 ) -> Callable[..., Awaitable[Report]]:
     """Return a function that runs a sweep at the store's current time."""
 
-    async def run(of: Any = None, *, dry_run: bool = False, to: FolderArchive | None = archive) -> Report:
-        sweeper = Sweeper(of or store, catalogue, to, KEEP)
+    async def run(of: Any = None, *, dry_run: bool = False, to: Path | None = tmp_path / "archive") -> Report:
+        sweeper = Sweeper(of or store, catalogue, to and make_archive(of or store, catalogue, to), KEEP)
         return await sweeper.run(clock.now(), dry_run=dry_run, proceed=has_leader_lease)
 
     return run
@@ -73,7 +67,7 @@ async def test_old_executions_are_archived_and_deleted(store, sweep, clock, cata
     tombstone = await read_head(store, old)
     assert (tombstone.status, tombstone.final_status) == ("deleted", "completed")
     assert (await read_head(store, young)).status == "completed"
-    (manifest,) = await catalogue.read_archives(NAMESPACE, old.execution_id)
+    (manifest,) = await catalogue.archives.read(NAMESPACE, old.execution_id)
     assert (manifest.incarnation, manifest.events, manifest.last_seq) == (old.incarnation, 3, 3)
 
 
@@ -203,8 +197,8 @@ async def test_payloads_are_archived_byte_for_byte(store, sweep, clock, catalogu
     clock.advance(31 * DAY_MS)
     await sweep()
 
-    (manifest,) = await catalogue.read_archives(NAMESPACE, execution.execution_id)
-    lines = [json.loads(line) for line in read_archived(tmp_path / "archive", manifest)]
+    (manifest,) = await catalogue.archives.read(NAMESPACE, execution.execution_id)
+    lines = await read_archived(catalogue, tmp_path / "archive", manifest)
 
     assert [line["event"]["payload"] for line in lines if "event" in line][1:-1] == texts
     assert lines[0]["head"]["incarnation"] == str(int(execution.incarnation))
@@ -222,9 +216,9 @@ async def test_meta_transcripts_and_large_values_are_archived(store, sweep, cloc
 
     assert (await sweep()).counts == {"deleted": 1}
 
-    (manifest,) = await catalogue.read_archives(NAMESPACE, execution.ref.execution_id)
-    lines = [json.loads(line) for line in read_archived(tmp_path / "archive", manifest)]
-    meta, transcript, stored = lines[-3:]
+    (manifest,) = await catalogue.archives.read(NAMESPACE, execution.ref.execution_id)
+    lines = await read_archived(catalogue, tmp_path / "archive", manifest)
+    meta, transcript, stored = lines[-4:-1]
     assert (meta["meta"]["meta"], meta["meta"]["name"]) == ('{"step":2}', "nightly")
     assert transcript["transcript"] == {"ref": "turns/1", "data": "AP8="}
     assert stored["value"] == {"digest": digest, "data": b64encode(b"large").decode()}
@@ -246,8 +240,9 @@ async def test_types_are_archived_with_the_large_values_that_they_refer_to(store
 
     await sweep()
 
-    (manifest,) = await catalogue.read_archives(NAMESPACE, execution.ref.execution_id)
-    rows = [row for line in read_archived(tmp_path / "archive", manifest) for row in json.loads(line).values()]
+    (manifest,) = await catalogue.archives.read(NAMESPACE, execution.ref.execution_id)
+    lines = await read_archived(catalogue, tmp_path / "archive", manifest)
+    rows = [row for line in lines for row in line.values()]
     assert [row["types"] for row in rows if row.get("types")] == [reference for reference, _ in stored]
     assert {row["digest"] for row in rows if "digest" in row} == {digest for _, digest in stored}
 
@@ -267,7 +262,7 @@ async def test_an_execution_whose_log_cannot_be_read_is_kept_and_reported(store,
     clock.advance(31 * DAY_MS)
     before = metrics.RETENTION_ERRORS.series().get(("archive",), 0)
 
-    report = await sweep(StoreStub(store, read_events=fail_reads_of(store, broken)))
+    report = await sweep(StoreStub(store, export_executions=None, read_events=fail_reads_of(store, broken)))
 
     assert report.counts == {"failed": 1, "deleted": 1}
     assert metrics.RETENTION_ERRORS.series()["archive",] == before + 1
@@ -294,8 +289,8 @@ async def test_all_unread_messages_are_archived_in_order(store, sweep, clock, ca
 
     assert (await sweep()).counts == {"deleted": 1}
 
-    (manifest,) = await catalogue.read_archives(NAMESPACE, execution.execution_id)
-    rows = (json.loads(line) for line in read_archived(tmp_path / "archive", manifest))
+    (manifest,) = await catalogue.archives.read(NAMESPACE, execution.execution_id)
+    rows = await read_archived(catalogue, tmp_path / "archive", manifest)
     archived = [row["message"]["message_id"] for row in rows if "message" in row]
     assert archived == [str(number) for number in range(2 * PAGE + 1)]
     assert manifest.messages == len(archived)
@@ -311,18 +306,6 @@ async def test_an_outage_of_the_store_ends_the_retention_sweep(store, sweep, clo
 
     with pytest.raises(StoreUnavailable):
         await sweep(StoreStub(store, delete=delete))
-
-
-async def test_a_modified_archive_fails_its_digest(store, sweep, clock, catalogue, tmp_path) -> None:
-    """The manifest has the digest of the file."""
-    execution = await end_execution(store, "a")
-    clock.advance(31 * DAY_MS)
-    await sweep()
-    (manifest,) = await catalogue.read_archives(NAMESPACE, execution.execution_id)
-    (tmp_path / "archive" / manifest.file).write_bytes(b"")
-
-    with pytest.raises(ValueError, match="digest"):
-        list(read_archived(tmp_path / "archive", manifest))
 
 
 async def test_an_overdue_retention_sweep_runs_at_once(store, catalogue, clock) -> None:

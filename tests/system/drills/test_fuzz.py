@@ -34,7 +34,7 @@ def test_random_requests_get_documented_responses(tmp_path: Path) -> None:
     """
     findings = Findings()
 
-    with loom_dev(tmp_path) as (_, announced):
+    with loom_dev(tmp_path, LOOM_ARCHIVE="archive") as (_, announced):
         url = announced["url"]
         draw_allowed(url, document_of(url), findings, examples=EXAMPLES, number=1)
 

@@ -36,7 +36,10 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder, running_postgres() as postgres:
         database = postgres.database_url("postgres")
         for access in ({}, _access(Path(folder))):
-            with loom_dev(Path(folder), "--port", "0", "--postgres", database, **access) as (_, announced):
+            with loom_dev(Path(folder), "--port", "0", "--postgres", database, LOOM_ARCHIVE="archive", **access) as (
+                _,
+                announced,
+            ):
                 _run(announced["url"], findings, options)
     for line in findings.lines:
         print(line)

@@ -210,6 +210,12 @@ async def _delete(harness: Harness) -> c.Delete:
     return c.Delete(**(await harness.start_ended()).seen)
 
 
+@makes(c.ExportExecutions)
+async def _export(harness: Harness) -> c.ExportExecutions:
+    ended = await harness.start_ended()
+    return c.ExportExecutions(namespace=harness.namespace, incarnations=(ended.ref.incarnation,))
+
+
 @makes(c.MarkArchived)
 async def _mark_archived(harness: Harness) -> c.MarkArchived:
     execution = await harness.start_ended()
@@ -532,3 +538,18 @@ async def _sweep(harness: Harness) -> sweeps.SweepNow:
 @makes(r.READ_ARCHIVES)
 async def _read_archives(harness: Harness) -> archives.ReadArchives:
     return archives.ReadArchives(**(await harness.start_ended()).at)
+
+
+@makes(r.READ_ARCHIVE)
+async def _read_archive(harness: Harness) -> archives.ReadArchive:
+    ended = await harness.start_ended()
+    await harness.store.ask(policies.WritePolicy(namespace=harness.namespace, keep=OwnPolicy(completed=0)))
+    await harness.pass_time(2)
+    await harness.store.ask(sweeps.SweepNow(dry_run=False))
+    await harness.store.ask(policies.RemovePolicy(namespace=harness.namespace))
+    return archives.ReadArchive(**ended.seen)
+
+
+@makes(r.CHECK_ARCHIVE)
+async def _check_archive(harness: Harness) -> archives.CheckArchive:
+    return archives.CheckArchive()

@@ -248,6 +248,28 @@ class SqlView(SqlAuditView):
     def count_reports(self, head: int) -> int:
         return self._number("count_reports", head=head)
 
+    # Whole executions.
+
+    def bytes_beside_logs(self, heads: tuple[int, ...], line_bytes: int) -> dict[int, int]:
+        at = {"heads": self._list(heads), "line_bytes": line_bytes}
+        return dict(self._all("bytes_beside_logs", lambda row: (row["head"], int(row["bytes"])), **at))
+
+    def whole_logs(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        return self._group("whole_logs", "head", rows.event_from, heads)
+
+    def whole_edges(self, heads: tuple[int, ...]) -> dict[int, list[Edge]]:
+        return self._group("whole_edges", "parent_head", rows.edge_from, heads)
+
+    def _group(self, name: str, column: str, of: From[T], heads: tuple[int, ...]) -> dict[int, list[T]]:
+        groups: dict[int, list[T]] = {}
+        for head, item in self._all(name, lambda row: (row[column], of(row)), heads=self._list(heads)):
+            groups.setdefault(head, []).append(item)
+        return groups
+
+    def _list(self, numbers: tuple[int, ...]) -> object:
+        """Return the numbers as the database takes a list."""
+        return numbers
+
     # Ownership, pins, hints.
 
     def grants(self, head: int) -> tuple[GrantRow, ...]:

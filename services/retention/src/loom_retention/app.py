@@ -5,7 +5,9 @@ from __future__ import annotations
 import logging
 
 from loom.stores.event_store import EventStore
-from loom_retention.archive import FolderArchive
+from loom_retention.archive import Archive
+from loom_retention.archive.buckets import open_bucket
+from loom_retention.archive.reading import ArchiveReader
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import Policies, list_warnings
 from loom_retention.routes import describe_bodies, routes
@@ -24,7 +26,8 @@ def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: 
     """
     for warning in list_warnings(Policies(default=settings.keep, by_namespace={})):
         log.warning(warning)
-    archive = FolderArchive(settings.archive) if settings.archive else None
+    bucket = open_bucket(str(settings.archive), settings.s3) if settings.archive else None
+    archive = None if bucket is None else Archive(store, bucket, catalogue.archives)
     sweeper = Sweeper(store, catalogue, archive, settings.keep)
     schedule = SweepSchedule(
         store,
@@ -36,7 +39,7 @@ def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: 
     )
     return Service(
         name="retention",
-        routes=routes(catalogue, schedule, settings.keep),
+        routes=(*routes(catalogue, schedule, settings.keep), *ArchiveReader(bucket, catalogue.archives).routes),
         background=(Heartbeats(store, "retention", owner, requires_store=True), schedule),
         schemas=describe_bodies(settings.keep),
     )

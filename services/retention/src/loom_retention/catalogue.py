@@ -5,15 +5,17 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Protocol
 
-from loom.ids import ExecutionId, Namespace
-from loom.retention.archives import Manifest
+from loom.ids import Namespace
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
+from loom_retention.archive.catalogue import ArchiveCatalogue
 from loom_retention.policy import Policies
 
 
 class Catalogue(Protocol):
     """The policies, the newest sweeps, and the archived logs."""
+
+    archives: ArchiveCatalogue
 
     async def read_policies(self, default: RetentionPolicy) -> Policies: ...
 
@@ -27,9 +29,3 @@ class Catalogue(Protocol):
 
     async def read_sweeps(self, limit: int) -> tuple[Report, ...]:
         """Return the newest reports, newest first."""
-
-    async def write_archive(self, manifest: Manifest) -> None:
-        """Record an archived log, in place of an earlier one of the same incarnation."""
-
-    async def read_archives(self, namespace: Namespace, execution_id: ExecutionId) -> tuple[Manifest, ...]:
-        """Return the archived logs of an id, newest first."""

@@ -1,4 +1,4 @@
-"""The REST API of retention: policies, sweeps and archived logs."""
+"""The REST API of retention: policies and sweeps."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from dataclasses import asdict, replace
 from typing import Any
 
 from loom.retention import paths
-from loom.retention.archives import Manifests, ReadArchives
 from loom.retention.policies import INHERIT, PolicyTable, ReadPolicies, RemovePolicy, RetentionPolicy, WritePolicy
 from loom.retention.sweeps import ReadSweeps, Report, Reports, SweepNow
 from loom_retention.catalogue import Catalogue
@@ -32,7 +31,6 @@ def routes(catalogue: Catalogue, schedule: SweepSchedule, default: RetentionPoli
             paths.REMOVE_POLICY: handlers.remove_policy,
             paths.READ_SWEEPS: handlers.read_sweeps,
             paths.SWEEP: handlers.sweep,
-            paths.READ_ARCHIVES: handlers.read_archives,
         },
     )
 
@@ -89,6 +87,3 @@ class _Handlers:
 
     async def sweep(self, call: SweepNow) -> Report:
         return await self._schedule.sweep(dry_run=call.dry_run)
-
-    async def read_archives(self, call: ReadArchives) -> Manifests:
-        return Manifests(items=await self._catalogue.read_archives(call.namespace, call.execution_id))

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from loom.retention.policies import ENDINGS, RetentionPolicy
+from loom_retention.archive.settings import Location, S3Settings
 from loom_servicekit.access.settings import AccessSettings, why_closed
 from loom_servicekit.database.urls import DatabaseUrl
 from loom_servicekit.observing.logs import LogFormat
@@ -20,8 +21,8 @@ DEFAULT_DATA = Path("loom-data")
 class RetentionSettings:
     """The settings of one retention process.
 
-    `keep`: how long to keep ended executions, by final status. `archive`: the folder to which logs are
-    written before they are deleted. If not set, nothing is archived. `data`: the folder of the SQLite file. Not used if
+    `keep`: how long to keep ended executions, by final status. `archive`: the folder or bucket that gets
+    logs before they are deleted. If not set, nothing is archived. `data`: the folder of the SQLite file. Not used if
     `db_url` is set, the URL of a Postgres database for the application's role. `db_pooler`: the mode of the pooler in
     front of that database. `dev`: require no API key, on loopback only.
     """
@@ -32,7 +33,8 @@ class RetentionSettings:
     db_url: DatabaseUrl | None = field(default=None, repr=False)
     db_pooler: Pooler = "session"
     event_store_url: ServiceUrl = "http://127.0.0.1:7300"
-    archive: Path | None = None
+    archive: Location | None = None
+    s3: S3Settings = field(default_factory=S3Settings)
     keep: RetentionPolicy = field(default_factory=RetentionPolicy)
     retention_every_ms: Milliseconds = 3_600_000
     access: AccessSettings = field(default_factory=AccessSettings)

@@ -8,20 +8,19 @@ from dataclasses import asdict
 
 from pydantic import TypeAdapter
 
-from loom.ids import ExecutionId, Namespace
+from loom.ids import Namespace
 from loom.kernel.forms import GREATEST
 from loom.kernel.raw_json import encode
 from loom.old_spellings import respell_record
-from loom.retention.archives import Manifest
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
+from loom_retention.archive.catalogue import ArchiveCatalogue
 from loom_retention.policy import Policies
 from loom_servicekit.database.tables import Tables
 
 SWEEPS_KEPT = 100
 
 _report: TypeAdapter[Report] = TypeAdapter(Report)
-_manifest: TypeAdapter[Manifest] = TypeAdapter(Manifest)
 
 
 class SqlCatalogue:
@@ -33,6 +32,7 @@ class SqlCatalogue:
 
     def __init__(self, tables: Tables) -> None:
         self._tables = tables
+        self.archives = ArchiveCatalogue(tables)
 
     async def read_policies(self, default: RetentionPolicy) -> Policies:
         rows = await self._tables.read("read_policies")
@@ -59,18 +59,3 @@ class SqlCatalogue:
     async def read_sweeps(self, limit: int) -> tuple[Report, ...]:
         rows = await self._tables.read("read_sweeps", limit=limit)
         return tuple(_report.validate_json(respell_record(row["report"])) for row in rows)
-
-    async def write_archive(self, manifest: Manifest) -> None:
-        row = {
-            "incarnation": int(manifest.incarnation),
-            "namespace": manifest.namespace,
-            "execution_id": manifest.execution_id,
-            "last_seq": manifest.last_seq,
-            "archived_at": manifest.archived_at,
-            "manifest": encode(manifest),
-        }
-        await self._tables.write(("write_archive", row))
-
-    async def read_archives(self, namespace: Namespace, execution_id: ExecutionId) -> tuple[Manifest, ...]:
-        rows = await self._tables.read("read_archives", namespace=namespace, execution_id=execution_id)
-        return tuple(_manifest.validate_json(respell_record(row["manifest"])) for row in rows)

@@ -15,7 +15,7 @@ from loom.kernel.heads import Head
 from loom.retention.policies import ENDINGS, RetentionPolicy
 from loom.retention.sweeps import Disposition, Report
 from loom.stores.event_store import EventStore
-from loom_retention.archive import FolderArchive
+from loom_retention.archive import Archive
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import ended_before
 from loom_retention.reports import ReportBuilder
@@ -35,7 +35,7 @@ class Sweeper:
     """Runs sweeps over all namespaces. Without an `archive`, logs are deleted without a copy."""
 
     def __init__(
-        self, store: EventStore, catalogue: Catalogue, archive: FolderArchive | None, default: RetentionPolicy
+        self, store: EventStore, catalogue: Catalogue, archive: Archive | None, default: RetentionPolicy
     ) -> None:
         self._store = store
         self._catalogue = catalogue
@@ -107,16 +107,16 @@ class Sweeper:
             await self._store.ask(_deletion(head, archived=self._archive is not None))
         return "deleted", "archived" if self._archive is not None else "not archived: no archive is set"
 
-    async def _archive_log(self, archive: FolderArchive, head: Head, now: Instant) -> None:
+    async def _archive_log(self, archive: Archive, head: Head, now: Instant) -> None:
         """Write the files, then their entry in the catalogue, then mark the execution as archived."""
-        manifest = await archive.write(self._store, head, now)
-        await self._catalogue.write_archive(manifest)
+        for error in (await archive.write([head], now)).values():
+            raise error
         await self._store.ask(
             MarkArchived(
                 namespace=head.namespace,
                 execution_id=head.execution_id,
                 incarnation=head.incarnation,
-                seq=manifest.last_seq,
+                seq=head.last_seq,
             )
         )
 

@@ -23,6 +23,7 @@ from loom.old_spellings import show_warnings
 from loom.worker.isolation.trial import is_trial
 from loom_cli import (
     approvals,
+    archive,
     asking,
     conformance,
     database,
@@ -65,6 +66,7 @@ COMMANDS: tuple[Command, ...] = (
     *heads.COMMANDS,
     waiting.COMMAND,
     why.COMMAND,
+    archive.COMMAND,
     queues.COMMAND,
     known_workflows.COMMAND,
     outbox.COMMAND,

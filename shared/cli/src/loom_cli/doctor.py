@@ -29,6 +29,7 @@ def _declare(parser: ArgumentParser) -> None:
 async def _doctor(args: Namespace, session: Session) -> Exit:
     """Run all checks. If the event store can't be reached, continue: the other findings may explain why."""
     from loom.client.event_store import HttpEventStore
+    from loom_cli.checks.archive import check_archive
     from loom_cli.checks.findings import wrong
     from loom_cli.checks.proxy import check_proxy
     from loom_cli.checks.settings import DoctorSettings
@@ -40,7 +41,8 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
     try:
         async with session.connect(args.url) as server:
             findings = await _check_server(server.store, settings, session.output.commands)
-            findings += await check_proxy(args.url) if isinstance(server.store, HttpEventStore) else []
+            if isinstance(server.store, HttpEventStore):
+                findings += [*await check_proxy(args.url), await check_archive(server.store)]
     except StoreUnavailable as error:
         is_reached = False
         start = f"start it, or pass --url if it is not at {args.url}"

@@ -18,6 +18,7 @@ from loom.kernel.prose.times import show_duration, show_instant, show_second
 from loom.kernel.raw_json import encode
 from loom.kernel.records import Meta
 from loom.stores.event_store import EventStore
+from loom_cli.archived import choose_source
 from loom_cli.command import Command, Session, declare_execution, declare_server
 from loom_cli.exits import Exit
 from loom_cli.logs import events_table, read_ending, read_slice
@@ -126,15 +127,16 @@ def _declare_show(parser: ArgumentParser) -> None:
 
 async def _show(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
-        head = await server.store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.execution))
+        store = await choose_source(server.store, args.namespace, args.execution, session.output)
+        head = await store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.execution))
         if head.status is Status.DELETED:
             session.output.result({"head": head, "children": (), "events": ()}, format_head(head))
             return Exit.NOT_FOUND
         first = 1 if args.all else max(1, head.last_seq - args.last + 1)
-        events = await read_slice(server.store, head, first, head.last_seq)
-        children = await _read_children(server.store, head)
-        ending = await read_ending(server.store, head)
-        meta = await server.store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
+        events = await read_slice(store, head, first, head.last_seq)
+        children = await _read_children(store, head)
+        ending = await read_ending(store, head)
+        meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
     blocks: list[Block] = [format_head(head, meta)]
     if children:
         blocks.append(children_table(children))

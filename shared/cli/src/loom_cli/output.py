@@ -7,11 +7,12 @@ import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from io import TextIOWrapper
 from typing import TYPE_CHECKING, Any, TextIO
 
 from loom.errors import LoomError
 from loom.kernel.prose.commands import Commands
-from loom.kernel.raw_json import encode
+from loom.kernel.raw_json import RawJson, encode
 from loom_cli.exits import advise, exit_of_error
 
 if TYPE_CHECKING:
@@ -72,6 +73,13 @@ class Output:
         if label and self._stdout.isatty():
             value = f"{label}: {value}"
         self.result(document, TextBlock(visible(value)))
+
+    def lines(self, text: str) -> None:
+        """Print JSON lines as they are, in UTF-8. On a terminal, control characters get JSON's escapes."""
+        if isinstance(self._stdout, TextIOWrapper):
+            self._stdout.reconfigure(encoding="utf-8")
+        for line in text.split("\n")[:-1]:
+            _print_json(RawJson(line), self._stdout)
 
     def note(self, text: str) -> None:
         """Print a message on stderr."""

@@ -19,6 +19,7 @@ from loom.kernel.heads import Head, Status
 from loom.kernel.prose.events import format_event, format_wait, why_blocked
 from loom.kernel.raw_json import NULL, RawJson
 from loom.stores.event_store import EventStore
+from loom_cli.archived import choose_source
 from loom_cli.command import Command, Session, declare_execution, duration
 from loom_cli.exits import Exit, exit_of_status
 from loom_cli.logs import read_ending
@@ -43,7 +44,8 @@ def _declare_result(parser: ArgumentParser) -> None:
 async def _result(args: Namespace, session: Session) -> Exit:
     codec = load_codec(args.codec, session.output.warn)
     async with session.connect(args.url) as server:
-        return await report_end(server.store, session.output, args.namespace, args.execution, args.timeout, codec)
+        store = await choose_source(server.store, args.namespace, args.execution, session.output)
+        return await report_end(store, session.output, args.namespace, args.execution, args.timeout, codec)
 
 
 async def report_end(

@@ -56,6 +56,9 @@ class SqliteView(SqlView):
     def _read_awaited(self, wanted: list[EdgeKey]) -> tuple[Edge, ...]:
         return self._all("awaited_edges", rows.edge_from, wanted=encode(wanted))
 
+    def _list(self, numbers: tuple[int, ...]) -> object:
+        return encode(numbers)
+
     def _first(self, name: str, of: From[T], /, **parameters: Any) -> T | None:
         return self._statements.first(name, of, **parameters)
 

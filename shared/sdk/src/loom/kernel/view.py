@@ -149,6 +149,18 @@ class View(AuditView, Protocol):
     def metas(self, heads: Iterable[int], *, whole: bool = False) -> dict[int, Meta]:
         """Return the metas of these heads in a single read. Only `whole` ones have their `meta`."""
 
+    def bytes_beside_logs(self, heads: tuple[int, ...], line_bytes: int) -> dict[int, int]:
+        """Return about the size of the meta and the edges of each head, with `line_bytes` more for each edge.
+
+        Leave out the heads that have transcripts or unread messages.
+        """
+
+    def whole_logs(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        """Return all events of these heads, in a single read."""
+
+    def whole_edges(self, heads: tuple[int, ...]) -> dict[int, list[Edge]]:
+        """Return the edges to all children of these heads, oldest first, in a single read."""
+
     def transcript_bytes(self, head: int, ref: str) -> bytes | None: ...
 
     def transcripts(self, head: int, prefix: str, after: str, limit: int) -> tuple[Transcript, ...]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from loom.retention.archives import ReadArchives
+from loom.retention.archives import CheckArchive, ReadArchive, ReadArchives
 from loom.retention.policies import ReadPolicies, RemovePolicy, WritePolicy
 from loom.retention.sweeps import ReadSweeps, SweepNow
 from loom.wire.paths import Path
@@ -17,5 +17,7 @@ REMOVE_POLICY = Path(RemovePolicy, Scope.ADMIN, "DELETE", _POLICY, "Remove a nam
 READ_SWEEPS = Path(ReadSweeps, Scope.READ, "GET", "/v1/sweeps", "Read the reports of the newest sweeps")
 SWEEP = Path(SweepNow, Scope.ADMIN, "POST", "/v1/sweeps", "Sweep now; by default, a dry run")
 READ_ARCHIVES = Path(ReadArchives, Scope.READ, "GET", _ARCHIVES, "List an execution's archived logs")
+READ_ARCHIVE = Path(ReadArchive, Scope.READ, "GET", _ARCHIVES + "/{incarnation}", "Read an archived execution")
+CHECK_ARCHIVE = Path(CheckArchive, Scope.READ, "GET", "/v1/archive", "Check that the archive can be written and read")
 
-PATHS = (READ_POLICIES, WRITE_POLICY, REMOVE_POLICY, READ_SWEEPS, SWEEP, READ_ARCHIVES)
+PATHS = (READ_POLICIES, WRITE_POLICY, REMOVE_POLICY, READ_SWEEPS, SWEEP, READ_ARCHIVES, READ_ARCHIVE, CHECK_ARCHIVE)

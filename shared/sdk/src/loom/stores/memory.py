@@ -205,6 +205,19 @@ class Rows(AuditRows):
         found = {head: meta for head in heads if (meta := self.meta(head)) is not None}
         return found if whole else {head: replace(meta, meta=None) for head, meta in found.items()}
 
+    def bytes_beside_logs(self, heads: tuple[int, ...], line_bytes: int) -> dict[int, int]:
+        return {
+            head: len((self.meta(head) or Meta()).meta or "") + sum(line_bytes + size_of_edge(edge) for edge in edges)
+            for head, edges in self.whole_edges(heads).items()
+            if not self.transcript_rows[head] and not self.waiting_messages(head)
+        }
+
+    def whole_logs(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        return {head: self.log[head] for head in heads}
+
+    def whole_edges(self, heads: tuple[int, ...]) -> dict[int, list[Edge]]:
+        return {head: list(self.edges_of_parent(self.heads[head].ref)) for head in heads}
+
     def transcript_bytes(self, head: int, ref: str) -> bytes | None:
         row = self.transcript_rows[head].get(ref)
         return None if row is None else row.data

@@ -121,6 +121,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.AddReport, WORK, "POST", _E + "/reports", "Report values of a running step", 201),
     Path(c.PutValue, START | SEND | WORK, "PUT", _N + "/values/{digest}", "Store a large value"),
     Path(c.ReadValue, READ | WORK, "GET", _N + "/values/{digest}", "Read a large value"),
+    Path(c.ExportExecutions, SERVE, "POST", _N + "/exports", "Read many ended executions for the archive"),
     Path(c.MarkArchived, SERVE, "POST", _E + "/archived", "Record how much of the log is archived"),
     Path(c.ListEndedWorkflows, SERVE, "GET", _N + "/ended/workflows", "List workflows that have ended executions"),
     Path(c.ListEnded, SERVE, "GET", _N + "/ended", "List ended executions, oldest first"),

@@ -11,6 +11,7 @@ import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager, suppress
 from functools import partial
+from itertools import groupby
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 
 import asyncpg
@@ -288,7 +289,10 @@ class PostgresTables:
             if len(requests) == 1:
                 return await self._run(connection, *requests[0])
             async with connection.transaction(isolation="read_committed"):
-                return [await self._run(connection, *request) for request in requests][-1]
+                for name, alike in groupby(requests[:-1], lambda request: request[0]):  # each in one round trip
+                    statement = self._statements[name]
+                    await connection.executemany(statement.text, [statement.bind(given) for _, given in alike])
+                return await self._run(connection, *requests[-1])
 
         return await self._database.run(work)
 

@@ -1,0 +1,190 @@
+"""`loom show`, `loom result` and `loom archive`, for executions that only the archive has."""
+
+import asyncio
+import json
+import shutil
+import zlib
+from contextlib import asynccontextmanager
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+import loom
+from loom.errors import StoreUnavailable
+from loom.kernel import calls as c
+from loom.kernel.raw_json import RawJson
+from loom.retention.policies import DAY_MS
+from loom_cli.command import Server
+from loom_conformance import Subject
+from loom_conformance.harness import Harness
+from loom_retention.archive import reading
+from tests.fixtures.archives import add_archive, make_archive
+from tests.fixtures.cli.shell import Shell
+from tests.fixtures.paths import ROOT
+from tests.fixtures.store_stub import fail_times
+
+CODEC = ("--codec", f"{__name__}:Compressed")
+
+
+class Compressed:
+    def encode(self, data):
+        return zlib.compress(data, 0)
+
+    def decode(self, data):
+        return zlib.decompress(data)
+
+
+class ArchivingShell(Shell):
+    """A shell whose server has an archive."""
+
+    @asynccontextmanager
+    async def connect(self, url):
+        yield Server(store=self.served, timers=self.timers)
+
+    async def archive(self, *ids):
+        """Archive and delete these executions, or all."""
+        heads = [head async for head in loom.Client(self.store).list() if head.ended]
+        heads = [head for head in heads if head.execution_id in ids or not ids]
+        self.clock.advance(1_000)
+        assert await self.writer.write(heads, self.clock.now()) == {}
+        for head in heads:
+            await self.store.ask(c.Delete(namespace="default", execution_id=head.execution_id, incarnation="*"))
+
+    async def purge(self):
+        """Let the tombstones expire."""
+        self.clock.advance(91 * DAY_MS)
+        await Harness(Subject("purge", self.store), "purge").send_heartbeat("purger")
+        assert not self.store.rows.heads
+
+    async def finish(self, workflow, *args, codec=None):
+        """Run a workflow with the id `a` to its end."""
+        client = loom.Client(self.store, codec=codec)
+        worker = loom.Worker(client, [order, chain, part], idle_ms=10)
+        working = asyncio.create_task(worker.run())
+        await client.outcome((await client.start(workflow.options(id="a", recreate=True), *args)).id, timeout=30)
+        async for child in client.list(workflow="part"):
+            if child.ended_at is None:
+                await client.outcome(child.execution_id, timeout=30)
+        worker.stop()
+        await working
+
+
+@pytest.fixture
+def shell(catalogue, tmp_path):
+    """Return the shell, with an empty archive."""
+    shell = ArchivingShell()
+    shell.served = add_archive(shell.store, catalogue, tmp_path / "archive")
+    shell.writer = make_archive(shell.store, catalogue, tmp_path / "archive")
+    return shell
+
+
+@loom.workflow
+async def part(ctx: loom.Context) -> None:
+    """Do nothing."""
+
+
+@loom.workflow
+async def order(ctx: loom.Context, times: int) -> tuple[Decimal, date, str]:
+    """Return values with types. Fail for a negative number."""
+    ctx.set_status("packing")
+    await ctx.start_child(part)
+    if times < 0:
+        raise loom.Fatal("out of stock")
+    return Decimal("1.50"), date(2026, 1, 2), "Zoë\u2028\x85" * times
+
+
+@loom.workflow
+async def chain(ctx: loom.Context, left: int) -> str:
+    """Continue as new this many times."""
+    if left:
+        ctx.continue_as_new(left - 1)
+    return "last"
+
+
+@pytest.mark.parametrize(("times", "codec"), [(1, ()), (-1, ()), (1, CODEC), (300_000, ()), (40_000, CODEC)])
+async def test_commands_print_the_same_from_the_archive(shell, times, codec):
+    """With types, large and coded values, children and failures, and also after the tombstone has gone."""
+    await shell.finish(order, times, codec=Compressed() if codec else None)
+    commands = [("result", "a", *codec), ("result", "a", "--json", *codec), ("show", "a"), ("show", "a", "--json")]
+    before = [await shell(*words) for words in commands]
+
+    for change in (shell.archive, shell.purge):
+        await change()
+        after = [await shell(*words) for words in commands]
+        assert [(each.exit, each.out) for each in after] == [(each.exit, each.out) for each in before]
+        assert all("a was deleted; this is its copy in the archive" in each.err for each in after)
+    assert before[0].exit == 1 if times < 0 else before[0].document == ["1.50", "2026-01-02", "Zoë\u2028\x85" * times]
+
+
+async def test_a_reused_id_means_its_last_execution(shell):
+    """If that wasn't archived, an earlier one must not stand in for it."""
+    for times in (1, 2):
+        await shell.finish(order, times)
+        await shell.archive()
+    assert (await shell("result", "a")).document[2].count("Zoë") == 2
+    await shell.finish(order, 3)
+    assert "isn't archived yet" in (await shell("archive", "get", "a")).err
+
+    await shell.store.ask(c.Delete(namespace="default", execution_id="a", incarnation="*"))
+
+    assert [(await shell(*words, "a")).exit for words in (["result"], ["show"], ["archive", "get"])] == [6, 6, 6]
+    _, first = (await shell("archive", "list", "a", "--json")).document["items"]
+    lines = read_lines(await shell("archive", "get", "a", "--incarnation", first["incarnation"]))
+    assert json.loads(lines[1]["event"]["payload"])["input"] == [1]
+    assert [next(iter(line)) for line in lines[-3:]] == ["edge", "meta", "seal"]
+
+
+async def test_the_runs_of_a_chain_are_written_in_order(shell):
+    """Also while the last one is still in the store."""
+    await shell.finish(chain, 2)
+    links = [head.execution_id async for head in loom.Client(shell.store).list(statuses=["continued"])]
+    await shell.archive(*links)
+    partial = await shell("archive", "get", "a", "--links")
+    assert (list_links(partial), "the lines end before a," in partial.err) == ([1, 2], True)
+
+    await shell.archive()
+    await shell.purge()
+
+    assert list_links(await shell("archive", "get", "a", "--links")) == [1, 2, 3]
+    assert list_links(await shell("archive", "get", links[0], "--links")) == [1, 2]
+    assert list_links(await shell("archive", "get", "a")) == [3]
+    assert (await shell("result", "a")).document == "last"
+    assert "EXECUTION_CONTINUED" in (await shell("show", links[0])).out
+
+
+async def test_without_retention_the_commands_warn_that_they_could_not_look(shell):
+    """An unknown id keeps its exit code, because an event store may run alone."""
+    shell.served.overrides["read_archives"] = fail_times(StoreUnavailable("retention is down"), 2, None)
+
+    result = await shell("result", "a")
+
+    assert (result.exit, "can't look for a in the archive: retention is down" in result.err) == (6, True)
+    assert (await shell("archive", "get", "a")).exit == 7
+
+
+async def test_an_archive_of_format_1_is_read_page_by_page(shell, catalogue, tmp_path, monkeypatch):
+    """Release ce5583b wrote this one, with other names in its head."""
+    monkeypatch.setattr(reading, "PAGE_BYTES", 500)
+    folder = shutil.copytree(ROOT / "tests/compatibility/ce5583b/stores/archive", tmp_path / "archive")
+    (text,) = [file.read_text() for file in folder.rglob("*.manifest.json")]
+    row = {**json.loads(text), "manifest": RawJson(text), "batch": "old"}
+    await catalogue.archives.begin_batch("old", 0)
+    await catalogue.archives._tables.write(("write_archive", row))
+
+    shown = await shell("show", "archived", "--json")
+
+    assert (shown.exit, shown.document["head"]["final_status"], len(shown.document["events"])) == (0, "completed", 6)
+    assert len(read_lines(await shell("archive", "get", "archived"))) == 7
+    assert (await shell("result", "archived")).exit == 0
+
+
+def read_lines(result):
+    """Return the parsed lines that a command has printed."""
+    assert result.exit == 0, result.err
+    return [json.loads(line) for line in result.out.split("\n")[:-1]]
+
+
+def list_links(result):
+    """Return the number in its chain of each execution that a command has printed."""
+    return [line["head"]["link"] for line in read_lines(result) if "head" in line]
