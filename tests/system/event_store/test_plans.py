@@ -28,8 +28,8 @@ INSERT INTO event_store.heads (
     FROM generate_series($2::bigint, $3::bigint) AS number
 """
 BESIDE = """
-INSERT INTO event_store.events (head, seq, kind, payload, fence, kernel, recorded_at)
-SELECT head, 1, 'EXECUTION_STARTED', '{}', 0, true, 0 FROM event_store.heads ON CONFLICT DO NOTHING;
+INSERT INTO event_store.events (head, seq, kind, payload, fence, kernel, recorded_at, answers_park)
+SELECT head, 1, 'EXECUTION_STARTED', '{}', 0, true, 0, 1 FROM event_store.heads ON CONFLICT DO NOTHING;
 INSERT INTO event_store.edges (
     parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status, on_parent_close,
     scope, ignored

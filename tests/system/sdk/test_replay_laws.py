@@ -10,12 +10,14 @@ import sys
 from dataclasses import replace
 from functools import partial
 
+import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
 from loom.kernel.events import Event
 from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2
 from loom.testing import run_virtually
+from loom.worker.driving import child_waits
 from tests.fixtures.sdk.programs import (
     Effects,
     Op,
@@ -29,6 +31,12 @@ from tests.fixtures.sdk.programs import (
 
 PROGRAMS = int(os.environ.get("LOOM_TEST_PROGRAMS", "6"))
 LAWS = settings(max_examples=PROGRAMS, derandomize=True, deadline=None, database=None, phases=[Phase.generate])
+
+
+@pytest.fixture(autouse=True)
+def _name_only_one_child(monkeypatch):
+    """Programs have few children. Let their parks change between naming them and marking them (ADR 19)."""
+    monkeypatch.setattr(child_waits, "NAMED_MAX", 1)
 
 
 def check_replay(program: list[Op], played: Recording) -> None:

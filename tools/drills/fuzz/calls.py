@@ -370,7 +370,7 @@ def reads(call: type[Any]) -> None:
         return call(**(await park_on_message(harness)).at)
 
 
-for _call in (c.ReadHead, c.ReadEvents, c.ReadPark, c.ReadInbox, c.ReadChildren, c.ReadPins, c.ReadWhy):
+for _call in (c.ReadHead, c.ReadEvents, c.ReadPark, c.ReadInbox, c.ReadChildren, c.ReadOutcomes, c.ReadPins, c.ReadWhy):
     reads(_call)
 reads(c.ReadStory)
 reads(c.ReadOwnership)

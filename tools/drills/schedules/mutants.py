@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any
 
 from loom_event_store.postgres import kernel_decisions
+from tests.fixtures.patches import patch_function
 from tests.fixtures.postgres import Postgres
 from tools.drills.schedules import scenarios
 from tools.drills.schedules.offers import calls_of_port
@@ -141,6 +142,20 @@ def _start_children_without_lock(text: str) -> str:
     return _replace_in(text, "lock_free(p_calls)", unlocked, of="start_children_v4")
 
 
+def _overlook_open_children(text: str) -> str:
+    return _replace_in(text, "h.incarnation, 'open', 1)", "h.incarnation, 'open', 0)", of="is_awaited_met")
+
+
+@contextmanager
+def _mark_without_lock() -> Iterator[None]:
+    """Let the kernel write edges that it hasn't locked, which overwrites the end of a child."""
+    with (
+        patch_function("_edges_of", lambda call, heads: frozenset(), kernel_decisions)(),
+        patch_function("_edges_written", lambda writes, view: frozenset(), kernel_decisions)(),
+    ):
+        yield
+
+
 def _drop_grant(text: str, of: str) -> str:
     """Compare only the token, which a release leaves as it is."""
     fence = "holds_grant(h, given.incarnation, given.token, given.grant_hash, generation, now)"
@@ -221,6 +236,16 @@ MUTANTS = (
         (_make_meeting(scenarios.two_running_executions, ("append", 3), ("attach", 0)),),
         functions=_end_edge_by_parent_and_key,
         needs="attach",
+    ),
+    Mutant(
+        "wait for all awaited children answered by one",
+        (_make_meeting(scenarios.parked_on_all_awaited, ("append", 2), ("resume", 0)),),
+        functions=_overlook_open_children,
+    ),
+    Mutant(
+        "child marked as awaited without its edge's lock",
+        (_make_meeting(scenarios.parent_of_two, ("append", 3), ("park", 3)),),
+        around=_mark_without_lock,
     ),
     Mutant(
         "attach without the child's lock",

@@ -15,6 +15,7 @@ from loom.kernel.parks import children_of
 from loom.kernel.raw_json import RawJson
 from loom.wire.paths import PATHS
 from loom_conformance.approvals import FOR_DECISION, KEY, requested, timed_out
+from loom_conformance.waits import awaited
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
@@ -166,6 +167,7 @@ def park(scenario: Scenario) -> Iterator[Any]:
             yield scenario.it.park_call(
                 child("k"), seen_cancel_seq=seen_cancel_seq, events=_CARRIED, take_outcomes=True
             )
+            yield scenario.it.park_call(awaited(), begun=("k",), seen_cancel_seq=seen_cancel_seq)
 
 
 @_offer
@@ -261,7 +263,7 @@ def resume(scenario: Scenario) -> Iterator[Any]:
         return
     wait = scenario.it.head.waits[0]
     edges = {edge.child_key: edge for edge in scenario.it.edges.values()}
-    keys = tuple(key for key in children_of(wait) if edges[key].ended)
+    keys = tuple(key for key in children_of(wait) or (edges if wait.id == awaited().id else ()) if edges[key].ended)
     yield scenario.it.resume_call(wait.id, *keys)
     yield scenario.it.resume_call(None)
     if scenario.it.head.owner is not None:
@@ -490,6 +492,7 @@ def _offer_read_of_store(method: str, /, **members: Any) -> None:
 
 for _name in ("read_head", "read_events", "read_park", "read_inbox", "read_children", "read_pins", "read_ownership"):
     _offer_read_of_execution(_name)
+_offer_read_of_execution("read_outcomes")
 _offer_read_of_execution("read_why")
 _offer_read_of_execution("read_story")
 _offer_read_of_execution("read_meta")

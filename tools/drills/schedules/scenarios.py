@@ -12,6 +12,7 @@ from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import FOR_DECISION, requested
+from loom_conformance.waits import awaited
 from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, event, group, message, timer
 from tools.drills.schedules.tables import Numbers
 
@@ -160,6 +161,14 @@ def parked_on_any_child(scenario: Scenario) -> None:
     scenario.put(it=it, child=kid, ended=ended)
 
 
+def parked_on_all_awaited(scenario: Scenario) -> None:
+    """Park a parent until both of its awaited children have ended, as one of them has."""
+    parent_of_two(scenario)
+    scenario.it.park(awaited("all"), begun=("k", "l"))
+    scenario.put(ended=scenario.executions.pop("child"))
+    scenario.executions["ended"].append("EXECUTION_COMPLETED")
+
+
 def unread_message_and_outcome(scenario: Scenario) -> None:
     """Give a running execution an unread message and a child's unread outcome."""
     it = _start_owned(scenario)
@@ -268,6 +277,7 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     acquired_park,
     unread_message_and_outcome,
     parked_on_child,
+    parked_on_all_awaited,
     child_under_two_keys,
     unfenced_execution,
     two_unfenced_executions,

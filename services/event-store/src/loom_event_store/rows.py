@@ -120,6 +120,7 @@ def edge_from(row: Row) -> Edge:
         workflow=row["workflow"],
         input_digest=row["input_digest"],
         judged=bool(row["judged"]),
+        awaited=bool(row["awaited"]),
     )
 
 
@@ -145,6 +146,7 @@ def edge_row(edge: Edge) -> Parameters:
         "workflow": edge.workflow,
         "input_digest": edge.input_digest,
         "judged": edge.judged,
+        "awaited": edge.awaited,
     }
 
 

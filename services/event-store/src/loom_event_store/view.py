@@ -161,6 +161,10 @@ class SqlView(SqlAuditView):
     def unchecked_edges(self, after: int, limit: int) -> tuple[UncheckedEdge, ...]:
         return self._all("unjudged", _unjudged_from, after=after, limit=limit)
 
+    def marked_edges(self, parent: ExecutionRef, statuses: tuple[str, ...], limit: int) -> tuple[Edge, ...]:
+        at = {"parent": int(parent.incarnation), "statuses": json.dumps(statuses)}
+        return self._all("marked_edges", rows.edge_from, **at, limit=limit)
+
     def edges_of_child(self, child: ExecutionRef) -> tuple[Edge, ...]:
         named = {"namespace": child.namespace, "execution_id": child.execution_id}
         return self._all("edges_of_child", rows.edge_from, incarnation=int(child.incarnation), **named)

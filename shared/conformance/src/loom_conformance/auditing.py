@@ -18,7 +18,7 @@ from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.subject import NotReachable
-from loom_conformance.waits import child, group, message, timer
+from loom_conformance.waits import awaited, child, group, message, timer
 
 SUITE = Suite("auditing")
 
@@ -312,6 +312,26 @@ async def a_circle_of_waits_is_found_until_it_is_broken(harness: Harness) -> Non
     await check_findings(outside)
     await second.terminate()
     await check_findings(first)
+
+
+@SUITE.case
+async def a_circle_through_awaited_children_is_found(harness: Harness) -> None:
+    """A park that doesn't name its children is part of a circle once no other child can answer it."""
+    first, second = await harness.start_owned(), await harness.start_owned()
+    await first.attach("other", second)
+    await second.attach("other", first)
+    kid = await second.start_child("kid")
+    await first.park(child("other"))
+    await second.park(awaited(), begun=("other", "kid"))
+    await check_findings(first)
+
+    await kid.end()
+    await second.resume("children", "kid")
+    await second.claim()
+    await second.park(awaited())
+
+    (finding,) = (await audit(first)).findings
+    check(second.ref.execution_id in finding.evidence, "the evidence names the circle")
 
 
 @SUITE.case

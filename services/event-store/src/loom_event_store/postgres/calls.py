@@ -260,7 +260,7 @@ def _describe_carried(events: tuple[NewEvent, ...], limits: Limits) -> _Paramete
 def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Parked] | None:
     if (call.credential is None and call.incarnation is None) or not _is_parkable(call.waits) or call.set_meta:
         return None
-    if (carried := _describe_carried(call.events, limits)) is None:
+    if (carried := _describe_carried(call.events, limits)) is None or call.begun or call.ceased:
         return None
     messages = [wait.message for wait in call.waits if isinstance(wait, MessageWait)]
     waits = [encode(wait) for wait in call.waits]

@@ -142,10 +142,10 @@ def _edges_of(call: c.Call[Any] | None, heads: Heads) -> frozenset[EdgeKey]:
         case c.Append():
             found = [(call.execution_id, (*_keys_of_events(call.events), *call.ignore_outcomes))]
         case c.Park():
-            found = [(call.execution_id, _keys_of_waits(call.waits))]
+            found = [(call.execution_id, (*_keys_of_waits(call.waits), *call.begun, *call.ceased))]
         case c.Resume():
             head = heads[call.namespace, call.execution_id]
-            found = [(call.execution_id, _keys_of_waits(head.waits if head else ()))]
+            found = [(call.execution_id, (*_keys_of_waits(head.waits if head else ()), *call.keys))]
         case c.StartChild() | c.Attach():
             found = [(call.execution_id, (call.child_key,))]
         case c.StartChildren():

@@ -86,6 +86,7 @@ CREATE INDEX heads_granted ON event_store.heads (grant_hash) WHERE grant_hash IS
 CREATE INDEX heads_overdue ON event_store.heads (wake_at, head) WHERE status = 'parked' AND wake_at IS NOT NULL;
 CREATE INDEX heads_awaiting_children ON event_store.heads (head)
     WHERE status = 'parked' AND waits @? '$[*] ? (exists(@.child) || exists(@.group))';
+CREATE INDEX heads_awaiting_many ON event_store.heads (head) WHERE status = 'parked' AND waits @? '$[*].awaited';
 CREATE INDEX heads_cancels ON event_store.heads (cancel_deadline, head)
     WHERE status IN ('pending', 'running', 'parked') AND cancel_deadline IS NOT NULL;
 CREATE INDEX heads_deadlines ON event_store.heads (deadline_at, head)
@@ -146,6 +147,7 @@ CREATE TABLE event_store.edges (
     judged             boolean NOT NULL DEFAULT false, -- a sweep saw that the child ended and its parent waits for more
     orphaned           boolean NOT NULL DEFAULT false, -- the parent ended first, and the child must be ended too
     types              text, -- of the outcome
+    awaited            boolean, -- the child counts for a wait that names no children
     UNIQUE (parent_head, parent_incarnation, child_key),
     CHECK (status IN ('open', 'completed', 'failed', 'cancelled', 'removed'))
 );
@@ -155,6 +157,8 @@ CREATE INDEX edges_in_order ON event_store.edges (parent_head, parent_incarnatio
 CREATE INDEX edges_open ON event_store.edges (parent_head, parent_incarnation) WHERE status = 'open';
 CREATE INDEX edges_ended ON event_store.edges (parent_head, parent_incarnation)
     WHERE status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored;
+CREATE INDEX edges_awaited ON event_store.edges (parent_head, parent_incarnation, status, edge)
+    WHERE awaited AND consumed_at_seq IS NULL;
 -- list_due of satisfied parks: ended children that no sweep has judged yet
 CREATE INDEX edges_unjudged ON event_store.edges (edge)
     WHERE status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored AND NOT judged;

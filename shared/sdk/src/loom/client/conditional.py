@@ -8,7 +8,7 @@ from uuid import uuid4
 from loom.errors import IllegalTransition, LoomError, NotParked, ResumeContended, Stale
 from loom.ids import ExecutionRef, GrantSecret, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.parks import Answer, MessageWait, answer_from_children, children_of
+from loom.kernel.parks import Answer, MessageWait, answer_from_children, is_for_children
 from loom.stores.event_store import EventStore
 
 ATTEMPTS = 3
@@ -79,7 +79,7 @@ def why_not_answerable(park: c.OpenPark, answers: Answer) -> str | None:
         return f"the park at {park.park_seq} has no wait {answers.wait}"
     if isinstance(wait, MessageWait):
         return f"the wait {wait.id} is for a message: send one"
-    if not children_of(wait):
+    if not is_for_children(wait):
         return f"the wait {wait.id} is not for children" if answers.keys else None
     possible = answer_from_children(wait, {edge.child_key: edge for edge in park.edges})
     if possible is None or not set(answers.keys) <= set(possible.keys):

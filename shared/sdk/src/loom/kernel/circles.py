@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from loom.ids import Chain
+from loom.kernel.awaited import ENDED, OPEN
 from loom.kernel.heads import Head
-from loom.kernel.parks import ChildWait, Edge, GroupWait
+from loom.kernel.parks import AwaitedWait, ChildWait, Edge, GroupWait
 from loom.kernel.view import View
 
 LOOKED_MAX = 40
@@ -16,7 +17,7 @@ def locate_way(view: View, start: Head, goal: Chain) -> tuple[Head, ...] | None:
     ways: list[tuple[Head, ...]] = [(start,)]
     seen = {start.incarnation}
     for way in ways:
-        edges = _held_by(way[-1], view.awaited_edges([way[-1]])[way[-1].incarnation])
+        edges = _held_by(view, way[-1])
         children = view.heads_of(edge.child.incarnation for edge in edges[:LOOKED_MAX])
         for child in children.values():
             if child.chain == goal:
@@ -27,9 +28,13 @@ def locate_way(view: View, start: Head, goal: Chain) -> tuple[Head, ...] | None:
     return None
 
 
-def _held_by(head: Head, edges: dict[str, Edge]) -> list[Edge]:
+def _held_by(view: View, head: Head) -> list[Edge]:
     """Return the open edges of a park that can only be answered when all of them have ended. Otherwise return none."""
+    edges = view.awaited_edges([head])[head.incarnation]
     match head.waits:
+        case (AwaitedWait(awaited=awaited),):
+            marked = view.marked_edges(head.ref, OPEN + ENDED if awaited.until == "any" else OPEN, LOOKED_MAX)
+            return [edge for edge in marked if not edge.ended and (awaited.until != "any" or len(marked) == 1)]
         case (ChildWait(),):
             return [edge for edge in edges.values() if not edge.ended]
         case (GroupWait(group=group),) if group.policy == "all" or len(group.members) == 1:

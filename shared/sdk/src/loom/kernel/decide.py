@@ -102,6 +102,7 @@ ANSWERS: dict[type, Callable[[View, Any, Limits], Any]] = {
     c.ReadReply: replying.read_reply,
     c.ListApprovals: approving.list_approvals,
     c.ReadChildren: reading.read_children,
+    c.ReadOutcomes: reading.read_outcomes,
     c.ReadPins: reading.read_pins,
     c.ReadOwnership: reading.read_ownership,
     c.ReadMeta: storing.read_meta,

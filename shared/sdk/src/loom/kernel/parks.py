@@ -44,6 +44,20 @@ class Group:
 
 
 @strict_dataclass
+class Awaited:
+    """The children that this park and earlier ones have marked as awaited, without those whose outcome is in the log.
+
+    `until`: the wait is over when `any` or `all` of them have ended. With `all_or_failure` it is also over when one
+    has ended without completing.
+
+    `total`: their number together with those that have ended before, which is only shown to people.
+    """
+
+    until: Literal["any", "all", "all_or_failure"] = "any"
+    total: int = 0
+
+
+@strict_dataclass
 class Message:
     """A message with this name. Without a `key` any key will do."""
 
@@ -83,6 +97,17 @@ class GroupWait:
 
 
 @strict_dataclass
+class AwaitedWait:
+    """A wait for any number of children that doesn't name them. It needs the feature `replay-5`.
+
+    `awaited`: the rule by which they end the wait.
+    """
+
+    id: str
+    awaited: Awaited
+
+
+@strict_dataclass
 class MessageWait:
     id: str
     message: Message
@@ -104,7 +129,7 @@ class UnreadableWait(OperatorWait):
     source: RawJson = field(metadata={"hidden": True})
 
 
-Wait = TimerWait | ChildWait | GroupWait | MessageWait | OperatorWait
+Wait = TimerWait | ChildWait | GroupWait | AwaitedWait | MessageWait | OperatorWait
 
 SHOWN_MAX = 200
 """How many characters of an unreadable wait are shown to people."""
@@ -137,6 +162,7 @@ class Edge:
     input_digest: str | None = None
     # A sweep has checked the ended child and found that its parent can't continue yet. A park on this edge clears it.
     judged: bool = field(default=False, metadata={"hidden": True})
+    awaited: bool = field(default=False, metadata={"hidden": True})  # the child counts for an AwaitedWait
 
     @property
     def ended(self) -> bool:
@@ -168,6 +194,8 @@ def _known_wait_from(form: Any) -> Wait | None:
             return ChildWait(id=id, child=Child(**child))
         case {"id": str(id), "group": group}:
             return GroupWait(id=id, group=Group(**{**group, "members": tuple(group["members"])}))
+        case {"id": str(id), "awaited": awaited}:
+            return AwaitedWait(id=id, awaited=Awaited(**awaited))
         case {"id": str(id), "message": message}:
             return MessageWait(id=id, message=Message(**message))
         case {"id": str(id), "operator": operator}:
@@ -184,6 +212,8 @@ def _is_sound(wait: Wait) -> bool:
             return True
         case GroupWait(group=Group(members=members, policy="all" | "any" | int(), on_error="raise" | "collect")):
             return all(isinstance(member, str) for member in members)
+        case AwaitedWait(awaited=Awaited(until="any" | "all" | "all_or_failure", total=int())):
+            return True
         case OperatorWait(operator=Operator(reason=str())):
             return True
     return False
@@ -219,8 +249,13 @@ def locate_park(events: Iterable[Event]) -> Event | None:
     return None
 
 
+def is_for_children(wait: Wait) -> bool:
+    """Return whether children that end can answer this wait."""
+    return isinstance(wait, ChildWait | GroupWait | AwaitedWait)
+
+
 def children_of(wait: Wait) -> tuple[str, ...]:
-    """Return the keys of the children that `wait` is for. Empty for other kinds of wait."""
+    """Return the keys of the children that `wait` names. Empty for other kinds of wait."""
     match wait:
         case ChildWait(child=child):
             return (child.key,)
@@ -252,14 +287,24 @@ def _why_group_unsatisfiable(group: Group) -> str | None:
 def answer_from_children(wait: Wait, edges: Mapping[str, Edge]) -> Answer | None:
     """Return the answer to a child or group wait, with the keys of all ended children. None: not enough have ended.
 
-    `edges` maps child keys to edges. Consumed outcomes count too, but are not among the keys.
+    `edges` maps child keys to edges. Consumed outcomes count too, but are not among the keys. For an AwaitedWait,
+    pass only awaited edges, with an open one if there is any (`loom.kernel.awaited`).
     """
+    if isinstance(wait, AwaitedWait):
+        return _answer_awaited(wait, edges)
     keys = children_of(wait)
     if not keys:
         return None
     ended = [key for key in keys if key in edges and edges[key].ended]
     met = len(ended) == 1 if isinstance(wait, ChildWait) else is_group_met(_group(wait), edges, ended)
     return Answer(wait=wait.id, keys=tuple(key for key in ended if edges[key].consumed_at_seq is None)) if met else None
+
+
+def _answer_awaited(wait: AwaitedWait, edges: Mapping[str, Edge]) -> Answer | None:
+    ended = tuple(key for key, edge in edges.items() if edge.ended)
+    fails = wait.awaited.until == "all_or_failure" and any(edges[key].status != "completed" for key in ended)
+    met = wait.awaited.until == "any" or len(ended) == len(edges) or fails
+    return Answer(wait=wait.id, keys=ended) if ended and met else None
 
 
 def is_group_met(group: Group, edges: Mapping[str, Edge], ended: Iterable[str]) -> bool:

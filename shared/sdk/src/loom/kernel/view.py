@@ -13,7 +13,7 @@ from loom.kernel.audit_rows import AuditView
 from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow
-from loom.kernel.parks import Edge
+from loom.kernel.parks import Edge, EdgeStatus
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 
@@ -77,6 +77,9 @@ class View(AuditView, Protocol):
 
         They come without outcomes, since a wait may name thousands.
         """
+
+    def marked_edges(self, parent: ExecutionRef, statuses: tuple[EdgeStatus, ...], limit: int) -> tuple[Edge, ...]:
+        """Return unconsumed edges that are marked as awaited, without outcomes: by status, and then oldest first."""
 
     def edges_of_child(self, child: ExecutionRef) -> tuple[Edge, ...]:
         """Return the edges to the parents of this execution, in the order of their surrogate keys."""

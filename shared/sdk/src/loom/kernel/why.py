@@ -12,6 +12,7 @@ from loom.kernel.calls import Cause, Reason
 from loom.kernel.heads import LIVE, Head, Pin, Status
 from loom.kernel.limits import Limits, filling_of
 from loom.kernel.parks import (
+    AwaitedWait,
     ChildWait,
     Edge,
     GroupWait,
@@ -60,7 +61,9 @@ _BESIDE_A_STEP = ("message", "timer", "children", "child")
 class Diagnostics:
     """Everything besides the head that explains why an execution does not progress.
 
-    `edges`: those that its waits name. `circle`: the ids of executions that wait for each other, from this one to the
+    `edges`: those that decide its waits, and all open ones that it awaits.
+
+    `circle`: the ids of executions that wait for each other, from this one to the
     one that waits for it. `outbox`: how many of its hints are not published yet.
 
     `pollers`: how many workers poll for it. `busy`: how many could run it, but run others from its queue. Workers that
@@ -68,7 +71,7 @@ class Diagnostics:
     the workflows that workers of its queue poll for.
 
     `running_steps`: the ids of its running steps, if it was cancelled and has an owner. `approvals`: its open ones.
-    `noted`: the waits of its other branches, if it is running.
+    `noted`: the waits of its other branches, if it is running. `maps`: the progress of its calls of `ctx.map`.
     """
 
     edges: dict[str, Edge]
@@ -79,6 +82,7 @@ class Diagnostics:
     outdated: int
     known: tuple[str, ...]
     running_steps: tuple[str, ...]
+    maps: tuple[Reason, ...] = ()
     pins: tuple[Pin, ...]
     limits: Limits
     now: Instant
@@ -135,19 +139,20 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
             yield Reason(code="message", since=head.status_at, message=message.name, key=message.key)
         case OperatorWait(operator=operator):
             yield Reason(code="blocked", since=head.status_at, detail=format_block(operator))
-        case ChildWait() | GroupWait():
+        case ChildWait() | GroupWait() | AwaitedWait():
             yield from _why_waiting_for_children(wait, diagnostics)
 
 
-def _why_waiting_for_children(wait: ChildWait | GroupWait, diagnostics: Diagnostics) -> Iterator[Reason]:
+def _why_waiting_for_children(wait: Wait, diagnostics: Diagnostics) -> Iterator[Reason]:
     if answer_from_children(wait, diagnostics.edges) is not None:
         yield Reason(code="satisfied")
         return
-    keys = children_of(wait)
+    keys = children_of(wait) or tuple(diagnostics.edges)
+    total = max(wait.awaited.total, len(keys)) if isinstance(wait, AwaitedWait) else len(keys)
     open_edges = [
         diagnostics.edges[key] for key in keys if key in diagnostics.edges and not diagnostics.edges[key].ended
     ]
-    yield Reason(code="children", count=len(open_edges), total=len(keys))
+    yield Reason(code="children", count=len(open_edges), total=total)
     for edge in open_edges[:CHILDREN_SHOWN]:
         yield Reason(code="child", key=edge.child_key, execution=edge.child)
 
@@ -213,6 +218,7 @@ def _why_quarantined(head: Head, diagnostics: Diagnostics) -> Reason:
 
 
 def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
+    yield from diagnostics.maps
     if head.status in LIVE and (percent := filling_of(head.last_seq, diagnostics.limits)):
         total = diagnostics.limits.log_events
         filled = f"{head.last_seq} of {total} events, over {percent} percent"

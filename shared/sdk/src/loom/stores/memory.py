@@ -64,7 +64,7 @@ from loom.kernel.hints import Envelope
 from loom.kernel.kinds import TERMINAL_KINDS, kind_of
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
-from loom.kernel.parks import ChildWait, Edge, GroupWait, MessageWait, OperatorWait, Wait, children_of
+from loom.kernel.parks import AwaitedWait, ChildWait, Edge, GroupWait, MessageWait, OperatorWait, Wait, children_of
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.values import list_digests
@@ -147,6 +147,11 @@ class Rows(AuditRows):
         keys = [key for wait in head.waits for key in children_of(wait)]
         edges = (self.edge(head.ref, key) for key in keys)
         return {edge.child_key: replace(edge, outcome=None, types=None) for edge in edges if edge is not None}
+
+    def marked_edges(self, parent: ExecutionRef, statuses: tuple[str, ...], limit: int) -> tuple[Edge, ...]:
+        marked = [edge for edge in self.edges_of_parent(parent) if edge.awaited and edge.consumed_at_seq is None]
+        found = (edge for status in sorted(statuses) for edge in marked if edge.status == status)
+        return tuple(replace(edge, outcome=None, types=None) for edge in islice(found, limit))
 
     def edges_of_child(self, child: ExecutionRef) -> tuple[Edge, ...]:
         return tuple(edge for edge in self.edges.values() if edge.child.incarnation == child.incarnation)
@@ -422,7 +427,7 @@ class Rows(AuditRows):
 
     def count_in_progress(self, now: Instant, limit: int) -> tuple[int, int, int]:
         sleeping = [head for head in self.heads.values() if head.status is Status.PARKED and (head.wake_at or 0) > now]
-        parents = list(self._parked_on(ChildWait, GroupWait))
+        parents = list(self._parked_on(ChildWait, GroupWait, AwaitedWait))
         return min(len(self._list_queued()), limit), min(len(sleeping), limit), min(len(parents), limit)
 
     def _list_queued(self) -> list[Head]:

@@ -105,6 +105,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.Attach, WORK, "POST", _E + "/attach", "Adopt an existing execution as a child", 201),
     Path(c.ContinueAsNew, WORK, "POST", _E + "/continue", "Continue an execution as new", 201),
     Path(c.ReadChildren, READ, "GET", _E + "/children", "List children"),
+    Path(c.ReadOutcomes, READ, "GET", _E + "/outcomes", "List the children whose outcomes wait"),
     Path(c.Cancel, START | OPERATE | SERVE, "POST", _E + "/cancel", "Request cancellation"),
     Path(c.Terminate, OPERATE | SERVE, "POST", _E + "/terminate", "End an execution immediately"),
     Path(c.Fail, OPERATE, "POST", _E + "/fail", "End an execution as failed"),

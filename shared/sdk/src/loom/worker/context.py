@@ -36,8 +36,9 @@ from loom.worker.effects.commands import (
     check_key,
     check_name,
 )
+from loom.worker.effects.maps import Maps
 from loom.worker.effects.status import StatusBoard
-from loom.worker.event_loop import groups, old_waiting, waiting
+from loom.worker.event_loop import groups, mapping, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.received import Names, Received, match_types
 from loom.worker.requests import Request
@@ -45,6 +46,7 @@ from loom.worker.steps import Step
 
 P = ParamSpec("P")
 R = TypeVar("R")
+T = TypeVar("T")
 
 
 class Context:
@@ -69,10 +71,11 @@ class Context:
         self._commands = commands
         self._workflow = workflow
         commands.context = commands.loop.context = self
-        self._outcomes: dict[str, Any] = {}  # by child key: result or error, in the order of the log
+        self._outcomes: dict[str, tuple[int, Any]] = {}  # by child key: place in the log's order, and result or error
         self._children: dict[str, tuple[ChildRequest, asyncio.Future[Any]]] = {}
         self.board = StatusBoard()
         self._approvals = Approvals(commands, run)
+        self.maps = Maps()
         self._now = Instant(0)
         self._generators: dict[str, Random] = {}
 
@@ -428,12 +431,58 @@ class Context:
             return groups.result_of(policy, on_error, known)
         return await self._commands.ask("gather", AwaitGroup(keys, policy, on_error))
 
+    @overload
+    async def map(self, function: WorkflowRef[[T], R], items: Iterable[T], /, *, limit: int = 10) -> list[R]: ...
+    @overload
+    async def map(
+        self, function: Callable[[T], Awaitable[R]], items: Iterable[T], /, *, limit: int = 10
+    ) -> list[R]: ...
+    @overload
+    async def map(
+        self, function: WorkflowRef[[T], R], items: Iterable[T], /, *, limit: int = 10, on_error: Literal["collect"]
+    ) -> list[R | BaseException]: ...
+    @overload
+    async def map(
+        self,
+        function: Callable[[T], Awaitable[R]],
+        items: Iterable[T],
+        /,
+        *,
+        limit: int = 10,
+        on_error: Literal["collect"],
+    ) -> list[R | BaseException]: ...
+    @overload
+    async def map(
+        self, function: Any, items: Iterable[Any], /, *, limit: int = 10, on_error: groups.OnError = "raise"
+    ) -> list[Any]: ...
+    async def map(
+        self, function: Any, items: Iterable[Any], /, *, limit: int = 10, on_error: groups.OnError = "raise"
+    ) -> list[Any]:
+        """Run a step or a child for each item, at most `limit` at a time, and return the results in their order.
+
+            thumbnails = await ctx.map(resize, pictures, limit=20)
+
+        `function` is a step, a workflow or its name, or an async function of your workflow's code that may call several
+        of them. `loom why` shows how many items are finished.
+
+        With `on_error="raise"` the first failure is raised at once. No further item begins, and running steps are
+        cancelled. Children keep running, as after `gather`. With `collect` exceptions take the place of results.
+
+        Raises TypeError for a set, whose order differs between replays, and for an ordinary function.
+        """
+        self._commands.branch()
+        items = mapping.list_items(items, limit, on_error)
+        is_child = isinstance(function, WorkflowRef | str)
+        begin = partial(self.run_child, function) if is_child else function
+        with self.maps.track(as_ref(function).name if is_child else _name_of(function), len(items)) as progress:
+            return await mapping.call_each(begin, items, limit, on_error, progress)
+
     async def await_child(self, handle: ChildHandle[R]) -> R:
         """Return the child's result, as `await handle` does. Raises ChildFailed if the child didn't complete."""
         if handle.key not in self._outcomes:
             result: R = await self._commands.ask(f"await {handle.workflow}", AwaitChild(handle.key))
             return result
-        outcome: R | BaseException = self._outcomes[handle.key]
+        outcome: R | BaseException = self._outcomes[handle.key][1]
         if isinstance(outcome, BaseException):
             raise outcome
         return outcome
@@ -517,12 +566,17 @@ class Context:
 
     def add_outcome(self, key: str, outcome: Any | BaseException) -> None:
         """Store a child's result or error, which the log has now."""
-        self._outcomes[key] = outcome
+        self._outcomes[key] = len(self._outcomes), outcome
 
     def arrivals_of(self, keys: Iterable[str]) -> groups.Arrivals:
         """Return the outcomes of those children that have ended, in the order of the log."""
-        places = {key: place for place, key in enumerate(keys)}
-        return [(places[key], outcome) for key, outcome in self._outcomes.items() if key in places]
+        ended = sorted((self._outcomes[key][0], place, key) for place, key in enumerate(keys) if key in self._outcomes)
+        return [(place, self._outcomes[key][1]) for _, place, key in ended]
+
+
+def _name_of(function: Any) -> str:
+    function = function.func if isinstance(function, partial) else function
+    return function.name if isinstance(function, Step) else str(getattr(function, "__name__", "a function"))
 
 
 def _takes_type(function: Callable[..., Any], kwargs: dict[str, Any]) -> bool:

@@ -55,25 +55,26 @@ BEGIN
         WHEN 'edge' THEN
             INSERT INTO edges (
                 parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
-                outcome, types, on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged
+                outcome, types, on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, awaited, judged
             ) SELECT
                 heads.head, given.parent_incarnation, given.child_key, given.child_namespace, given.child_id,
                 given.child_incarnation, given.status, given.outcome, given.types, given.on_parent_close, given.scope,
-                given.ignored, given.consumed_at_seq, given.workflow, given.input_digest,
+                given.ignored, given.consumed_at_seq, given.workflow, given.input_digest, given.awaited,
                 coalesce(given.judged, false) -- older versions don't send it
               FROM jsonb_populate_record(NULL::edges, new_row) AS given
               JOIN heads ON heads.incarnation = given.parent_incarnation
             ON CONFLICT (parent_head, parent_incarnation, child_key) DO UPDATE SET (
                 child_namespace, child_id, child_incarnation, status, outcome, on_parent_close, scope, ignored, consumed_at_seq,
-                judged, types
+                awaited, judged, types
             ) = (
                 excluded.child_namespace, excluded.child_id, excluded.child_incarnation, excluded.status,
                 excluded.outcome, excluded.on_parent_close, excluded.scope, excluded.ignored, excluded.consumed_at_seq,
+                coalesce(excluded.awaited, edges.awaited),
                 excluded.judged, -- older versions don't send the types: keep them as long as the outcome
                 CASE WHEN excluded.outcome IS NOT NULL THEN coalesce(excluded.types, edges.types) END
             );
         WHEN 'move_edge' THEN -- in place: the row keeps its id, by which the end of the child finds and locks it
-            UPDATE edges SET orphaned = false, (parent_head, parent_incarnation) = (
+            UPDATE edges SET orphaned = false, awaited = NULL, (parent_head, parent_incarnation) = (
                 SELECT head, incarnation FROM heads WHERE incarnation = (new_row->>'to')::bigint
             )
              WHERE child_key = new_row->>'child_key' AND parent_incarnation = (new_row->>'parent_incarnation')::bigint

@@ -21,3 +21,14 @@ LANGUAGE sql STABLE ROWS 10 SET search_path = event_store, pg_temp AS $$
       JOIN heads ON heads.incarnation = wanted.parent
      CROSS JOIN LATERAL edge_named(heads.head, heads.incarnation, wanted.key) AS edge
 $$;
+
+-- The oldest unconsumed edges with this status that are marked as awaited. Postgres inlines it. With a plain equality,
+-- it may read all edges of the parent in their order instead.
+CREATE OR REPLACE FUNCTION event_store.marked_edges(p_head bigint, p_incarnation bigint, p_status text, p_limit integer)
+RETURNS SETOF event_store.edges
+LANGUAGE sql STABLE AS $$
+    SELECT * FROM event_store.edges
+     WHERE parent_head = p_head AND parent_incarnation = p_incarnation AND awaited AND consumed_at_seq IS NULL
+       AND status >= p_status COLLATE "C" AND status <= p_status COLLATE "C"
+     ORDER BY status, edge LIMIT p_limit
+$$;

@@ -21,16 +21,16 @@ LANGUAGE plpgsql STABLE
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
 BEGIN
     RETURN (
-        SELECT json_agg(awaited)
+        SELECT json_agg(named)
           FROM jsonb_array_elements_text(
             jsonb_path_query_array(h.waits, '$[*].child.key') || jsonb_path_query_array(h.waits, '$[*].group.members[*]')
           ) AS wanted (key)
          CROSS JOIN LATERAL (
             SELECT h.namespace AS parent_namespace, h.execution_id AS parent_id, parent_incarnation, child_key,
                    child_namespace, child_id, child_incarnation, status, NULL AS outcome, NULL AS types,
-                   on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged
+                   on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged, awaited
               FROM edge_named(h.head, h.incarnation, wanted.key)
-         ) AS awaited
+         ) AS named
     );
 END
 $$;

@@ -13,8 +13,18 @@ SELECT edges.*, heads.namespace AS parent_namespace, heads.execution_id AS paren
 -- without the outcomes
 SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
        child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
-       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
   FROM own.edges_v1(:parents, :keys) AS edges JOIN own.heads AS heads ON heads.head = edges.parent_head;
+
+-- name: marked_edges
+-- without the outcomes; :statuses is a JSON array
+SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
+       child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
+  FROM own.heads AS heads, json_array_elements_text(:statuses::text::json) AS wanted (status),
+       own.marked_edges(heads.head, heads.incarnation, wanted.status, :limit) AS edges
+ WHERE heads.incarnation = :parent
+ ORDER BY edges.status, edges.edge LIMIT :limit;
 
 -- name: edges_of_children
 SELECT edges.*, heads.namespace AS parent_namespace, heads.execution_id AS parent_id

@@ -2,11 +2,21 @@
 -- without the outcomes; :wanted is a JSON array of pairs, a parent's incarnation and a child's key
 SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
        child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
-       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
   FROM json_each(:wanted)
   JOIN heads ON heads.incarnation = json_extract(json_each.value, '$[0]')
   JOIN edges ON edges.parent_head = heads.head AND edges.parent_incarnation = heads.incarnation
             AND edges.child_key = json_extract(json_each.value, '$[1]');
+
+-- name: marked_edges
+-- without the outcomes; :statuses is a JSON array
+SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
+       child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
+  FROM heads JOIN edges INDEXED BY edges_awaited ON edges.parent_head = heads.head AND edges.parent_incarnation = heads.incarnation
+ WHERE heads.incarnation = :parent AND awaited = 1 AND consumed_at_seq IS NULL
+   AND edges.status IN (SELECT value FROM json_each(:statuses))
+ ORDER BY edges.status, edges.edge LIMIT :limit;
 
 -- name: edges_of_parent
 SELECT edges.*, heads.namespace AS parent_namespace, heads.execution_id AS parent_id
@@ -28,16 +38,16 @@ SELECT edges.*, heads.namespace AS parent_namespace, heads.execution_id AS paren
 -- name: write_edge
 INSERT INTO edges (
     parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status, outcome, on_parent_close,
-    scope, ignored, consumed_at_seq, workflow, input_digest, judged, types
+    scope, ignored, consumed_at_seq, workflow, input_digest, judged, types, awaited
 ) SELECT
     head, :parent_incarnation, :child_key, :child_namespace, :child_id, :child_incarnation, :status, :outcome, :on_parent_close,
-    :scope, :ignored, :consumed_at_seq, :workflow, :input_digest, :judged, :types
+    :scope, :ignored, :consumed_at_seq, :workflow, :input_digest, :judged, :types, :awaited
   FROM heads WHERE incarnation = :parent_incarnation
 ON CONFLICT (parent_head, parent_incarnation, child_key) DO UPDATE SET
     child_namespace = excluded.child_namespace, child_id = excluded.child_id,
     child_incarnation = excluded.child_incarnation, status = excluded.status, outcome = excluded.outcome,
     on_parent_close = excluded.on_parent_close, scope = excluded.scope, ignored = excluded.ignored,
-    consumed_at_seq = excluded.consumed_at_seq, judged = excluded.judged, types = excluded.types;
+    consumed_at_seq = excluded.consumed_at_seq, judged = excluded.judged, types = excluded.types, awaited = excluded.awaited;
 
 -- name: orphan_edges
 -- marks the children that are still running although this parent has ended, for the sweep that ends them
@@ -47,7 +57,8 @@ UPDATE edges INDEXED BY edges_open SET orphaned = 1
 -- name: move_edge
 -- in place: the row keeps its id, by which the end of the child finds and locks it
 UPDATE edges SET
-    (parent_head, parent_incarnation) = (SELECT head, incarnation FROM heads WHERE incarnation = :to), orphaned = 0
+    (parent_head, parent_incarnation) = (SELECT head, incarnation FROM heads WHERE incarnation = :to), orphaned = 0,
+    awaited = 0
  WHERE child_key = :child_key AND parent_incarnation = :parent_incarnation
    AND parent_head = (SELECT head FROM heads WHERE incarnation = :parent_incarnation);
 

@@ -10,8 +10,9 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from loom.ids import ExecutionId, Incarnation
+from loom.kernel.awaited import read_with_open_edges
 from loom.kernel.heads import Head, Status
-from loom.kernel.parks import Edge, EdgeStatus, answer_from_children, children_of
+from loom.kernel.parks import Edge, EdgeStatus, answer_from_children, is_for_children
 from loom.kernel.view import View
 
 LENGTH_MAX = 40
@@ -35,7 +36,7 @@ def find_circles(view: View, heads: Iterable[Head]) -> dict[Incarnation, tuple[E
 
 
 def _waits_only_for_children(head: Head) -> bool:
-    return head.status is Status.PARKED and bool(head.waits) and all(map(children_of, head.waits))
+    return head.status is Status.PARKED and bool(head.waits) and all(map(is_for_children, head.waits))
 
 
 def _read_waiting(view: View, heads: list[Head]) -> _Waiting:
@@ -44,7 +45,7 @@ def _read_waiting(view: View, heads: list[Head]) -> _Waiting:
     for _ in range(LENGTH_MAX):
         if not heads:
             break
-        edges = view.awaited_edges(heads)
+        edges = read_with_open_edges(view, heads)
         found |= {head.incarnation: (head, edges[head.incarnation]) for head in heads}
         below = {edge.child.incarnation for each in edges.values() for edge in each.values() if not edge.ended}
         children = view.heads_of(sorted(below - found.keys())[:LOOKED_MAX])

@@ -44,6 +44,11 @@ class Park(Call[Parked]):
 
     `take_outcomes`: if children that have already ended satisfy a wait, answer the park with their outcomes at once.
     Otherwise the supervisor does that a little later.
+
+    `begun`: keys of children to mark as awaited, for this and later `awaited` waits. A mark lasts until the outcome is
+    in the log, or the execution continues as new.
+
+    `ceased`: keys of children whose mark to remove.
     """
 
     namespace: Namespace
@@ -56,6 +61,8 @@ class Park(Call[Parked]):
     set_meta: NewMeta | None = None
     events: tuple[NewEvent, ...] = ()
     take_outcomes: bool = False
+    begun: tuple[str, ...] = ()
+    ceased: tuple[str, ...] = ()
 
 
 @lenient_dataclass

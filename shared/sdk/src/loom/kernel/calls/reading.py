@@ -140,7 +140,7 @@ class OpenPark:
     unknown_tail: bool
     waits: tuple[Wait, ...]
     wake_at: Instant | None
-    edges: tuple[Edge, ...]  # of the children that the waits name
+    edges: tuple[Edge, ...]  # of the children that the waits name; for an `awaited` wait, those that decide it
 
 
 @strict_dataclass
@@ -185,6 +185,25 @@ class ReadChildren(Query[Children]):
     incarnation: SeenIncarnation = "*"
     after: str | None = None
     limit: int = 1000
+
+
+@lenient_dataclass
+class Outcomes:
+    """The outcomes that wait for a parent.
+
+    `keys`: those of up to 1,000 children that have ended, sorted.
+    """
+
+    keys: tuple[str, ...]
+
+
+@strict_dataclass
+class ReadOutcomes(Query[Outcomes]):
+    """List the children that have ended, without those whose outcome is in the log or ignored."""
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation = "*"
 
 
 @strict_dataclass

@@ -30,6 +30,7 @@ from loom.kernel.guards import authorize_writer, check_own, require_live
 from loom.kernel.heads import Head, Status
 from loom.kernel.kinds import AUDIT_KINDS, TERMINAL_KINDS, EventKind, is_progress, kind_of
 from loom.kernel.legality import Writer, check_appendable, check_legal
+from loom.kernel.limits import TOGETHER_MAX
 from loom.kernel.view import View
 
 MAX_JUMP = 2**31
@@ -95,8 +96,9 @@ def _read_pending_after(view: View, changes: ChangeBuilder, call: c.Append) -> c
     )
     outcomes = pending.outcomes
     if outcomes and (EventKind.CHILD_OUTCOME in consumed or call.ignore_outcomes):
-        edges = (changes.edge(edge.child_key) or edge for edge in view.edges_of_parent(changes.head.ref))
-        outcomes = any(edge.ended and edge.consumed_at_seq is None and not edge.ignored for edge in edges)
+        waiting = view.pending_items([changes.head])[changes.head.row_id].child_keys
+        taken = {*call.ignore_outcomes, *(event.child_key for event in call.events)}
+        outcomes = len(waiting) == TOGETHER_MAX or not taken.issuperset(waiting)  # a full list may lack some
     return replace(pending, messages=messages > 0, outcomes=outcomes)
 
 

@@ -112,7 +112,7 @@ def _version_of_next_link(view: View, call: c.ContinueAsNew, head: Head, now: In
 
 def _carry_over(ended: ChangeBuilder, following: ChangeBuilder, ignore_outcomes: tuple[str, ...]) -> None:
     old, new = ended.head.ref, following.head.ref
-    edges = ended.view.edges_of_parent(old)
+    edges = [replace(edge, awaited=False) for edge in ended.view.edges_of_parent(old)]
     unknown = set(ignore_outcomes) - {edge.child_key for edge in edges}
     if unknown:
         raise IllegalTransition(f"no child under the keys {sorted(unknown)}", execution_id=new.execution_id)

@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel import open_waits
+from loom.kernel import open_waits, progress
+from loom.kernel.awaited import read_with_open_edges
 from loom.kernel.circles import locate_way
 from loom.kernel.decisions.reading import read_ownership
 from loom.kernel.guards import require_found
-from loom.kernel.heads import Head, Status
+from loom.kernel.heads import LIVE, Head, Status
 from loom.kernel.limits import Limits
 from loom.kernel.prose.events import list_running_steps
 from loom.kernel.prose.reasons import format_next, format_why
@@ -30,9 +31,9 @@ EVENTS_READ = 200  # to find the running steps of a cancelled execution
 def read_why(view: View, call: c.ReadWhy, limits: Limits) -> c.Why:
     """Explain why the execution and the children that it waits for do not progress. Raises NotFound."""
     now = view.now()
-    first = _cause(
-        view, 0, require_found(view.head_named(call.namespace, call.execution_id), call.execution_id), now, limits
-    )
+    head = require_found(view.head_named(call.namespace, call.execution_id), call.execution_id)
+    maps = progress.list_progress(view.last_events(head.row_id, progress.EVENTS_READ)) if head.status in LIVE else ()
+    first = _cause(view, 0, head, now, limits, maps)
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
     return c.Why(
@@ -67,12 +68,14 @@ def explain_alone(view: View, head: Head, limits: Limits) -> c.Reason:
     return locate_culprit([_cause(view, 0, head, view.now(), limits)])[1]
 
 
-def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits) -> c.Cause:
+def _cause(
+    view: View, depth: int, head: Head, now: Instant, limits: Limits, maps: tuple[c.Reason, ...] = ()
+) -> c.Cause:
     is_owned = head.status is Status.RUNNING and head.holds_lease(now)
     noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token) if is_owned else ()
     diagnostics = Diagnostics(
         noted=noted,
-        edges=view.awaited_edges([replace(head, waits=head.waits or noted)])[head.incarnation],
+        edges=read_with_open_edges(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
         circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
         outbox=view.hints(head.row_id),
         pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),
@@ -80,6 +83,7 @@ def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits) -> 
         outdated=count_outdated(view, head, now),
         known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
         running_steps=_read_running_steps(view, head),
+        maps=maps,
         pins=view.pins(head.row_id),
         approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
         limits=limits,

@@ -9,6 +9,7 @@ from loom.errors import IllegalTransition, Invalid
 from loom.ids import ExecutionRef, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, TxContext, WriteEvents
+from loom.kernel.decisions.awaiting import mark_awaited
 from loom.kernel.decisions.carrying import add_carried
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.repeats import first_event, named_head
@@ -21,6 +22,7 @@ from loom.kernel.heads import Head, InboxMessage, Status
 from loom.kernel.kinds import EventKind
 from loom.kernel.legality import check_legal
 from loom.kernel.parks import (
+    AwaitedWait,
     ChildWait,
     Edge,
     GroupWait,
@@ -61,7 +63,7 @@ def park(view: View, call: c.Park, tx: TxContext) -> Change:
     add_carried(changes, call.events)
     changes.with_idempotency_key(call.batch_id, digest_of(call))
     _prepare_edges(changes, call.waits)
-    park_seq = suspend(changes, call.waits, seen_cancel_seq=call.seen_cancel_seq)
+    park_seq = suspend(changes, call.waits, seen_cancel_seq=call.seen_cancel_seq, **mark_awaited(changes, call))
     answered = _answer_at_once(changes, call)
     if call.set_meta is not None:
         changes.write(replace_meta(view, head, call.set_meta, tx))
@@ -112,13 +114,16 @@ def _prepare_edges(changes: ChangeBuilder, waits: tuple[Wait, ...]) -> None:
             changes.write_edge(replace(edge, ignored=False, judged=False))
 
 
-def suspend(changes: ChangeBuilder, waits: tuple[Wait, ...], *, seen_cancel_seq: Sequence | None) -> Sequence:
-    """Add SUSPENDED and park the head. Clear the owner.
+def suspend(
+    changes: ChangeBuilder, waits: tuple[Wait, ...], *, seen_cancel_seq: Sequence | None, **more: object
+) -> Sequence:
+    """Add SUSPENDED and park the head. Clear the owner. `more`: further members of the event.
 
     Grant and lease stay, so that the owner can still append events of steps that were running when it parked.
     """
     stamped = tuple(_stamp_timer(wait, changes.tx.now) for wait in waits)
-    seq = changes.add(EventKind.EXECUTION_SUSPENDED, encode({"waits": stamped, "seen_cancel_seq": seen_cancel_seq}))
+    payload = encode({"waits": stamped, "seen_cancel_seq": seen_cancel_seq, **more})
+    seq = changes.add(EventKind.EXECUTION_SUSPENDED, payload)
     changes.update_head(
         status=Status.PARKED,
         park_seq=seq,
@@ -186,6 +191,7 @@ _KIND_OF: dict[type, str] = {
     TimerWait: "timer",
     ChildWait: "child",
     GroupWait: "group",
+    AwaitedWait: "group",
     MessageWait: "message",
     OperatorWait: "operator",
 }

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from loom.ids import ANY, Sequence
 from loom.kernel import calls as c
+from loom.kernel.awaited import read_deciding_edges
 from loom.kernel.guards import require_found, require_live, require_not_deleted
 from loom.kernel.heads import Head, LeaderLease
 from loom.kernel.limits import Limits
@@ -18,7 +19,7 @@ GREATEST = 2**63 - 1
 COUNTED_MAX = 1_000  # in each status; with more, counts would take longer in a large store than in a small one
 WHOLE_METAS = 50  # in one read, which can then have 13 MB
 
-_OfExecution = c.ReadPark | c.ReadInbox | c.ReadChildren | c.ReadPins
+_OfExecution = c.ReadPark | c.ReadInbox | c.ReadChildren | c.ReadOutcomes | c.ReadPins
 
 
 def _find_head(view: View, call: _OfExecution) -> Head:
@@ -68,7 +69,7 @@ def read_park(view: View, call: c.ReadPark, limits: Limits) -> c.OpenPark:
         unknown_tail=head.unknown_tail,
         waits=head.waits,
         wake_at=head.wake_at,
-        edges=tuple(view.awaited_edges([head])[head.incarnation].values()),
+        edges=tuple(read_deciding_edges(view, [head])[head.incarnation].values()),
     )
 
 
@@ -80,6 +81,12 @@ def read_inbox(view: View, call: c.ReadInbox, limits: Limits) -> c.Inbox:
 def read_children(view: View, call: c.ReadChildren, limits: Limits) -> c.Children:
     """Return the edges to the execution's children, oldest first."""
     return c.Children(items=view.children(_find_head(view, call).ref, call.after, call.limit))
+
+
+def read_outcomes(view: View, call: c.ReadOutcomes, limits: Limits) -> c.Outcomes:
+    """Return the keys of children whose outcomes are pending work."""
+    head = _find_head(view, call)
+    return c.Outcomes(keys=tuple(sorted(view.pending_items([head])[head.row_id].child_keys)))
 
 
 def read_pins(view: View, call: c.ReadPins, limits: Limits) -> c.Pins:

@@ -8,6 +8,7 @@ from loom.errors import IllegalTransition, NotParked, NotYet, ResumeContended, S
 from loom.ids import Credential, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, TxContext
+from loom.kernel.decisions.awaiting import find_awaited_edges
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.repeats import first_event, named_head
 from loom.kernel.digests import digest_of, grant_hash
@@ -16,6 +17,7 @@ from loom.kernel.heads import Head, InboxMessage, Status
 from loom.kernel.kinds import EventKind
 from loom.kernel.legality import Writer, check_legal
 from loom.kernel.parks import (
+    AwaitedWait,
     ChildWait,
     Edge,
     GroupWait,
@@ -136,6 +138,8 @@ def _find_answering_edges(changes: ChangeBuilder, wait: Wait, keys: tuple[str, .
 
     Raises IllegalTransition unless all are ended, unconsumed members of the wait, and enough for its rule.
     """
+    if isinstance(wait, AwaitedWait):
+        return find_awaited_edges(changes, wait, keys)
     members = children_of(wait)
     found = {key: edge for key in members if (edge := changes.edge(key)) is not None}
     for key in keys:

@@ -9,6 +9,7 @@ from itertools import chain
 
 from loom.ids import Incarnation, Instant, Sequence, lenient_dataclass
 from loom.kernel import calls as c
+from loom.kernel.awaited import read_deciding_edges
 from loom.kernel.decisions.cancel_deadlines import is_cancel_overdue
 from loom.kernel.heads import LIVE, Head
 from loom.kernel.limits import Limits
@@ -92,7 +93,7 @@ def _list_satisfied(view: View, after: int, limit: int) -> Looked:
     for edge in page:
         ended[edge.parent].append(edge.child_key)
     looked = [parents[parent] for parent in ended if parent in parents]
-    awaited = view.awaited_edges(looked)
+    awaited = read_deciding_edges(view, looked)
     due = {head.incarnation: _find_satisfied(head, awaited[head.incarnation]) for head in looked}
     return Looked(
         items=tuple(_add_late_ms(view, looked, awaited, due)),

@@ -8,6 +8,7 @@ from typing import Any
 
 from loom.ids import Token, WorkflowKey
 from loom.kernel import parks as p
+from loom.kernel import progress
 from loom.kernel.approvals import DECISION
 from loom.kernel.events import Event
 from loom.kernel.kinds import EventKind as K
@@ -148,6 +149,8 @@ def _format_step_started(form: Mapping[str, Any]) -> str:
 
 
 def _format_step_completed(form: Mapping[str, Any]) -> str:
+    if form.get("type") == progress.TYPE:
+        return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
     return str(form["command"]) + (f": {_value(form['result'])}" if "result" in form else "")
 
 
@@ -213,6 +216,8 @@ def format_wait(wait: p.Wait) -> str:
             return f"{_format_policy(group)} ({', '.join(group.members[:3])}{', …' if len(group.members) > 3 else ''})"
         case p.MessageWait(message=message) if message.name == DECISION:
             return f"approval {message.key}"
+        case p.AwaitedWait(awaited=awaited):
+            return f"{'the next' if awaited.until == 'any' else 'all'} of {awaited.total} children"
         case p.MessageWait(message=message):
             return f"message {message.name}" + (f" with key {message.key}" if message.key is not None else "")
         case p.OperatorWait(operator=operator):

@@ -38,6 +38,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"waits for {reason.count} of {reason.total} children to end"
         case "child":
             return f"waits for its child {reason.key}"
+        case "map":
+            return f"has finished {reason.count} of {reason.total} items of its map of {reason.detail}"
         case "unknown-tail":
             return "has an event from a newer server that this one doesn't know"
         case "circle":
@@ -183,7 +185,8 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """
     keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
     through = f"waits for its child {keys}, which " if keys else ""
-    return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}."
+    maps = "".join(f" {way[0].head.execution_id} {each.text}." for each in way[0].reasons if each.code == "map")
+    return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{maps}"
 
 
 def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> str:

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import asyncio
-from collections import defaultdict
 from typing import Any, NamedTuple
 
 from loom.client.failures import RAISED_BY_USERS, read_failure
 from loom.client.payloads.converter import choose_converter, split_input
 from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
+from loom.kernel import progress
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
 from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import RawJson
 from loom.worker.context import ChildHandle, Context
-from loom.worker.driving import defaults
+from loom.worker.driving import child_waits, defaults
+from loom.worker.driving.child_waits import WAIT_ID, ChildWaits
 from loom.worker.effects.commands import (
     AttachChild,
     AwaitChild,
@@ -58,16 +59,16 @@ class WorkflowInstance:
         self._uses_cancel_heard = (
             head.replay_rules > 2
         )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
+        self.child_waits = ChildWaits()
         self.size_bytes = 0  # an estimate of its memory, from the events
         self._workflow = workflow
-        self._taken: list[Command] = []  # the commands that `take_new_commands` has returned since the last park
+        self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
         self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
         self._closed: list[Command] = []
         self._task: WorkflowTask | None = None
         self._child_requests: dict[str, Command] = {}  # by child key: the command that started or attached it
         self._children: set[str] = set()  # keys of children that are started or attached
-        self._watchers: dict[str, list[Command]] = defaultdict(list)  # by child key: the commands that wait for it
-        self._missing: dict[str, set[str]] = {}  # by command id of a gather: the children without an outcome
+        self._left_over: set[str] = set()  # keys of children that groups didn't need at the last resume
         self._indexed = 0  # how many of the new commands are in the tables above
         self._counted_from = Token(0)  # the first owner after the last park or eviction
         self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
@@ -104,6 +105,7 @@ class WorkflowInstance:
         self._index_new_commands()
         self.size_bytes += EVENT_BYTES + len(event.payload)
         payload = self._parse(event)
+        self.context.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
         match event.kind:
             case EventKind.EXECUTION_STARTED:
                 self._begin(event, payload)
@@ -111,7 +113,7 @@ class WorkflowInstance:
                 self._mark_started(event, payload)
             case EventKind.STEP_RETRIED:
                 self._mark_retried(event, payload)
-            case EventKind.STEP_COMPLETED | EventKind.STEP_FAILED if payload["type"] != defaults.TYPE:
+            case EventKind.STEP_COMPLETED | EventKind.STEP_FAILED if payload["type"] not in _NO_COMMANDS:
                 self._end_command(event, payload)
             case EventKind.MESSAGE_CONSUMED:
                 self._deliver_message(event, payload)
@@ -145,11 +147,11 @@ class WorkflowInstance:
         self._index_new_commands()
         new_commands, self.commands.new, self._indexed = self.commands.new, [], 0
         taken = [command for command in new_commands if command.open]
-        self._taken += taken
+        self._taken += [command for command in taken if not isinstance(command.request, AwaitChild | AwaitGroup)]
         return taken
 
     def offer_again(self) -> None:
-        """Let `take_new_commands` return all open commands once more, as it does after a replay."""
+        """Let `take_new_commands` return the open commands again, as after a replay, except waits for children."""
         self.commands.new[:0], self._indexed = self._taken, self._indexed + len(self._taken)
         self._taken = []
 
@@ -172,9 +174,18 @@ class WorkflowInstance:
         """Return the MESSAGE_CONSUMED of a message that didn't fit, and the error. None if the log has them all."""
         return self._misfits.popitem() if self._misfits else None
 
-    def missing_of(self, group: Command) -> set[str]:
-        """Return the keys of those children in a gather that have no outcome in the log yet."""
-        return self._missing[group.id]
+    def take_left_over(self) -> set[str]:
+        """Return the keys of children that no group needs after a park which didn't name them.
+
+        The store ignores the other members of a group itself, but only if the park has named them.
+        """
+        left_over, self._left_over = self._left_over, set()
+        return {key for key in left_over if not self.child_waits.locate_watcher(key)}
+
+    @property
+    def has_many_children(self) -> bool:
+        """True if it has started or attached too many children to read them all for each outcome."""
+        return len(self._children) > child_waits.NAMED_MAX
 
     def count_lost_owners(self, own: Token) -> int:
         """Return how many owners before `own` in a row were lost while the same step was running."""
@@ -196,10 +207,6 @@ class WorkflowInstance:
     def children_out_of_reach(self) -> set[str]:
         """Return the keys of children that were not awaited and that no later run can refer to."""
         return {key for key in self._children & self.context.own_keys if not self.context.arrivals_of((key,))}
-
-    def locate_watcher(self, key: str) -> Command | None:
-        """Return the oldest open command that waits for this child, or None."""
-        return next((command for command in self._watchers.get(key, ()) if command.open), None)
 
     def cancel_branches(self) -> None:
         """Cancel the tasks that still run after the workflow function has returned."""
@@ -337,7 +344,7 @@ class WorkflowInstance:
     def _deliver_outcome(self, event: Event, payload: Any) -> None:
         key = payload["key"]
         started = self._child_requests.get(key)
-        if started is None or key not in self._watchers:
+        if started is None or not self.child_waits.was_awaited(key):
             raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
         self.context.advance_time(event.recorded_at)
         assert isinstance(started.request, ChildRequest)
@@ -348,37 +355,38 @@ class WorkflowInstance:
         else:
             outcome = _failure_of(started.request, payload)
         self.context.add_outcome(key, outcome)
-        for command in self._watchers[key]:
+        for command in self.child_waits.end(key, failed=isinstance(outcome, BaseException)):
             if isinstance(command.request, AwaitGroup):
-                self._missing[command.id].discard(key)
                 self._changed_groups[command.id] = command
             else:
                 self._fulfil(command, outcome)
         if not self._parked:
-            self._settle_groups(isinstance(outcome, BaseException))
+            self._settle_groups()
 
-    def _settle_groups(self, failed: bool) -> None:
-        """Complete the changed groups that have enough outcomes. `failed`: whether any new outcome may be a failure."""
-        changed, self._changed_groups = self._changed_groups, {}
+    def _settle_groups(self) -> list[Command]:
+        """Complete the changed groups that have enough outcomes, and return them."""
+        changed, self._changed_groups, settled = self._changed_groups, {}, []
         for command in changed.values():
             group = command.request
             assert isinstance(group, AwaitGroup)
-            waits_on = group.policy == "all" and not (failed and group.on_error == "raise")
-            if command.open and not (waits_on and self._missing[command.id]):
+            if command.open and self.child_waits.is_met(command, group):
                 self._settle_group(command, group)
+                settled.append(command)
+        return settled
 
     def _settle_group(self, command: Command, group: AwaitGroup) -> None:
-        arrivals = self.context.arrivals_of(group.keys)
-        if groups.is_met(group.policy, group.on_error, arrivals, len(group.keys)):
-            try:
-                self._fulfil(command, groups.result_of(group.policy, group.on_error, arrivals))
-            except ChildFailed as error:
-                self._fulfil(command, error)
+        try:
+            self._fulfil(command, groups.result_of(group.policy, group.on_error, self.context.arrivals_of(group.keys)))
+        except ChildFailed as error:
+            self._fulfil(command, error)
 
     def _compare_park(self, event: Event, payload: Any) -> None:
         self._parked = True
+        self._left_over.clear()
         for wait in payload["waits"]:
-            if "operator" in wait:
+            if "awaited" in wait:
+                self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
+            if "operator" in wait or "awaited" in wait:
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
             if not command.waits or _form_of(command.waits[0]) not in wait:
@@ -386,11 +394,21 @@ class WorkflowInstance:
                 raise NonDeterminism(f"a {kind} wait {wait['id']}", command.label, _at(event))
             if isinstance(command.request, Sleep):
                 command.wake_at = Instant(wait["timer"]["wake_at"])
+            elif isinstance(command.request, AwaitGroup):
+                self.child_waits.doubt(command.request.keys)
+
+    def _compare_marks(self, event: Event, begun: list[str], ceased: list[str]) -> None:
+        for key in begun:
+            if not self.child_waits.was_awaited(key):
+                raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
+        self.child_waits.apply_marks(begun, ceased)
 
     def _deliver_resume(self, event: Event, payload: Any) -> None:
         self._parked = False
         self._reset_lost_owners(event)
-        self._settle_groups(failed=True)
+        for group in self._settle_groups():
+            if payload["wait"] == WAIT_ID:
+                self._left_over |= self.child_waits.list_unneeded(group)
         self.context.advance_time(event.recorded_at)
         command = self.commands.by_id.get(payload["wait"] or "")
         if command is not None and isinstance(command.request, Sleep):
@@ -416,12 +434,11 @@ class WorkflowInstance:
                 case BeginChild(key=key) | AttachChild(key=key):
                     self._child_requests[key] = command
                 case AwaitChild(key=key):
-                    self._watchers[key].append(command)
+                    self.child_waits.add(command, (key,))
                 case AwaitGroup(keys=keys):
-                    known = {keys[place] for place, _ in self.context.arrivals_of(keys)}
-                    self._missing[command.id] = set(keys) - known
-                    for key in self._missing[command.id]:
-                        self._watchers[key].append(command)
+                    known = self.context.arrivals_of(keys)
+                    ended = {place for place, _ in known}
+                    self.child_waits.add(command, (key for place, key in enumerate(keys) if place not in ended), known)
         self._indexed = len(new_commands)
 
     def _locate(self, id: str, type_name: str | None, event: Event) -> Command:
@@ -450,6 +467,8 @@ class WorkflowInstance:
             command.future.set_result(result)
 
 
+_NO_COMMANDS = (defaults.TYPE, progress.TYPE)  # types of STEP_COMPLETED that end no command
+_WITH_PROGRESS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED)
 _PARSED = frozenset(
     {
         EventKind.EXECUTION_STARTED,

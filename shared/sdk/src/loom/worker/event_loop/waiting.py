@@ -20,7 +20,7 @@ async def gather(members: Members, policy: groups.Policy, on_error: groups.OnErr
 
     def is_met(place: int, member: asyncio.Future[Any]) -> bool:
         nonlocal failed
-        came = _outcome_of(member)
+        came = outcome_of(member)
         arrivals.append((place, came))
         failed += isinstance(came, BaseException)
         return groups.is_enough(policy, on_error, len(arrivals) - failed, failed, members=len(members))
@@ -33,7 +33,7 @@ async def gather(members: Members, policy: groups.Policy, on_error: groups.OnErr
     return groups.result_of(policy, on_error, arrivals)
 
 
-def _outcome_of(member: asyncio.Future[Any]) -> Any:
+def outcome_of(member: asyncio.Future[Any]) -> Any:
     """Return the result or the exception of a member that is done."""
     if member.cancelled():
         return asyncio.CancelledError()

@@ -9,6 +9,7 @@ from loom.client.failures import describe, describe_exception
 from loom.client.payloads.converter import Packed
 from loom.errors import StepFailed
 from loom.ids import Instant, Sequence
+from loom.kernel import progress
 from loom.kernel.events import NewEvent
 from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import encode
@@ -17,11 +18,11 @@ from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, Command, Emit, RunStep
 
 
-def step_started(command: Command) -> NewEvent:
+def step_started(command: Command, **more: Any) -> NewEvent:
     """Build the event that precedes the command's side effects."""
     label = command.request.step.label if isinstance(command.request, RunStep) else None
     return _event(
-        EventKind.STEP_STARTED, command, **_describe_arguments(command), **({"label": label} if label else {})
+        EventKind.STEP_STARTED, command, **_describe_arguments(command), **({"label": label} if label else {}), **more
     )
 
 
@@ -52,6 +53,12 @@ def defaults_made(result: Packed, at: Instant) -> NewEvent:
     """Build the event that records the defaults which factories have made for omitted fields."""
     payload = {"command": f"{FIRST_BRANCH}/{defaults.TYPE}/0", "type": defaults.TYPE, "result": result.json, "at": at}
     return NewEvent(kind=EventKind.STEP_COMPLETED, payload=encode(payload), types=result.types)
+
+
+def progress_made(number: int, **maps: Any) -> NewEvent:
+    """Build the event that only records the progress of maps. `number` makes its id unique."""
+    payload = {"command": f"{FIRST_BRANCH}/~{progress.TYPE}/{number}", "type": progress.TYPE, **maps}
+    return NewEvent(kind=EventKind.STEP_COMPLETED, payload=encode(payload))
 
 
 def step_failed(command: Command, error: BaseException, at: Instant) -> NewEvent:

@@ -41,6 +41,7 @@ from loom.kernel.raw_json import RawJson
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom.worker.driving import defaults
+from loom.worker.driving.child_waits import NO_MARKS, Marks
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.leases.lease import Lease, Nobody
 from loom.worker.leases.renewals import LeaseRenewer
@@ -482,18 +483,20 @@ class OwnedLog:
         recorded, self._unwritten = self._unwritten.events, Batch(self._limits)
         self._observe_written(recorded, next_seq - len(recorded))
 
-    async def park(self, waits: Iterable[Wait], seen_cancel_seq: Seq | None) -> c.Parked:
+    async def park(self, waits: Iterable[Wait], seen_cancel_seq: Seq | None, marks: Marks = NO_MARKS) -> c.Parked:
         """Park the execution until one of `waits` is satisfied. The worker no longer owns it afterwards."""
         waits = tuple(waits)
         if not self.can_carry:
             await self.flush()
         if self._gates.has_replay_5:
             with suppress(EventRejected):  # an older store may be back; if not, separate calls show what is wrong
-                return await self._park(waits, seen_cancel_seq, take_outcomes=True)
+                return await self._park(waits, seen_cancel_seq, marks, take_outcomes=True)
         await self.flush()
-        return await self._park(waits, seen_cancel_seq, take_outcomes=False)
+        return await self._park(waits, seen_cancel_seq, marks, take_outcomes=False)
 
-    async def _park(self, waits: tuple[Wait, ...], seen_cancel_seq: Seq | None, *, take_outcomes: bool) -> c.Parked:
+    async def _park(
+        self, waits: tuple[Wait, ...], seen_cancel_seq: Seq | None, marks: Marks, *, take_outcomes: bool
+    ) -> c.Parked:
         own, meta = self.credential, self._board.unwritten
         call = c.Park(
             namespace=own.namespace,
@@ -502,6 +505,8 @@ class OwnedLog:
             batch_id=secrets.token_hex(16),
             waits=waits,
             seen_cancel_seq=seen_cancel_seq,
+            begun=marks.begun,
+            ceased=marks.ceased,
             set_meta=meta,
             events=await self._code(self._unwritten.events),
             take_outcomes=take_outcomes,

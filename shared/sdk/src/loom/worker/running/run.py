@@ -12,7 +12,7 @@ from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
-from itertools import groupby
+from itertools import chain, groupby
 from random import Random
 from typing import Any
 
@@ -38,7 +38,7 @@ from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.kinds import EventKind
 from loom.kernel.limits import Limits
-from loom.kernel.parks import Operator, OperatorWait
+from loom.kernel.parks import Operator, OperatorWait, Wait
 from loom.kernel.prose.events import format_block
 from loom.kernel.raw_json import RawJson, encode
 from loom.stores.event_store import EventStore
@@ -68,6 +68,7 @@ from loom.worker.retry import Retry, choose_retry
 from loom.worker.running import event_factory
 from loom.worker.running.announcing import Announcer
 from loom.worker.running.batches import split_children, split_into_batches
+from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.gates import Gates
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.open_waits import OpenWaits
@@ -160,9 +161,12 @@ class Run:
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
         self._announcer = Announcer(self._log, claimed.head.replay)
+        self._children = self._instance.child_waits
+        self._ended_children = EndedChildren(self._log, self._children)
         # Derived from the claim. Deadlines of sleeps in the log are on the store's clock, which may differ from ours.
         self._clock_offset_ms = claimed.lease_until - claimed.ttl_ms - _loop_ms()
-        self._waits: dict[str, Command] = {}  # open waits, oldest first
+        self._waits: dict[str, Command] = {}  # open waits, oldest first, without those for children
+        self._has_begun = False  # the run has started the commands that the replay left open
         self._sleeps = Deadlines()
         self._undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
         self._pauses = Deadlines()  # steps that wait for their next attempt
@@ -261,7 +265,7 @@ class Run:
             now = self._now()
             self._trace.rotate_if_full(now)
             self._forget_closed()
-            self._seat.keep(not self._waits and not self._pauses)
+            self._seat.keep(not self._has_waits and not self._pauses)
             if self._stopping:
                 return await self._drain()
             if made := self._instance.defaults.take_new():
@@ -274,7 +278,7 @@ class Run:
                 await self._set_aside(*misfit)
             elif sleep := self._sleeps.take(now):
                 await self._log.record(event_factory.step_completed(sleep, self._now()))
-            elif self._waits and not self._instance.has_new_receive() and await self._consume():
+            elif self._has_waits and not self._instance.has_new_receive() and await self._consume():
                 continue  # a new wait must start first, or a later message for another wait could overtake its own
             elif self._attempts.ended:
                 await self._record(self._attempts.ended.popleft())
@@ -282,8 +286,10 @@ class Run:
                 await self._begin(retry)
             elif await self._wait_for_cancelled_steps():
                 continue
-            elif new_commands := self._instance.take_new_commands():
+            elif (new_commands := self._instance.take_new_commands()) or not self._has_begun:
                 await self._start(new_commands)
+            elif news := self._instance.context.maps.describe_news():
+                await self._log.record(event_factory.progress_made(self._instance.context.maps.events, **news))
             elif self._log.has_unwritten and (self._is_busy() or not self._log.can_carry):
                 await self._catch_up()  # the response may report new messages or outcomes
             elif self._is_busy():
@@ -300,6 +306,7 @@ class Run:
 
     async def _start(self, new_commands: list[Command]) -> None:
         """Record new commands as started, in the order of their calls. Then start all that are still wanted."""
+        self._has_begun = True
         for command in new_commands:
             self._remember_wait(command)
         groups = list(self._make_start_events(new_commands))
@@ -317,8 +324,9 @@ class Run:
     def _remember_wait(self, command: Command) -> None:
         if not isinstance(command.request, _WAITS):
             return
-        self._waits[command.id] = command
         self._open_waits.mark_changed()
+        is_for_children = isinstance(command.request, AwaitChild | AwaitGroup)
+        (self._children.started if is_for_children else self._waits)[command.id] = command
         self._instance.watch(command)
         self._log.has_unchecked_work = True
         if isinstance(command.request, Sleep):
@@ -328,12 +336,13 @@ class Run:
                 self._undated.append((command, due_at))
 
     def _make_start_events(self, new_commands: list[Command]) -> Iterable[tuple[NewEvent, ...]]:
-        now = self._now()
+        now, news = self._now(), self._instance.context.maps.describe_news()
         for command in new_commands:
             if isinstance(command.request, Emit):
                 yield event_factory.emitted_events(command, now)
             elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
-                yield (event_factory.step_started(command),)
+                yield (event_factory.step_started(command, **news),)
+                news = {}
         if self._is_busy() or any(isinstance(command.request, RunStep) for command in new_commands):
             sleeps, self._undated = self._undated, []
             for command, due_at in sleeps:
@@ -554,11 +563,7 @@ class Run:
             except IllegalTransition:  # its sender has withdrawn it
                 self._log.has_unchecked_work = True
             return True
-        return (
-            pending.outcomes
-            and any(isinstance(wait.request, AwaitChild | AwaitGroup) for wait in self._waits.values())
-            and await self._consume_outcomes()
-        )
+        return pending.outcomes and bool(self._children.started) and await self._consume_outcomes()
 
     async def _set_aside(self, consumed_seq: Sequence, error: StepFailed) -> None:
         """Record why a message didn't end its wait. The execution goes on waiting for one that fits."""
@@ -568,27 +573,13 @@ class Run:
         await self._log.record(event_factory.message_set_aside(consumed_seq, error))
 
     async def _consume_outcomes(self) -> bool:
-        waits = {key: wait for key in await self._ended_children() if (wait := self._instance.locate_watcher(key))}
+        are_many = self._runtime.gates.has_replay_5 and self._instance.has_many_children
+        keys = await (self._ended_children.take_among_many() if are_many else self._ended_children.take_among_few())
+        waits = {key: wait for key in keys if (wait := self._children.locate_watcher(key))}
         outcomes = [(event_factory.outcome_consumed(wait.id, key),) for key, wait in waits.items()]
         for events in split_into_batches(outcomes, self._runtime.limits):
             await self._append(*events)
         return bool(outcomes)
-
-    async def _ended_children(self) -> list[str]:
-        ended: list[str] = []
-        after: str | None = None
-        while True:
-            call = c.ReadChildren(
-                namespace=self._own.namespace,
-                execution_id=self._own.execution_id,
-                incarnation=self._own.incarnation,
-                after=after,
-            )
-            page = await self._log.ask(call)
-            ended += [edge.child_key for edge in page.items if edge.ended and edge.consumed_at_seq is None]
-            if not page.items:
-                return ended
-            after = page.items[-1].child_key
 
     # Wait.
 
@@ -596,10 +587,19 @@ class Run:
         """Remove the waits that have ended or were cancelled."""
         for command in self._instance.take_closed_waits():
             self._open_waits.mark_changed()
-            if self._waits.pop(command.id, None) and isinstance(command.request, AwaitGroup):
-                self._children_to_ignore |= {
-                    key for key in self._instance.missing_of(command) if not self._instance.locate_watcher(key)
-                }
+            self._waits.pop(command.id, None)
+            self._children.started.pop(command.id, None)
+            if self._has_begun and isinstance(command.request, AwaitGroup):
+                self._children_to_ignore |= self._children.list_unneeded(command)
+        self._children_to_ignore |= self._instance.take_left_over()
+
+    @property
+    def _has_waits(self) -> bool:
+        """A warm execution has its waits for children from the beginning. They count from when a replay has them."""
+        return self._has_begun and bool(self._waits or self._children.started)
+
+    def _iterate_waits(self) -> Iterable[Command]:
+        return chain(self._waits.values(), self._children.started.values())
 
     def _is_busy(self) -> bool:
         """Return whether the execution must not park: a step runs, or the next attempt at one is due soon."""
@@ -633,7 +633,7 @@ class Run:
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()
         await self._log.write_status()
-        if (note_s := await self._open_waits.note(self._waits.values())) is not None:
+        if (note_s := await self._open_waits.note(self._iterate_waits())) is not None:
             seconds = note_s if seconds is None else min(seconds, note_s)
         alarm = None if seconds is None else asyncio.get_running_loop().call_later(seconds, self._log.wake.set)
         await self._log.wake.wait()
@@ -646,16 +646,31 @@ class Run:
     # End the run.
 
     async def _park(self) -> RunResult:
-        if not self._waits and not self._pauses:
+        if not self._has_waits and not self._pauses:
             return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
-        waits = (wait for command in (*self._waits.values(), *self._pauses) for wait in command.waits)
         cache = self._runtime.cache
         keeps = cache.is_worth_keeping(self._head, self._instance, self._log.last_seq)
         with cache.expect(self._own.incarnation) if keeps else nullcontext():
-            parked = await self._log.park(waits, self._instance.seen_cancel_seq)
+            parked = await self._write_park()
             if keeps:
                 self._keep_warm(parked.park_seq)
         return RunResult.PARKED
+
+    async def _write_park(self) -> c.Parked:
+        """Park with one wait for all children if they are many, and if the store allows it. Otherwise name each."""
+        seen = self._instance.seen_cancel_seq
+        if self._runtime.gates.has_replay_5 and self._children.are_many:
+            try:
+                waits = (self._children.make_wait(), *self._list_waits(self._waits.values()))
+                return await self._log.park(waits, seen, self._children.list_changes())
+            except (EventRejected, IllegalTransition) as error:
+                logger.debug("%s: naming each child in the park: %s", self._own, error)
+        return await self._log.park(self._list_waits(self._iterate_waits()), seen)
+
+    def _list_waits(self, commands: Iterable[Command]) -> list[Wait]:
+        """Return the waits of these commands, oldest first, and those of the steps that wait for another attempt."""
+        in_order = sorted(commands, key=lambda command: command.future.number)
+        return [wait for command in (*in_order, *self._pauses) for wait in command.waits]
 
     def _keep_warm(self, park_seq: Sequence) -> None:
         """Leave the workflow function to the cache. The next run may take it at once, so don't use it afterwards."""

@@ -1,0 +1,5 @@
+-- The mark of the children that count for a wait which names none. No row is rewritten.
+
+LOCK TABLE edges IN SHARE UPDATE EXCLUSIVE MODE; -- interrupts an autovacuum, and delays no call
+
+ALTER TABLE edges ADD COLUMN awaited boolean;

@@ -1,0 +1,86 @@
+"""Parks for many children. Their edges are marked as awaited, and each park only names the changes (ADR 19)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loom.errors import IllegalTransition, Invalid
+from loom.kernel import calls as c
+from loom.kernel.awaited import ENDED, OPEN, locate_awaited
+from loom.kernel.decisions.change_builder import ChangeBuilder
+from loom.kernel.features import REPLAY_5
+from loom.kernel.parks import AwaitedWait, Edge, EdgeStatus, answer_from_children, is_for_children
+
+
+def mark_awaited(changes: ChangeBuilder, call: c.Park) -> dict[str, tuple[str, ...]]:
+    """Mark the edges that the park begins and ceases to await. Return these keys as members of its event.
+
+    Raises Invalid if the keys don't fit the waits. Raises IllegalTransition while the gate is off, for a key without a
+    child, and if no child is awaited afterwards.
+    """
+    _check_keys(call)
+    if locate_awaited(call.waits) is None:
+        return {}
+    if REPLAY_5 not in changes.tx.features:
+        raise IllegalTransition(f"an `awaited` wait needs the feature {REPLAY_5}: turn it on, or name the children")
+    changes.raise_replay(5)
+    for key in call.ceased:
+        changes.write_edge(replace(_require_edge(changes, key), awaited=False))
+    for key in call.begun:
+        _await(changes, key)
+    _check_still_awaited(changes, call)
+    return {name: keys for name, keys in (("begun", call.begun), ("ceased", call.ceased)) if keys}
+
+
+def _check_keys(call: c.Park) -> None:
+    keys = call.begun + call.ceased
+    if locate_awaited(call.waits) is None:
+        if keys:
+            raise Invalid("`begun` and `ceased` need an `awaited` wait")
+    elif sum(map(is_for_children, call.waits)) > 1:
+        raise Invalid("an `awaited` wait must be the only wait of its park that is for children")
+    elif len(set(keys)) < len(keys):
+        raise Invalid("the keys in `begun` and `ceased` must be distinct")
+
+
+def _require_edge(changes: ChangeBuilder, key: str) -> Edge:
+    edge, parent = changes.edge(key), changes.head.execution_id
+    if edge is None or edge.consumed_at_seq is not None:
+        raise IllegalTransition(
+            f"{parent} has no child under the key {key} whose outcome it lacks", execution_id=parent
+        )
+    return edge
+
+
+def _await(changes: ChangeBuilder, key: str) -> None:
+    changes.write_edge(replace(_require_edge(changes, key), awaited=True, ignored=False, judged=False))
+
+
+def _check_still_awaited(changes: ChangeBuilder, call: c.Park) -> None:
+    """Check that some child can answer the park. If one has ended already, make sure that the sweep looks at it again.
+
+    One such edge is enough, because the sweep then examines the whole wait.
+    """
+    ended = _locate_kept(changes, call, ENDED)
+    if ended is not None and (ended.judged or ended.ignored):
+        _await(changes, ended.child_key)
+    if ended is None and not call.begun and _locate_kept(changes, call, OPEN + ENDED) is None:
+        raise IllegalTransition(f"{changes.head.execution_id} awaits no child: name some in `begun`")
+
+
+def _locate_kept(changes: ChangeBuilder, call: c.Park, statuses: tuple[EdgeStatus, ...]) -> Edge | None:
+    """Return an edge that was awaited before this park and still is, or None."""
+    ceased = set(call.ceased)
+    marked = changes.view.marked_edges(changes.head.ref, statuses, len(ceased) + 1)
+    return next((edge for edge in marked if edge.child_key not in ceased), None)
+
+
+def find_awaited_edges(changes: ChangeBuilder, wait: AwaitedWait, keys: tuple[str, ...]) -> tuple[Edge, ...]:
+    """Return the edges of `keys`. Raises IllegalTransition unless they are awaited, have ended and answer the wait."""
+    edges = {key: _require_edge(changes, key) for key in keys}
+    if len(edges) < len(keys) or not all(edge.awaited and edge.ended for edge in edges.values()):
+        raise IllegalTransition(f"the wait {wait.id} needs distinct children that are awaited and have ended")
+    running = {edge.child_key: edge for edge in changes.view.marked_edges(changes.head.ref, OPEN, 1)}
+    if answer_from_children(wait, edges | running) is None:
+        raise IllegalTransition(f"the children {sorted(keys)} are not enough to answer the wait {wait.id}")
+    return tuple(edges.values())

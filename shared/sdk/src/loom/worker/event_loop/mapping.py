@@ -1,0 +1,73 @@
+"""`ctx.map`: a call for each item, with a limit on how many run at a time."""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from loom.worker.event_loop import groups
+from loom.worker.event_loop.waiting import outcome_of
+
+
+@dataclass(slots=True, eq=False)
+class Progress:
+    """The progress of one map."""
+
+    name: str
+    total: int
+    done: int = 0
+
+
+def list_items(items: Iterable[Any], limit: int, on_error: groups.OnError) -> list[Any]:
+    """Return the items as a list. Raises TypeError for a set or a text, and ValueError for an invalid option."""
+    if isinstance(items, set | frozenset):
+        raise TypeError("a set has another order in each replay: pass sorted(items) to ctx.map")
+    if isinstance(items, str | bytes):
+        raise TypeError("ctx.map would make a call for each character of this text: pass a list")
+    if type(limit) is not int or limit < 1:
+        raise ValueError(f"limit must be a whole number of at least 1, not {limit!r}")
+    groups.check_policy("all", on_error, 1)
+    return list(items)
+
+
+async def call_each(
+    begin: Callable[[Any], Any], items: list[Any], limit: int, on_error: groups.OnError, progress: Progress
+) -> list[Any]:
+    """Call `begin` for each item in order, and return what its awaitables yield. Cancel those that run at an error."""
+    results: list[Any] = [None] * len(items)
+    running: dict[asyncio.Future[Any], list[int]] = {}  # with their places: items may share a future
+    ended: asyncio.Queue[asyncio.Future[Any]] = asyncio.Queue()
+
+    async def take_next() -> None:
+        member = await ended.get()
+        outcome = outcome_of(member)
+        if on_error == "raise" and (member.cancelled() or member.exception()):
+            raise outcome
+        for place in running.pop(member):
+            results[place] = outcome
+            progress.done += 1
+
+    try:
+        for place, item in enumerate(items):
+            if len(running) == limit:
+                await take_next()
+            member = _as_future(begin(item), progress.name)
+            if member not in running:
+                member.add_done_callback(ended.put_nowait)
+            running.setdefault(member, []).append(place)
+        while running:
+            await take_next()
+    finally:
+        for member in running:
+            if not member.cancel():
+                outcome_of(member)  # otherwise asyncio logs that nobody has retrieved its exception
+    return results
+
+
+def _as_future(called: Any, name: str) -> asyncio.Future[Any]:
+    if not inspect.isawaitable(called):
+        raise TypeError(f"ctx.map needs a step, a workflow or an async function: add @loom.step to {name}")
+    return asyncio.ensure_future(called)

@@ -1,0 +1,276 @@
+"""Workflows with many children or steps: parks that don't grow (ADR 19), and `ctx.map`."""
+# ruff: noqa: D103 - workflows and steps are named by what they do
+
+import asyncio
+from collections import Counter
+from functools import partial
+
+import pytest
+
+import loom
+from loom.errors import NonDeterminism
+from loom.kernel import calls as c
+from loom.kernel.features import FEATURES, REPLAY_5
+from loom.kernel.parks import AwaitedWait
+from loom.testing import Loom, run_virtually
+from loom.testing.histories import replay_events
+from loom.worker.running.owned_log import in_callback
+from loom.worker.warm import Warm
+from tests.fixtures.sdk.virtually import virtually
+from tests.fixtures.store_stub import StoreStub
+from tools.bench.warm.workflows import FAN_OUTS, nap
+
+WARM_OR_NOT = pytest.mark.parametrize("warm", [Warm(age_ms=None), None], ids=["warm", "replayed"])
+
+
+class Rejected(Exception):
+    """A failure that is no bug."""
+
+
+@loom.workflow
+async def picky(ctx: loom.Context, seconds: int) -> int:
+    await ctx.sleep(seconds)
+    if seconds % 7 == 0:
+        raise Rejected(f"not {seconds}")
+    return seconds
+
+
+async def start_all(ctx: loom.Context, workflow, count: int) -> list:
+    return await asyncio.gather(*(ctx.start_child(workflow, seconds) for seconds in range(1, count + 1)))
+
+
+async def run(env: Loom, workflow, *args, **options):
+    env.work(workflow, nap, picky, **options)
+    return await (await env.client.start(workflow.options(id="parent"), *args)).result()
+
+
+async def read_why(env: Loom) -> c.Why:
+    return await env.memory.ask(c.ReadWhy(namespace=env.client.namespace, execution_id="parent"))
+
+
+class ItemCounter(StoreStub):
+    """Counts the edges and keys that a worker reads."""
+
+    items = 0
+
+    async def ask(self, call):
+        found = await super().ask(call)
+        self.items += len(found.items) if isinstance(found, c.Children) else len(getattr(found, "keys", ()))
+        return found
+
+
+@pytest.mark.parametrize("workflow", FAN_OUTS, ids=lambda workflow: workflow.name)
+def test_the_cost_of_a_child_does_not_grow_with_their_number(workflow):
+    """The children end one by one."""
+
+    async def measure(count):
+        async with Loom() as env:
+            store = ItemCounter(env.memory)
+            assert await run(env, workflow, list(range(1, count + 1)), store=store) == list(range(1, count + 1))
+            assert store.items <= 2 * count + 16
+            return (await env.client.get("parent")).log_bytes / count
+
+    assert run_virtually(partial(measure, 200)) <= 1.5 * run_virtually(partial(measure, 20))
+
+
+@WARM_OR_NOT
+@pytest.mark.parametrize(
+    ("options", "outcome", "parks"),
+    [
+        ({}, "not 7", 1),
+        ({"on_error": "collect"}, [seconds if seconds % 7 else None for seconds in range(1, 21)], 1),
+        ({"policy": "any"}, 1, 1),
+        ({"policy": 8}, [1, 2, 3, 4, 5, 6, 8, 9], 9),
+    ],
+)
+@virtually
+async def test_a_large_gather_follows_its_rule(env, options, outcome, parks, warm):
+    """Afterwards the store may delete the other children, but the parent can still await them."""
+
+    @loom.workflow
+    async def parent(ctx: loom.Context):
+        children = await start_all(ctx, picky, 20)
+        try:
+            found = await ctx.gather(*children, **options)
+        except loom.ChildFailed as error:
+            found = error.message
+        await ctx.emit("gathered")
+        await ctx.receive("go on")
+        rest = await ctx.gather(*children[1:], on_error="collect")
+        plain = [None if isinstance(each, Exception) else each for each in found] if isinstance(found, list) else found
+        return plain, rest[-1]
+
+    env.work(parent, picky, warm=warm)
+    execution = await env.client.start(parent.options(id="parent"))
+    await asyncio.sleep(30)
+
+    assert (await env.kinds("parent")).count("SUSPENDED") == parks + 1
+    assert all(edge.ignored or edge.consumed_at_seq for edge in env.memory.rows.edges.values())
+    await execution.send("go on")
+    assert await execution.result() == (outcome, 20)
+
+
+@WARM_OR_NOT
+@virtually
+async def test_children_that_are_no_longer_awaited_do_not_wake_their_parent(env, warm):
+    @loom.workflow
+    async def parent(ctx: loom.Context):
+        children = await start_all(ctx, nap, 40)
+        with pytest.raises(TimeoutError):
+            async with ctx.timeout(0.5):
+                await ctx.gather(*children[:20])
+        return await ctx.gather(*children[20:], policy="any"), await children[0]
+
+    assert await run(env, parent, warm=warm) == (21, 1)
+    assert (await env.kinds("parent")).count("CHILD_OUTCOME") == 2
+
+
+@pytest.mark.parametrize("is_switched_off_later", [False, True])
+@virtually
+async def test_parks_name_every_child_while_the_gate_is_off(env, is_switched_off_later):
+    old = tuple(set(FEATURES) - {REPLAY_5})
+    env.memory.rows.features_on = FEATURES if is_switched_off_later else old
+    running = asyncio.create_task(run(env, FAN_OUTS[0], list(range(1, 31))))
+    await asyncio.sleep(2.5)
+    assert isinstance((await env.client.get("parent")).waits[0], AwaitedWait) is is_switched_off_later
+    env.memory.rows.features_on = old
+
+    await asyncio.sleep(2)
+
+    assert len((await env.client.get("parent")).waits) == 26
+    assert await running == list(range(1, 31))
+
+
+@virtually
+async def test_a_replay_notices_that_the_code_no_longer_awaits_a_marked_child(env):
+    def make_parent(skipped: int):
+        @loom.workflow
+        async def parent(ctx: loom.Context):
+            await asyncio.gather(*(await start_all(ctx, nap, 20))[: 20 - skipped])
+
+        return parent
+
+    env.work(make_parent(0), nap)
+    await env.client.start(make_parent(0).options(id="parent"))
+    head = await env.until("parent", "parked")
+
+    with pytest.raises(NonDeterminism, match="a wait for child 0/nap/19"):
+        await in_callback(replay_events(make_parent(1), head, env.memory.rows.log[1]).__enter__)
+
+
+# --- ctx.map ----------------------------------------------------------------------------------------------------------
+
+running = Counter()
+
+
+@loom.step(retry=None)
+async def double(seconds: int) -> int:
+    running["now"] += 1
+    running["begun"] += 1
+    running["most"] = max(running["most"], running["now"])
+    try:
+        await asyncio.sleep(abs(seconds))
+    finally:
+        running["now"] -= 1
+    if seconds < 0:
+        raise Rejected(f"not {seconds}")
+    return 2 * seconds
+
+
+@pytest.fixture(autouse=True)
+def _forget_counts():
+    running.clear()
+
+
+async def double_twice(seconds: int) -> int:
+    return await double(await double(seconds))
+
+
+def map_with(function, **options):
+    @loom.workflow
+    async def parent(ctx: loom.Context, items: list[int]):
+        try:
+            found = await ctx.map(function, items, **options)
+        except (loom.StepFailed, loom.ChildFailed) as error:
+            return error.message
+        return [each.message if isinstance(each, Exception) else each for each in found]
+
+    return parent
+
+
+@pytest.mark.parametrize("crash_at", [None, 4])
+@pytest.mark.parametrize(("function", "factor"), [(double, 2), (double_twice, 4), (nap, 1), ("nap", 1)])
+@virtually
+async def test_a_map_returns_results_in_the_order_of_its_items(env, function, factor, crash_at):
+    items = [5, 1, 4, 1, 3, 9, 2]
+
+    assert await run(env, map_with(function, limit=3), items, crash_at=crash_at) == [factor * each for each in items]
+    assert running["most"] in (0, 3)
+
+
+@virtually
+async def test_a_map_starts_the_next_child_when_any_has_ended(env):
+    began = asyncio.get_running_loop().time()
+
+    await run(env, map_with(nap, limit=2), [100, 10, 10, 10, 80])
+
+    assert 110 <= asyncio.get_running_loop().time() - began < 111
+
+
+@virtually
+async def test_a_map_stops_at_the_first_failure(env):
+    assert await run(env, map_with(double, limit=2), [100, 1, -1, 1, 1]) == "not -1"
+    assert running["begun"] == 3
+    assert (await env.client.get("parent")).ended_at - (await env.client.get("parent")).created_at < 10_000
+
+
+@pytest.mark.parametrize(
+    ("function", "items", "result"),
+    [(double, [1, -2, 3], [2, "not -2", 6]), (picky, [7, 1, 14], ["not 7", 1, "not 14"]), (double, [], [])],
+)
+@virtually
+async def test_a_map_collects_failures_if_asked(env, function, items, result):
+    assert await run(env, map_with(function, limit=2, on_error="collect"), items) == result
+
+
+@pytest.mark.parametrize(
+    ("function", "items", "options", "advice"),
+    [
+        (double, {1, 2}, {}, "pass sorted"),
+        (double, "12", {}, "pass a list"),
+        (double, [1], {"limit": 0}, "at least 1"),
+        (double, [1], {"on_error": "ignore"}, "'raise' or 'collect'"),
+        (abs, [1], {"on_error": "collect"}, "add @loom.step to abs"),
+    ],
+)
+@virtually
+async def test_a_wrong_call_of_map_names_the_fix(env, function, items, options, advice):
+    @loom.workflow
+    async def parent(ctx: loom.Context):
+        with pytest.raises((TypeError, ValueError), match=advice):
+            await ctx.map(function, items, **options)
+
+    await run(env, parent)
+
+
+@WARM_OR_NOT
+@pytest.mark.parametrize(("function", "limit"), [(double, 3), (nap, 3), (nap, 250)])
+@virtually
+async def test_why_shows_the_progress_of_a_map_while_it_runs(env, function, limit, warm):
+    @loom.workflow
+    async def parent(ctx: loom.Context):
+        await ctx.map(function, [10, 20, 30, 10, *[100] * (limit - 1)], limit=limit)
+        await ctx.receive("never")
+
+    env.work(parent, nap, warm=warm)
+    await env.client.start(parent.options(id="parent"))
+    seen = []
+    for seconds in (5, 10, 20, 1_000):
+        await asyncio.sleep(seconds)
+        seen.append([(each.count, each.total) for each in (await read_why(env)).reasons if each.code == "map"])
+        if len(seen) == 3:
+            assert f"parent has finished 4 of {limit + 3} items of its map of {function.name}." in (
+                (await read_why(env)).sentence
+            )
+
+    assert seen == [[(0, limit + 3)], [(1 if limit == 3 else 2, limit + 3)], [(4, limit + 3)], []]
