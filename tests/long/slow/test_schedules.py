@@ -140,7 +140,6 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
         "approvals_v1",
         "edges_v1",
         "fence",
-        "for_0d46146",
         "locks",
         "moment_v1",
         "payloads",

@@ -22,10 +22,11 @@ from tools.bench.peers.marks import SPANS, read_latencies
 from tools.bench.peers.protocol import POINTS
 from tools.bench.peers.results import Results
 from tools.bench.peers.systems import SYSTEMS
-from tools.bench.peers.tables import NAMES, SHAPES, format_latencies, format_throughput
+from tools.bench.peers.tables import LONG_SHAPES, NAMES, SHAPES, format_latencies, format_shapes
 from tools.bench.peers.turn import Turn, run_turn
 
 PAUSE_MS = 150  # before a message, so that the workflow already waits for it
+ONE_S = 0.1  # long enough to start one workflow, and too short for a long one to end
 
 
 def main(options: argparse.Namespace) -> None:
@@ -40,13 +41,13 @@ def main(options: argparse.Namespace) -> None:
         for number, workers, name in product(range(options.rounds), options.workers, systems):
             print(f"round {number + 1} of {options.rounds}: {NAMES[name]}, workers: {workers}", file=sys.stderr)
             shapes = [shape for shape in options.shapes if shape in systems[name].shapes]
-            with run_turn(systems[name], workers, shapes, folder) as turn:
+            short = [shape for shape in shapes if shape not in LONG_SHAPES] or systems[name].shapes[:1]
+            with run_turn(systems[name], workers, short, folder) as turn:
                 measure_rates(turn, results, (name, workers), shapes, options)
                 if workers == options.workers[0]:
                     measure_latencies(turn, results, name, shapes, options.seconds / 2)
-    for shape in [shape for shape in SHAPES if shape in options.shapes]:
-        print(f"{SHAPES[shape]}\n{format_throughput(results, shape)}\n")
-    print(format_latencies(results))
+                    measure_long_ones(turn, results, (name, workers), shapes)
+    print(*format_shapes(results).values(), format_latencies(results), sep="\n\n")
     if set(options.only) == set(SYSTEMS) and set(options.shapes) == set(POINTS):
         keep(results)
 
@@ -67,6 +68,13 @@ def measure_latencies(turn: Turn, results: Results, system: str, shapes: Sequenc
         for span, (of, _) in SPANS.items():
             if of == shape:
                 results.latency_of(system, span).took_ms.extend(read_latencies(found.marks, span))
+
+
+def measure_long_ones(turn: Turn, results: Results, of: tuple[str, int], shapes: Sequence[str]) -> None:
+    """Measure one long workflow of each shape."""
+    for shape in [shape for shape in LONG_SHAPES if shape in shapes]:
+        found = turn.measure(shape, seconds=ONE_S, in_flight=1)
+        results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
 
 
 def _words(of: Sequence[str]) -> Callable[[str], list[str]]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+from functools import partial
 from itertools import cycle
 from typing import Any
 
@@ -14,7 +15,7 @@ import psycopg
 from absurd_sdk import AsyncAbsurd
 from absurdctl import BUNDLED_SCHEMA_SQL
 
-from tools.bench.peers.protocol import CHILDREN, Order, mark, take_orders
+from tools.bench.peers.protocol import CHILDREN, MANY_CHILDREN, MESSAGES, Order, converse, mark, reply, take_orders
 
 CONNECTIONS = 4
 CONCURRENCY = 16  # tasks at the same time on each connection
@@ -41,10 +42,10 @@ async def parent(params: Any, ctx: Any) -> None:
     mark(params["id"], "woken")
 
 
-async def children(params: Any, ctx: Any) -> None:
-    """Run five children at once, then a step."""
+async def children(params: Any, ctx: Any, count: int = CHILDREN) -> None:
+    """Run children at once, then a step."""
     tasks = [
-        await ctx.step(f"start-{number}", lambda n=number: start_child(params["id"], n)) for number in range(CHILDREN)
+        await ctx.step(f"start-{number}", lambda n=number: start_child(params["id"], n)) for number in range(count)
     ]
     for task in tasks:
         await ctx.await_task_result(task, queue_name=CHILD_QUEUE)
@@ -62,6 +63,22 @@ async def message(params: Any, ctx: Any) -> None:
     await ctx.await_event(f"go-{params['id']}")
     mark(params["id"], "woken")
     await run_step(ctx, params["id"], "received")
+
+
+async def fanout(params: Any, ctx: Any) -> None:
+    """Run many children at once, then a step."""
+    await children(params, ctx, MANY_CHILDREN)
+
+
+async def conversation(params: Any, ctx: Any) -> None:
+    """Reply to each message with a step."""
+
+    async def answer(number: int) -> None:
+        reply(params["id"], number)
+
+    for number in range(MESSAGES):
+        await ctx.await_event(f"go-{params['id']}-{number}")
+        await ctx.step(f"reply-{number}", partial(answer, number))
 
 
 async def run_step(ctx: Any, id: str, point: str) -> None:
@@ -90,7 +107,7 @@ async def work(url: str) -> None:
     workers = []
     for _ in range(CONNECTIONS):
         parents, leaves = AsyncAbsurd(url, queue_name=QUEUE), AsyncAbsurd(url, queue_name=CHILD_QUEUE)
-        for task in (three, parent, children, sleep, message):
+        for task in (three, parent, children, sleep, message, fanout, conversation):
             parents.register_task(task.__name__)(task)
         leaves.register_task("child")(child)
         workers += [parents, leaves]
@@ -108,6 +125,8 @@ async def start_workflows(url: str) -> None:
             await asyncio.sleep(order.pause_ms / 1000)
             mark(id, "sent")
             await client.emit_event(f"go-{id}", {})
+        if order.shape == "conversation":
+            await converse(id, lambda number: client.emit_event(f"go-{id}-{number}", {}))
         await client.await_task_result(started["task_id"])
 
     await take_orders(run)

@@ -7,13 +7,19 @@ import sys
 
 from dbos import DBOS, SetWorkflowID
 
-from tools.bench.peers.protocol import CHILDREN, Order, mark, take_orders
+from tools.bench.peers.protocol import CHILDREN, MANY_CHILDREN, MESSAGES, Order, converse, mark, reply, take_orders
 
 
 @DBOS.step()
 async def leave_mark(workflow: str, point: str) -> None:
     """Do the work of a step."""
     mark(workflow, point)
+
+
+@DBOS.step()
+async def answer(workflow: str, number: int) -> None:
+    """Reply to a message."""
+    reply(workflow, number)
 
 
 @DBOS.workflow()
@@ -41,7 +47,12 @@ async def parent(id: str) -> None:
 @DBOS.workflow()
 async def children(id: str) -> None:
     """Run five children at once, then a step."""
-    handles = [await DBOS.start_workflow_async(child, id, number) for number in range(CHILDREN)]
+    await run_children(id, CHILDREN)
+
+
+async def run_children(id: str, count: int) -> None:
+    """Run children at once, then a step."""
+    handles = [await DBOS.start_workflow_async(child, id, number) for number in range(count)]
     for handle in handles:
         await handle.get_result()
     await leave_mark(id, "parent")
@@ -62,19 +73,36 @@ async def message(id: str) -> None:
     await leave_mark(id, "received")
 
 
-WORKFLOWS = {"three": three, "parent": parent, "children": children, "sleep": sleep, "message": message}
+@DBOS.workflow()
+async def fanout(id: str) -> None:
+    """Run many children at once, then a step."""
+    await run_children(id, MANY_CHILDREN)
+
+
+@DBOS.workflow()
+async def conversation(id: str) -> None:
+    """Reply to each message with a step."""
+    for number in range(MESSAGES):
+        await DBOS.recv_async("go", timeout_seconds=60)
+        await answer(id, number)
+
+
+WORKFLOWS = {each.__name__: each for each in (three, parent, children, sleep, message, fanout, conversation)}
 
 
 async def run(order: Order, id: str) -> None:
-    """Call a workflow, or start it and send it a message."""
+    """Call a workflow, or start it and send it messages."""
     with SetWorkflowID(id):
-        if order.shape != "message":
+        if order.shape not in ("message", "conversation"):
             await WORKFLOWS[order.shape](id)
             return
-        handle = await DBOS.start_workflow_async(message, id)
-    await asyncio.sleep(order.pause_ms / 1000)
-    mark(id, "sent")
-    await DBOS.send_async(id, None, "go")
+        handle = await DBOS.start_workflow_async(WORKFLOWS[order.shape], id)
+    if order.shape == "conversation":
+        await converse(id, lambda number: DBOS.send_async(id, None, "go"))
+    else:
+        await asyncio.sleep(order.pause_ms / 1000)
+        mark(id, "sent")
+        await DBOS.send_async(id, None, "go")
     await handle.get_result()
 
 

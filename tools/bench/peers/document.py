@@ -10,7 +10,7 @@ from pydantic import TypeAdapter
 from tools.bench.document import DOCUMENT, write_sections
 from tools.bench.peers.plots import draw_costs, draw_latencies, draw_rates
 from tools.bench.peers.results import Results
-from tools.bench.peers.tables import SHAPES, format_facts, format_latencies, format_throughput, format_warning
+from tools.bench.peers.tables import format_facts, format_latencies, format_shapes, format_warning
 
 KEPT = DOCUMENT.with_suffix(".json")
 PLOTS = {"rates": draw_rates, "costs": draw_costs, "latencies": draw_latencies}
@@ -31,7 +31,7 @@ def update_document() -> None:
             "facts": format_facts(results),
             "warning": format_warning(results),
             "latencies": format_latencies(results),
-            **{shape: f"**{title}**\n\n{format_throughput(results, shape)}" for shape, title in SHAPES.items()},
+            **format_shapes(results),
         }
     )
     for name, draw in PLOTS.items():

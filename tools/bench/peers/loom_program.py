@@ -7,13 +7,19 @@ import sys
 
 import loom
 from loom.client.executions import Execution
-from tools.bench.peers.protocol import CHILDREN, Order, mark, take_orders
+from tools.bench.peers.protocol import CHILDREN, MANY_CHILDREN, MESSAGES, Order, converse, mark, reply, take_orders
 
 
 @loom.step
 async def leave_mark(workflow: str, point: str) -> None:
     """Do the work of a step."""
     mark(workflow, point)
+
+
+@loom.step
+async def answer(workflow: str, number: int) -> None:
+    """Reply to a message."""
+    reply(workflow, number)
 
 
 @loom.workflow
@@ -41,7 +47,12 @@ async def parent(ctx: loom.Context, id: str) -> None:
 @loom.workflow
 async def children(ctx: loom.Context, id: str) -> None:
     """Run five children at once, then a step."""
-    await asyncio.gather(*(ctx.run_child(child, id, number) for number in range(CHILDREN)))
+    await run_children(ctx, id, CHILDREN)
+
+
+async def run_children(ctx: loom.Context, id: str, count: int) -> None:
+    """Run children at once, then a step."""
+    await asyncio.gather(*(ctx.run_child(child, id, number) for number in range(count)))
     await leave_mark(id, "parent")
 
 
@@ -60,7 +71,21 @@ async def message(ctx: loom.Context, id: str) -> None:
     await leave_mark(id, "received")
 
 
-WORKFLOWS = {workflow.name: workflow for workflow in (three, parent, children, sleep, message)}
+@loom.workflow
+async def fanout(ctx: loom.Context, id: str) -> None:
+    """Run many children at once, then a step."""
+    await run_children(ctx, id, MANY_CHILDREN)
+
+
+@loom.workflow
+async def conversation(ctx: loom.Context, id: str) -> None:
+    """Reply to each message with a step."""
+    for number in range(MESSAGES):
+        await ctx.receive("go")
+        await answer(id, number)
+
+
+WORKFLOWS = {workflow.name: workflow for workflow in (three, parent, children, sleep, message, fanout, conversation)}
 
 
 async def start_workflows(url: str) -> None:
@@ -73,6 +98,8 @@ async def start_workflows(url: str) -> None:
                 await asyncio.sleep(order.pause_ms / 1000)
                 mark(id, "sent")
                 await client.send(id, "go")
+            if order.shape == "conversation":
+                await converse(id, lambda number: client.send(id, "go"))
             await wait_for_result(execution)
 
         await take_orders(run)

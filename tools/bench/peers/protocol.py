@@ -12,20 +12,24 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import socket
 import sys
 import time
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import asdict, dataclass
 from functools import cache
 from itertools import count, takewhile
 
-CHILDREN = 5
+CHILDREN, MANY_CHILDREN, MESSAGES = 5, 500, 200
 POINTS = {
     "three": ("first", "second", "third"),
     "children": (*(f"child-{number}" for number in range(CHILDREN)), "parent"),
     "parent": ("child-0", "ended-0", "woken"),
     "sleep": ("slept",),
     "message": ("woken", "received"),
+    "conversation": tuple(f"reply-{number}" for number in range(MESSAGES)),
+    "fanout": (*(f"child-{number}" for number in range(MANY_CHILDREN)), "parent"),
 }
 """The shapes of workflows, and the marks that each workflow must leave."""
 
@@ -67,6 +71,28 @@ def mark(workflow: str, point: str) -> None:
 @cache
 def _open_marks() -> int:
     return os.open(os.environ[MARKS], os.O_WRONLY | os.O_APPEND | os.O_CREAT)
+
+
+def reply(workflow: str, number: int) -> None:
+    """Do the work of a step in a conversation: leave a mark, and tell the client, past the system."""
+    mark(workflow, f"reply-{number}")
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as line, suppress(ConnectionRefusedError):  # a late repeat
+        line.sendto(b"%d" % number, _address_of(workflow))
+
+
+async def converse(workflow: str, send: Callable[[int], Awaitable[object]]) -> None:
+    """Send the messages of a conversation by their numbers, each when the one before has its reply."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as line:
+        line.bind(_address_of(workflow))
+        line.setblocking(False)
+        for number in range(MESSAGES):
+            await send(number)
+            while int(await asyncio.get_running_loop().sock_recv(line, 16)) < number:
+                pass  # a step has run again
+
+
+def _address_of(workflow: str) -> str:
+    return f"\0bench-{workflow}"
 
 
 async def take_orders(run: Run) -> None:

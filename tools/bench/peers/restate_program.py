@@ -12,6 +12,7 @@ import os
 import socket
 import sys
 from datetime import timedelta
+from functools import partial
 from itertools import cycle
 from urllib.request import Request, urlopen
 
@@ -20,13 +21,25 @@ from hypercorn import Config
 from hypercorn.asyncio import serve
 from restate.client import create_client
 
-from tools.bench.peers.protocol import CHILDREN, WORKER, WORKERS, Order, mark, take_orders
+from tools.bench.peers.protocol import (
+    CHILDREN,
+    MANY_CHILDREN,
+    MESSAGES,
+    WORKER,
+    WORKERS,
+    Order,
+    converse,
+    mark,
+    reply,
+    take_orders,
+)
 
 STREAMS = 2**31 - 1  # on one connection; Hypercorn's default would limit a worker to 100 workflows at the same time
 JSON = {"content-type": "application/json"}
 
 service = restate.Service(f"workflows{os.environ[WORKER]}")
 receiver = restate.Workflow(f"receiver{os.environ[WORKER]}")
+talker = restate.Workflow(f"talker{os.environ[WORKER]}")
 
 
 async def leave_mark(workflow: str, point: str) -> None:
@@ -59,7 +72,18 @@ async def parent(ctx: restate.Context, id: str) -> None:
 @service.handler()
 async def children(ctx: restate.Context, id: str) -> None:
     """Run five children at once, then a step."""
-    for call in [ctx.service_call(child, arg=[id, str(number)]) for number in range(CHILDREN)]:
+    await run_children(ctx, id, CHILDREN)
+
+
+@service.handler()
+async def fanout(ctx: restate.Context, id: str) -> None:
+    """Run many children at once, then a step."""
+    await run_children(ctx, id, MANY_CHILDREN)
+
+
+async def run_children(ctx: restate.Context, id: str, count: int) -> None:
+    """Run children at once, then a step."""
+    for call in [ctx.service_call(child, arg=[id, str(number)]) for number in range(count)]:
         await call
     await ctx.run_typed("step", leave_mark, workflow=id, point="parent")
 
@@ -85,13 +109,32 @@ async def go(ctx: restate.WorkflowSharedContext) -> None:
     await ctx.promise("go").resolve("")
 
 
+async def answer(workflow: str, number: int) -> None:
+    """Reply to a message."""
+    reply(workflow, number)
+
+
+@talker.main()
+async def conversation(ctx: restate.WorkflowContext, id: str) -> None:
+    """Reply to each message with a step."""
+    for number in range(MESSAGES):
+        await ctx.promise(f"go-{number}").value()
+        await ctx.run_typed("step", answer, workflow=id, number=number)
+
+
+@talker.handler()
+async def say(ctx: restate.WorkflowSharedContext, number: int) -> None:
+    """Deliver a message."""
+    await ctx.promise(f"go-{number}").resolve("")
+
+
 async def work(admin: str) -> None:
     """Serve the workflows until the process is stopped."""
     listening = socket.create_server(("127.0.0.1", 0))
     config = Config()
     config.bind = [f"fd://{listening.fileno()}"]
     config.h2_max_concurrent_streams = config.keep_alive_max_requests = STREAMS
-    serving = asyncio.create_task(serve(restate.app([service, receiver]), config))
+    serving = asyncio.create_task(serve(restate.app([service, receiver, talker]), config))
     await asyncio.to_thread(_register, admin, listening.getsockname()[1])
     await serving
 
@@ -110,14 +153,18 @@ async def start_workflows(url: str) -> None:
 
         async def run(order: Order, id: str) -> None:
             worker, argument = next(workers), json.dumps(id).encode()
-            if order.shape != "message":
+            if order.shape not in ("message", "conversation"):
                 await client.generic_call(f"workflows{worker}", order.shape, argument, headers=JSON)
                 return
-            call = client.generic_call(f"receiver{worker}", "message", argument, key=id, headers=JSON)
-            receiving = asyncio.create_task(call)
-            await asyncio.sleep(order.pause_ms / 1000)
-            mark(id, "sent")
-            await client.generic_call(f"receiver{worker}", "go", b"", key=id)
+            name = f"receiver{worker}" if order.shape == "message" else f"talker{worker}"
+            receiving = asyncio.create_task(client.generic_call(name, order.shape, argument, key=id, headers=JSON))
+            if order.shape == "conversation":
+                say = partial(client.generic_call, name, "say", key=id, headers=JSON)
+                await converse(id, lambda number: say(b"%d" % number))
+            else:
+                await asyncio.sleep(order.pause_ms / 1000)
+                mark(id, "sent")
+                await client.generic_call(name, "go", b"", key=id)
             await receiving
 
         await take_orders(run)

@@ -26,7 +26,7 @@ class Throughput:
 
     def add(self, rate: float, cpu_ms: Mapping[str, float]) -> None:
         """Add the result of a round."""
-        self.rates.append(round(rate, 2))
+        self.rates.append(round(rate, 4))
         for group, value in cpu_ms.items():
             self.cpu_ms[group].append(round(value, 2))
 

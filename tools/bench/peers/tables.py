@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from tools.bench.document import QUIET_LOAD, format_table
 from tools.bench.peers.machine import LOAD
 from tools.bench.peers.marks import SPANS
+from tools.bench.peers.protocol import MANY_CHILDREN, MESSAGES
 from tools.bench.peers.results import GROUPS, Results, Throughput
 
 NAMES = {"loom": "Loom", "dbos": "DBOS", "absurd": "absurd", "restate": "Restate", "pgqueuer": "PgQueuer"}
@@ -17,6 +18,12 @@ SHAPES = {
     "message": "A message",
 }
 """The shapes whose rates are measured, with their titles."""
+
+LONG_SHAPES = {
+    "conversation": f"A conversation of {MESSAGES} messages",
+    "fanout": f"A parent with {MANY_CHILDREN} children",
+}
+"""The shapes of which one workflow is timed, with their titles."""
 
 BUSY = """\
 **Other programs kept the machine busy during this run.** The rates are several times too low and the latencies too
@@ -35,6 +42,27 @@ def _format_row(each: Throughput, results: Results) -> Iterator[str]:
     yield f"{min(each.rates):.1f} to {max(each.rates):.1f}"
     yield f"{each.rate / loom.rate:.2f}" if loom else ""
     yield from (f"{each.cpu_of(group):.1f}" if each.cpu_of(group) else "" for group in GROUPS)
+
+
+def format_durations(results: Results, shape: str) -> str:
+    """Return the table of a long shape."""
+    heads = ("system", "seconds", "least to most", "Loom = 1", *(f"{group}, s" for group in GROUPS))
+    return format_table(heads, (_format_duration(each, results) for each in results.throughput if each.shape == shape))
+
+
+def _format_duration(each: Throughput, results: Results) -> Iterator[str]:
+    loom = results.locate_throughput("loom", each.workers, each.shape)
+    yield from (NAMES[each.system], f"{1 / each.rate:.2f}", f"{1 / max(each.rates):.2f} to {1 / min(each.rates):.2f}")
+    yield f"{loom.rate / each.rate:.2f}" if loom else ""
+    yield from (f"{each.cpu_of(group) / 1000:.2f}" if each.cpu_of(group) else "" for group in GROUPS)
+
+
+def format_shapes(results: Results) -> dict[str, str]:
+    """Return the table of each shape that was measured, under its title."""
+    tables = {shape: (title, format_throughput(results, shape)) for shape, title in SHAPES.items()}
+    tables |= {shape: (title, format_durations(results, shape)) for shape, title in LONG_SHAPES.items()}
+    measured = {each.shape for each in results.throughput}
+    return {shape: f"**{title}**\n\n{table}" for shape, (title, table) in tables.items() if shape in measured}
 
 
 def format_latencies(results: Results) -> str:

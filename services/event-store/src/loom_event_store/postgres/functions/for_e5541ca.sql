@@ -46,7 +46,9 @@ END $$;
 CREATE OR REPLACE FUNCTION event_store.start_v2(p_calls event_store.start_call_v2[]) RETURNS TABLE (item integer)
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
-    RETURN QUERY SELECT * FROM start_v3(ARRAY(SELECT ROW(given.*, NULL)::start_call_v3 FROM unnest(p_calls) AS given));
+    RETURN QUERY SELECT * FROM start_v4(ARRAY(
+        SELECT ROW(given.*, NULL, NULL)::start_call_v4 FROM unnest(p_calls) AS given
+    ));
 END
 $$;
 
@@ -70,6 +72,25 @@ BEGIN
             last_position, completes, final_status, result_digest,
             ARRAY(SELECT ROW(event.*, NULL)::new_event_v4 FROM unnest(given.events) AS event), bytes, room, traceparent
         )::append_call_v4 FROM unnest(p_calls) AS given
+    ));
+END
+$$;
+
+DO $$ BEGIN
+    CREATE TYPE event_store.park_call_v2 AS (
+        namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text, waits text[],
+        delays bigint[], kinds text[], keys text[], names text[], message_keys text[], seen_cancel_seq bigint,
+        batch_id text, digest text, room bigint, traceparent text
+    );
+EXCEPTION WHEN duplicate_object THEN NULL;
+END $$;
+
+CREATE OR REPLACE FUNCTION event_store.park_v2(p_calls event_store.park_call_v2[])
+RETURNS TABLE (item integer, park_seq bigint, token bigint)
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
+BEGIN
+    RETURN QUERY SELECT * FROM park_v3(ARRAY(
+        SELECT ROW(given.*, '{}', 0, false)::park_call_v3 FROM unnest(p_calls) AS given
     ));
 END
 $$;
@@ -133,13 +154,13 @@ CREATE OR REPLACE FUNCTION event_store.start_children_v1(
 ) RETURNS TABLE (first_seq bigint)
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
-    RETURN QUERY SELECT made.first_seq FROM start_children_v3(ARRAY[(
+    RETURN QUERY SELECT made.first_seq FROM start_children_v4(ARRAY[(
         p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, ARRAY(
-            SELECT ROW(child.*, NULL)::new_child_v3 FROM unnest(
+            SELECT ROW(child.*, NULL)::new_child_v4 FROM unnest(
                 p_id, p_child_incarnation, p_key, p_workflow, p_code_version, p_queue, p_delay_ms, p_timeout_ms,
                 p_on_parent_close, p_scope, p_input_digest, p_batch_id, p_digest, p_started, p_described, p_payload
             ) AS child
-        ), p_room, p_open_max, p_traceparent
-    )::start_children_call_v3]) AS made;
+        ), p_room, p_open_max, p_traceparent, '{}', 0
+    )::start_children_call_v4]) AS made;
 END
 $$;
