@@ -77,7 +77,7 @@ STACK_FOLDER  := .loom-stack
 .PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replicas bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+bench bench-fence bench-growth bench-peers bench-replicas bench-starts bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -284,6 +284,9 @@ crowds: $(STAMP) ## Count the rows that claims read beside 100,000 waiting execu
 bench-wake: $(STAMP) ## Measure the time from a child's end until its parent runs, with and without Kafka
 	$(KAFKA)
 	@$(BIN)/python -m tools.bench.wake $(ARGS)
+
+bench-starts: $(STAMP) ## Measure a start with `wait` over REST beside the SDK's start and result
+	@$(BIN)/python -m tools.bench.starts $(ARGS)
 
 bench-http: $(STAMP) ## Measure the CPU time of a call through the SDK's HTTP client, httpx and aiohttp
 	@$(BIN)/python -m tools.bench.http_client

@@ -66,8 +66,10 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder, running_postgres(DURABLE) as postgres:
         Path(folder, "hello.py").write_text(PROGRAM)
         words = ("hello.py", "--port", "0", "--postgres", postgres.database_url("postgres"))
-        with loom_dev(Path(folder), *words) as (_, announced):
+        with loom_dev(Path(folder), *words) as (process, announced):
             took = asyncio.run(measure(announced["url"], starts))
+            process.terminate()
+            process.wait()
     print(f"{'':24}{'starts':>7}{'p50 ms':>9}{'p90 ms':>9}")
     for name, seconds in took.items():
         cuts = statistics.quantiles(seconds, n=10)

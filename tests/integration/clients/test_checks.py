@@ -53,7 +53,7 @@ async def test_starts_that_cannot_run_are_refused_with_a_remedy():
         "xyz": (404, "knows the workflow xyz: use one that they know, such as greet"),
         "greet@7": (404, "knows the workflow greet@7: use greet@2"),
         "bill": (404, "knows the workflow bill: start it on the queue billing"),
-        "greet": (422, "don't fit greet(names): names should be a list, not a single value. To start it anyway"),
+        "greet": (422, "names should be a list, not a single value; to pass all this as one argument, put it into"),
     }
     async with open_door(greet, greet_all) as http:
         await await_schemas(http, 2)

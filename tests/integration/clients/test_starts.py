@@ -160,8 +160,6 @@ async def test_values_come_back_as_they_were_sent(http, value):
     body = json.dumps([value], separators=(",", ":"))
 
     response = await http.post(SAME, params=WAIT, content=body)
-    if response.status_code == 202:  # a large body may not wait for long
-        response = await http.get(f"/executions/{response.json()['id']}/result", params=WAIT)
 
     assert response.json().keys() == {"id", "status", "result"}
     assert response.json()["result"] == value

@@ -126,7 +126,7 @@ def test_a_schema_that_is_too_large_keeps_the_names():
     [
         (order, None, ["cart is missing"]),
         (order, {"crat": {}}, ["cart is missing", "'crat' is unknown (did you mean cart?)"]),
-        (order, [{"lines": []}, None, "k"], ["a list can have at most 2 of them, but this one has 3"]),
+        (order, [{"lines": []}, None, "k"], ["it takes at most 2 in a list, not 3"]),
         (order, [[]], ["cart should be an object, not a list"]),
         (order, "tea", ["cart should be an object, not a single value"]),
         (order, [{"lines": [{"sku": "a"}, {}]}], ["cart.lines[1].SKU is missing"]),

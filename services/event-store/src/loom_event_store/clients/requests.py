@@ -63,6 +63,11 @@ class ClientRequest:
             _check_json(text, self._limits)
         return RawJson(text or NULL)
 
+    def forget_body(self) -> None:
+        """Free the body's memory before a long wait, which would otherwise take room from the polls of workers."""
+        self.http.body = b""
+        self.http.drop_body()
+
 
 def as_json(request: Request) -> Request:
     """Return the request as if it had the media type of JSON. Call `refuse_other_origins`, too."""

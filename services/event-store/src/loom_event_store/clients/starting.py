@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import secrets
+from contextlib import suppress
 from dataclasses import replace
 
 from starlette.responses import Response
@@ -47,16 +48,19 @@ async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
     wait_ms = request.get(WAIT)
     if wait_ms is not None:
         request.require(Scope.READ)
+    started, warning = await _start(backend, request)
+    if wait_ms is not None:
+        request.forget_body()
+        with suppress(Contended):  # an error would make the client start a second execution
+            return await _await_result(backend, request, started, Wait(backend, request, wait_ms))
+    members = {"status": started.status} | ({"warning": warning} if warning else {})
+    return results.respond_unfinished(request, started.execution.execution_id, **members)
+
+
+async def _start(backend: Backend, request: ClientRequest) -> tuple[c.Started, str | None]:
     call = _read_start(request)
     warning = None if request.get(CHECK) is False else await check_start(backend, call)
-    started = await backend.ask(replace(call, input=await write_value(backend, request, call.input)))
-    if wait_ms is not None:
-        try:
-            return await _await_result(backend, request, started, Wait(backend, request, wait_ms))
-        except Contended:
-            pass  # an error would make the client start a second execution
-    members = {"status": started.status} | ({"warning": warning} if warning else {})
-    return results.respond_unfinished(request, call.execution_id, **members)
+    return await backend.ask(replace(call, input=await write_value(backend, request, call.input))), warning
 
 
 def _read_start(request: ClientRequest) -> c.Start:

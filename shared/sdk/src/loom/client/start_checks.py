@@ -30,7 +30,7 @@ async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) ->
     everything = c.ListWorkflows(namespace=start.namespace)
     own = replace(everything, workflow=start.workflow, code_version=start.code_version, queue=start.queue, limit=1)
     if known := (await ask(own)).items:
-        return check_arguments(known[0], start, is_typed=is_typed)
+        return _check_arguments(known[0], start, is_typed=is_typed)
     neighbours = [item async for item in _list_polled(ask, replace(everything, queue=start.queue))]
     elsewhere = [item async for item in _list_polled(ask, replace(own, queue=None, limit=everything.limit))]
     if not neighbours and not elsewhere:
@@ -38,14 +38,16 @@ async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) ->
     return Doubt(_explain_unknown(start, neighbours, elsewhere), UnknownWorkflow if neighbours else None)
 
 
-def check_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool = False) -> Doubt | None:
+def _check_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) -> Doubt | None:
     """Return the doubt if the input doesn't fit the workflow's schema."""
     if known.input_schema is None:
         return None
-    schema = known.input_schema.parse()
-    faults = list_faults(schema, *split_input(start.input.parse()), is_typed=is_typed)
+    schema, form = known.input_schema.parse(), start.input.parse()
+    faults = list_faults(schema, *split_input(form), is_typed=is_typed)
     if not faults:
         return None
+    if not list_faults(schema, [form], {}) and list_faults(schema, [""], {}):
+        faults.append("to pass all this as one argument, put it into a list")
     return Doubt(
         f"the arguments don't fit {known.workflow}({format_parameters(schema)}): {'; '.join(faults)}", UnfitArguments
     )

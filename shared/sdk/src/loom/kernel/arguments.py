@@ -59,7 +59,7 @@ class _Check:
     def by_position(self, schema: dict[str, Any], args: list[Any]) -> Iterator[str]:
         names, parameters = _read_names(schema, POSITIONAL), _read(schema, "properties", dict)
         if len(args) > len(names) and REST not in schema and POSITIONAL in schema:
-            yield f"a list can have at most {len(names)} of them, but this one has {len(args)}"
+            yield f"it takes at most {len(names)} in a list, not {len(args)}"
         for name in _read_names(schema, "required"):
             if name not in names[: len(args)]:
                 yield f"{name} is missing" + ("" if name in names else ", and can only be passed in an object")

@@ -20,7 +20,7 @@ from loom.wire.codec import BYTES_TYPE
 from loom_servicekit.access.gate import Gate, admit_call
 from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.http.addresses import redirect_without_slash
-from loom_servicekit.http.bodies import BODY, may_wait, take_room
+from loom_servicekit.http.bodies import BODY, drop_body, may_wait, take_room
 from loom_servicekit.http.headers import JSON
 from loom_servicekit.http.long_responses import PiecewiseResponse
 from loom_servicekit.http.problems import problem_response, respond_to_unrouted
@@ -117,6 +117,7 @@ class ApiRequests:
             caller=None if self._gate is None else await self._gate.identify(scope),
             receive=receive,
             may_wait=partial(may_wait, scope),
+            drop_body=partial(drop_body, scope),
             take_room=partial(take_room, scope),
         )
         response = await self._dispatcher.dispatch(request, scope[MEASUREMENT])

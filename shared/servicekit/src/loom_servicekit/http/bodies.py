@@ -36,6 +36,13 @@ def may_wait(scope: Scope) -> bool:
     return body.set_aside()
 
 
+def drop_body(scope: Scope) -> None:
+    """Forget the body, so that the request needs no room while it waits. The caller must keep no copy."""
+    body: _Body = scope[_COUNTED]
+    body.free()
+    scope[BODY], body.room, body.size = b"", body.waiting_room, 0
+
+
 async def take_room(scope: Scope, size: int) -> None:
     """Count this many bytes of a response with the large bodies, until it is sent. Raises Busy if there is no room."""
     body: _Body = scope[_COUNTED]
@@ -91,9 +98,9 @@ class BodyLimit:
             if not room.take_if_free(size):
                 await room.take(size, patience_s=self._patience_s)
             body.room, body.size = room, size
-            data = scope[BODY] = await self._read(body)
-            if data is not None:
-                await self._app(scope, _replay(data, receive), send)
+            scope[BODY] = await self._read(body)
+            if scope[BODY] is not None:
+                await self._app(scope, _replay(scope, receive), send)
         except LoomError as error:  # raised above: the application turns its own errors into responses
             body.free()
             await _refuse(error, scope, body, send)
@@ -180,12 +187,12 @@ async def _refuse(error: LoomError, scope: Scope, body: _Body, send: Send) -> No
     await send({"type": "http.response.body", "body": b""})
 
 
-def _replay(body: bytes, receive: Receive) -> Receive:
+def _replay(scope: Scope, receive: Receive) -> Receive:
     """Return a `receive` that has the whole body at first, and then what the other one has."""
-    first: list[Message] = [{"type": "http.request", "body": body, "more_body": False}]
+    first: list[Message] = [{"type": "http.request", "more_body": False}]
 
     async def replay() -> Message:
-        return first.pop() if first else await receive()
+        return {**first.pop(), "body": scope.get(BODY, b"")} if first else await receive()
 
     return replay
 
