@@ -121,6 +121,13 @@ async def test_a_wait_that_is_over_says_what_the_execution_waits_for():
     assert "none polls the queue default" in response.json()["why"]
 
 
+async def test_a_delayed_start_says_when_it_runs(http):
+    """A worker polls, but that isn't what the execution waits for."""
+    await http.post(SAME, params=WAIT)
+
+    assert "can be claimed in" in (await http.post(SAME, params={"delay": "1h", "wait": "0s"})).json()["why"]
+
+
 async def test_a_start_stops_waiting_for_a_blocked_execution(http):
     """Nothing happens to it without an operator."""
     response = await http.post("/workflows/count_down?wait=5m", json=["three"])

@@ -213,6 +213,11 @@ def test_nightly_example_survives_a_crash_and_its_broken_item(tmp_path: Path) ->
     assert [item for item, result in results.items() if result.startswith("failed")] == ["item-123"]
 
 
+def test_shop_prices_items():
+    """The tests of docs/rest.md use its other workflows, with curl."""
+    assert play("shop", "price", "tea", 2) == 900
+
+
 def test_every_example_is_tested_and_listed_in_the_readme():
     """Each example is one file."""
     files = {path.stem for path in EXAMPLES.glob("*.py")}

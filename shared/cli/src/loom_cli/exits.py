@@ -64,7 +64,7 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
         case e.StoreUnavailable() if url is not None:
             return _advise_server(url, commands) if is_server_absent(error) else _advise_present_server(error)
         case e.NotFound() if error.detail in (e.NO_ROUTE, e.PREFIXED_ROUTE):
-            return CHECK_URL
+            return f"{CHECK_URL}, and that the server isn't older than this command"
         case e.NotFound() if "namespace" in error.extensions:
             return "pass --namespace or set LOOM_NAMESPACE to a namespace that your API key may use"
         case e.NotFound() if "key" in error.extensions:
