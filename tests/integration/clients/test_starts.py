@@ -12,6 +12,8 @@ from pydantic import BaseModel
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.events import NewEvent
+from loom.kernel.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from tests.fixtures.front_door import open_door, url_of
 from tests.fixtures.served_store import echo, write_key
@@ -222,6 +224,24 @@ async def test_results_of_unknown_cancelled_and_deleted_executions():
 
     assert (unknown.json()["code"], deleted.json()["code"]) == ("not-found", "deleted")
     assert (cancelled.json()["status"], cancelled.json()["failure"]["message"]) == ("cancelled", "by request: too late")
+
+
+async def test_any_end_that_another_program_has_written_is_returned():
+    """None of them may cause a 500."""
+    ends = [
+        ("EXECUTION_FAILED", r'{"type":"E","message":"\ud800","details":["\udc80"]}'),
+        ("EXECUTION_FAILED", "1e999"),
+        ("EXECUTION_COMPLETED", '{"loom.coded":"A"}'),
+    ]
+    store = MemoryEventStore()
+    async with open_door(store=store) as http:
+        for number, (kind, payload) in enumerate(ends):
+            at = {"namespace": "default", "execution_id": str(number)}
+            await store.ask(c.Start(**at, batch_id="start", workflow="w"))
+            end = NewEvent(kind=kind, payload=RawJson(payload))
+            await store.ask(c.Append(**at, incarnation="*", batch_id="end", events=(end,)))
+
+            assert payload in (await http.get(f"/executions/{number}/result")).text
 
 
 async def test_a_start_with_wait_needs_the_scope_read(tmp_path):

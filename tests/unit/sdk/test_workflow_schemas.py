@@ -73,7 +73,7 @@ async def order(ctx, cart: Cart, at: datetime | None = None, *, key: str = "hunt
 
 
 @loom.workflow
-async def packed(ctx, first, /, *rest: list[int], urgent, **others: dict):
+async def packed(ctx, first, /, *rest: list[int], urgent, **others: dict[str, Line]):
     """Take parameters of every kind."""
 
 
@@ -140,6 +140,7 @@ def test_a_schema_that_is_too_large_keeps_the_names():
                 "argument 3 should be a list, not a single value",
             ],
         ),
+        (packed, {"urgent": 1, "x": {"ada": {}}}, ["first can only be passed in a list", "x.*.SKU is missing"]),
         (packed, {"urgent": 1, "x": []}, ["first can only be passed in a list", "x should be an object, not a list"]),
     ],
 )

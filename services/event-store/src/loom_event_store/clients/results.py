@@ -14,6 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.events import Event
 from loom.kernel.guards import require_not_deleted
 from loom.kernel.heads import Status
+from loom.kernel.raw_json import RawJson
 from loom.stores.event_store import is_enough
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
@@ -66,21 +67,24 @@ async def describe_end(backend: Backend, request: ClientRequest, execution_id: s
         return document | await show_value(backend, request, "result", end.payload)
     if status is Status.CONTINUED:
         return document
-    return document | (_show_failure if status is Status.FAILED else _show_cancellation)(end.payload.parse())
+    return document | _show_failure(status, end.payload)
 
 
-def _show_failure(form: Any) -> dict[str, object]:
-    type_name, message, details, _ = read_failure(form)
-    is_coded = isinstance(details, dict) and details.keys() == {CODED}
-    return {"failure": {"type": type_name, "message": message, "details": details}} | (
-        {"coded": True} if is_coded else {}
-    )
-
-
-def _show_cancellation(form: Any) -> dict[str, object]:
-    details = form if isinstance(form, dict) else {}
-    message = f"by {details.get('by')}: {details.get('reason') or 'no reason given'}"
-    return {"failure": {"type": "cancelled", "message": message, "details": details}}
+def _show_failure(status: Status, payload: RawJson) -> dict[str, object]:
+    form = payload.parse()
+    if status is Status.FAILED:
+        type_name, message, details, _ = read_failure(form)
+    else:
+        details = form if isinstance(form, dict) else {}
+        type_name, message = "cancelled", f"by {details.get('by')}: {details.get('reason') or 'no reason given'}"
+    try:
+        shown = RawJson.of(details)
+    except ValueError:  # a number such as 1e999 has become infinite
+        shown = payload
+    members: dict[str, object] = {
+        "failure": {"type": RawJson.of(type_name), "message": RawJson.of(message), "details": shown}
+    }
+    return members | {"coded": True} if isinstance(details, dict) and details.keys() == {CODED} else members
 
 
 ID = describe_text("The id of the execution.")

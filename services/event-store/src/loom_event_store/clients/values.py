@@ -27,7 +27,10 @@ async def show_value(backend: Backend, request: ClientRequest, name: str, stored
             raise TooLarge(f"the {name} refers to values of {size} bytes: read the event, and then each of its values")
         await request.http.take_room(size)
     codec = KeptCoded()
-    value = await Values(backend.ask, request.namespace, codec).read(stored)
+    try:
+        value = await Values(backend.ask, request.namespace, codec).read(stored)
+    except ValueError:  # a worker without the SDK has written data that only looks like a marker
+        return {name: stored}
     return {name: value, "coded": True} if codec.was_needed else {name: value}
 
 

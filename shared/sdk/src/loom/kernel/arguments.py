@@ -125,7 +125,8 @@ class _Check:
                 yield f"{place}.{name} is missing"
         others = None if members else schema.get("additionalProperties")
         for name, item in islice(value.items(), max(0, VISITS_MAX - self._visits)):
-            yield from self._check(members.get(name, others), item, f"{place}.{ascii(name[:60])[1:-1]}", depth)
+            shown = name if name in members else "*"  # the keys of a dict are the user's data
+            yield from self._check(members.get(name, others), item, f"{place}.{shown}", depth)
 
 
 def _kind_of(value: Any) -> str:
