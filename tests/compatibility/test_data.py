@@ -12,11 +12,14 @@ from pathlib import Path
 
 import pytest
 
+from loom.client.event_store import HttpEventStore
+from loom.kernel.calls import AuditStore
 from tests.compatibility.dumps.keeping import restored_database
 from tests.compatibility.records import RECORDS
 from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.finishing import finish
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
+from tests.fixtures.audits import list_findings
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import Postgres
 
@@ -74,6 +77,14 @@ async def test_data_is_whole_and_executions_finish(data: Data) -> None:
 
     if changed or unfinished:
         pytest.fail("\n".join([*changed, *unfinished]), pytrace=False)
+
+
+async def test_data_audits_clean(data: Data) -> None:
+    """I8: the audit has no finding in what the release has written, so it pins nothing after an upgrade."""
+    with data.served("--only", "event-store") as place:
+        async with HttpEventStore(place.url) as store:
+            assert await list_findings(store) == []
+            assert (await store.ask(AuditStore())).executions > 20
 
 
 async def test_lost_checkpoints_are_noticed(data: Data) -> None:

@@ -69,6 +69,13 @@ spec:
           annotations:
             summary: The database has lost writes that it had acknowledged.
             runbook_url: {{ .runbooks }}#loomtokenfromthefuture
+        - alert: LoomAuditFinding
+          expr: max(loom_audit_findings{namespace=~"{{ $in }}"}) > 0
+          for: 5m
+          labels: {severity: ticket, namespace: {{ $.Release.Namespace }}}
+          annotations:
+            summary: The state of an execution differs from its event log, or executions wait for each other.
+            runbook_url: {{ .runbooks }}#loomauditfinding
         - alert: LoomFenceCanaryFailed
           expr: min(loom_fence_canary_ok{namespace=~"{{ $in }}"}) == 0 or absent(loom_fence_canary_ok{namespace=~"{{ $in }}"})
           for: 2m

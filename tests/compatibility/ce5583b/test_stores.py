@@ -71,6 +71,7 @@ async def finish_executions(url):
             assert all(edge.workflow == "receives@0" for edge in edges)
             return {edge.child_key: edge.child.execution_id for edge in edges}
 
+        assert await client.audit(full=True) == ()
         left, (child,) = await read_children("left-children"), (await read_children("parent")).values()
         for id in ("waiting", "acquired", "unread", "raced", "continued", child):
             await client.send(id, "go", "sent")
@@ -86,6 +87,7 @@ async def finish_executions(url):
         assert statuses == ["parked", "parked", "running", "failed", "cancelled"]
         repeated = await client.start(loom.workflow_ref("plain@0").options(id="completed", key="once"), PAYLOAD)
         assert repeated.incarnation == (await client.get("completed")).incarnation
+        assert await client.audit(full=True) == ()
 
 
 def read_retention(url):

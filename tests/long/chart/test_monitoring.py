@@ -39,6 +39,7 @@ HEALTHY = {
     DEAD_LETTERS: "2x30",
     'loom_refused_total{surface="append", code="stale"}': "0+5x30",
     'loom_refused_total{surface="append", code="lost-history"}': "0x30",
+    "loom_audit_findings{}": "0x30",
     "loom_fence_canary_ok{}": "1x30",
 }
 
@@ -58,6 +59,7 @@ FAULTS = (
     ("LoomOutboxStalled", "loom_outbox_oldest_seconds{}", "61x30"),
     ("LoomDeadLetters", DEAD_LETTERS, "2x15 3x15"),
     ("LoomTokenFromTheFuture", 'loom_refused_total{surface="append", code="lost-history"}', "0x15 1x15"),
+    ("LoomAuditFinding", "loom_audit_findings{}", "1x30"),
     ("LoomFenceCanaryFailed", "loom_fence_canary_ok{}", "0x30"),
     ("LoomFenceCanaryFailed", "loom_fence_canary_ok{}", "_x30"),
 )

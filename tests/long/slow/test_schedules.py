@@ -40,6 +40,7 @@ HERE = (
     "terminate",
     "start",
     "start_children",
+    "repair",
 )
 PAIRS = tuple(combinations_with_replacement([call.name for call in calls_of_port() if call.name in HERE], 2))
 

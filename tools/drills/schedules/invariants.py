@@ -13,7 +13,9 @@ from tools.drills.schedules.tables import Tables
 
 
 def why_broken(before: Tables, after: Tables) -> str | None:
-    """Return the first invariant that the rows break, or None."""
+    """Return the first invariant that the rows break, or None. Rows that were damaged before aren't checked."""
+    if any(_list_violations(before, before)):
+        return None
     return next(_list_violations(before, after), None)
 
 

@@ -47,9 +47,7 @@ UNCOMPARED = {
     "list_workflows": "has the times of polls, which are recorded beside the calls",
     "list_needs": "covers every namespace",
     "list_queues": "covers every namespace",
-    "audit_store": "covers every namespace",
     "audit_next": "covers every namespace",
-    "list_all_findings": "covers every namespace",
 }
 """Reads that cover more than one scenario. Their responses are not compared, those of the other call are."""
 
@@ -466,6 +464,12 @@ def audit(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
+def audit_next(scenario: Scenario) -> Iterator[Any]:
+    if not scenario.is_damaged:  # it would pin the copies of the scenario that other schedules use
+        yield c.AuditNext(lane="all", limit=10)
+
+
+@_offer
 def accept_row(scenario: Scenario) -> Iterator[Any]:
     yield c.AcceptRow(row=0, reason="books")
 
@@ -505,7 +509,8 @@ _offer_read_of_store("list_due", kind="satisfied", limit=1)
 _offer_read_of_store("list_needs")
 _offer_read_of_store("audit_namespace", namespace=Scenario)
 _offer_read_of_store("list_findings", namespace=Scenario)
-_offer_read_of_store("list_all_findings")
+_offer_read_of_store("list_all_findings", cursor="9" * 18)  # past those of other scenarios
+_offer_read_of_store("audit_store", cursor="9" * 18)
 _offer_read_of_store("list_queues")
 _offer_read_of_store("read_leader_lease", name=Scenario)
 _offer_read_of_store("read_store")

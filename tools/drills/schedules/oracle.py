@@ -14,7 +14,7 @@ from tests.fixtures.kernel.drivers import attempt
 from tests.fixtures.traces import in_span
 from tools.drills.schedules import scenarios
 from tools.drills.schedules.offers import Tick, calls_of_port, list_offers
-from tools.drills.schedules.scenarios import SCENARIOS, Scenario, build_scenario
+from tools.drills.schedules.scenarios import Scenario, build_scenario, list_scenarios
 from tools.drills.schedules.tables import from_memory, to_canonical_text
 
 ALIKE = "loom_0000000"
@@ -71,7 +71,7 @@ def twins_of(name: str) -> tuple[Twins, ...]:
     """Return races of a call with its own retry, for each scenario in which the call changes something."""
     return tuple(
         Twins(setting, (each.move, each.move))
-        for setting in SCENARIOS
+        for setting in list_scenarios(name)
         for each in try_alone(setting, name)
         if each.succeeds and each.touches
     )
@@ -245,7 +245,7 @@ def meetings_of(first: str, second: str, most: int) -> tuple[Meeting, ...]:
     """
     graded: list[tuple[tuple[bool, int], Meeting]] = []
     used: set[Move] = set()
-    for setting in SCENARIOS:
+    for setting in list_scenarios(first, second):
         best = _best(setting, first, second, used)
         if best is not None:
             graded.append(best)
@@ -292,7 +292,7 @@ def _relatives(first: str, second: str) -> list[Meeting]:
     """Return races in which both calls succeed at different executions that share rows: parent and child."""
     found = [
         Meeting(setting, (a.move, b.move))
-        for setting in SCENARIOS
+        for setting in list_scenarios(first, second)
         for a in try_alone(setting, first)
         for b in try_alone(setting, second)
         if a.succeeds and b.succeeds and a.named and b.named and not a.named & b.named and a.touches & b.touches

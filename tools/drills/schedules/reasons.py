@@ -16,6 +16,8 @@ def why_never_blocked(pair: tuple[str, str], founds: Sequence[Found]) -> str | N
     reads = [name for name in pair if name in READS]
     if reads:
         return f"{reads[0]} reads one snapshot and locks nothing"
+    if {"accept_findings", "accept_row"} & set(pair):
+        return "an acceptance locks no head"
     if all(apart(found.meeting) for found in founds):
         if _is_of_no_execution(pair):
             return "a leader lease, the fleet and an execution share no row"

@@ -7,7 +7,8 @@ from typing import Any
 
 from loom.ids import GrantSecret, Namespace, Token
 from loom.kernel import calls as c
-from loom.kernel.heads import LeaderLease
+from loom.kernel.decisions.repairing import overwrite
+from loom.kernel.heads import LeaderLease, Status
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
@@ -31,6 +32,7 @@ class Scenario(StoreHarness):
         self.store = MemoryEventStore(self.clock, limits=LIMITS, rng=Numbers(name))
         self.namespace = Namespace(name)
         self.executions: dict[str, ExecutionDriver] = {}
+        self.is_damaged = False
         self.do(c.AcquireLeadership(name=name, owner="me", term=0, ttl_ms=2_000_000))
 
     def grant_secret(self) -> GrantSecret:
@@ -43,6 +45,11 @@ class Scenario(StoreHarness):
         """Add executions by role: `it`, perhaps its `child`, an `other`."""
         self.executions |= executions
         return self
+
+    def damage(self, execution: ExecutionDriver, edges: dict[str, Any] | None = None, **head: Any) -> None:
+        """Set fields of the execution's head and of the edges to its parents, as manual SQL would."""
+        self.store.commit(overwrite(self.store.rows, execution.ref, head, edges or {}))
+        self.is_damaged = True
 
     @property
     def it(self) -> ExecutionDriver:
@@ -293,6 +300,49 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     parked_on_approval,
     unknown_token,
 )
+
+
+def missed_park(scenario: Scenario) -> None:
+    """Let a head say that its execution can be claimed, although its log is parked."""
+    parked_with_expired_lease(scenario)
+    scenario.damage(scenario.it, status=Status.RUNNING, park_seq=None, waits=(), wake_at=None, grant_hash=None)
+
+
+def stranded_park(scenario: Scenario) -> None:
+    """Let a head say that its execution has completed, although its log is parked."""
+    parked_with_expired_lease(scenario)
+    scenario.damage(scenario.it, status=Status.COMPLETED, ended_at=NOW - 1_000, park_seq=None, waits=(), wake_at=None)
+
+
+def stranded_child(scenario: Scenario) -> None:
+    """Give a running parent the outcome of a child whose log hasn't ended."""
+    it = _start_owned(scenario)
+    kid = it.start_child("k")
+    scenario.damage(
+        kid, {"status": "completed", "outcome": RawJson("1")}, status=Status.COMPLETED, ended_at=NOW - 1_000
+    )
+    scenario.put(it=it, ended=kid)
+
+
+def edge_without_outcome(scenario: Scenario) -> None:
+    """Leave the edge from a running parent to its completed child open."""
+    unread_message_and_outcome(scenario)
+    scenario.damage(scenario.executions["ended"], {"status": "open", "outcome": None})
+
+
+def wrong_head_of_owner(scenario: Scenario) -> None:
+    """Give a head a wrong position while its owner's lease is live."""
+    two_running_executions(scenario)
+    scenario.damage(scenario.it, last_position=7)
+
+
+DAMAGED = (missed_park, stranded_park, stranded_child, edge_without_outcome, wrong_head_of_owner)
+"""Scenarios for the races of a repair. In the others it has nothing to do."""
+
+
+def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
+    """Return the scenarios in which the calls with these names race."""
+    return (*DAMAGED, *SCENARIOS) if "repair" in calls else SCENARIOS
 
 
 def build_scenario(setting: Callable[[Scenario], None], name: str) -> Scenario:

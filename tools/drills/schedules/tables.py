@@ -166,7 +166,7 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     return _INSTANT.sub("when", text) if timeless else text
 
 
-_OF_OTHERS = (c.StoreInfo, c.Namespaces, c.DueList, c.Needs, c.Queues)
+_OF_OTHERS = (c.StoreInfo, c.Namespaces, c.DueList, c.Needs, c.Queues, c.AuditRound)
 
 
 def _format_answer(answer: Any) -> str:

@@ -11,6 +11,8 @@ from contextlib import suppress
 from pathlib import Path
 from random import Random
 
+from tools.drills.storm.audits import Audits
+
 from loom_servicekit.database.connecting import FAULTS
 from tests.fixtures.replicas import Process
 from tests.fixtures.stack import Stack, running_stack
@@ -68,6 +70,7 @@ class Storm:
         self._over = asyncio.Event()
         self._progress = Progress()
         self._gauges = Gauges(stack)
+        self._audits = Audits(stack.url)
         self._load = Load(stack.url, self._gauges, self._histories / "client.jsonl", Random(f"{seed} load"))
         self._workers = {f"worker-{number}": self._worker(f"worker-{number}") for number in range(1, REPLICAS + 1)}
         everybody: dict[str, Process] = {**stack.replicas, **self._workers}
@@ -106,6 +109,7 @@ class Storm:
             for lane in self._form.lanes:
                 tasks.create_task(self._injector.do_all(faults_of(self._seed, lane, self._form.length_s)))
             tasks.create_task(self._load.run(every_s, self._over))
+            tasks.create_task(self._audits.run(self._over))
             await self._watch()
             self._over.set()
 
@@ -146,6 +150,8 @@ class Storm:
         seconds = self._age()
         operations = read_histories(self._histories.glob("*.jsonl"))
         tables = await self._gauges.read_tables()
+        unready = tuple([reason async for reason in self._list_unready()])
+        await self._audits.finish()
         return Findings(
             form=self._form,
             seed=self._seed,
@@ -156,7 +162,8 @@ class Storm:
             swept=count_found_by_sweeps(self._stack),
             reopened=self._load.reopened,
             fell=tuple(self._injector.fell),
-            unready=tuple([reason async for reason in self._list_unready()]),
+            unready=unready,
+            audits=self._audits,
             operations=operations,
             tables=tables,
             violations=await asyncio.to_thread(check, operations, tables),

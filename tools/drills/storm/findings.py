@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from tools.drills.storm.audits import Audits
+
 from loom.kernel.heads import Head
 from tools.drills.schedules.tables import Tables
 from tools.drills.storm.checker import Violation
@@ -35,6 +37,7 @@ class Findings:
     operations: list[Operation]
     tables: Tables
     violations: list[Violation]
+    audits: Audits
 
     @property
     def parents(self) -> int:
@@ -49,7 +52,7 @@ class Findings:
     def holds(self) -> bool:
         """Was every promise kept, and were there enough faults?"""
         kept = not self.violations and self.finished == self.parents >= self.form.quorum.parents
-        return kept and not self.missing and not self.unready
+        return kept and not self.missing and not self.unready and self.audits.holds
 
 
 def list_finished(tables: Tables) -> set[str]:

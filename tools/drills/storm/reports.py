@@ -38,6 +38,7 @@ def list_findings(findings: Findings) -> Iterator[str]:
             f"{ends['ok']} checked ({ends['fail']} refused, {ends['unknown']} unknown), in {events} events of "
             f"{executions} executions: {len(findings.violations)} violations",
         ),
+        (findings.audits.holds, "audits during and after the storm find nothing", str(findings.audits)),
         (not findings.unready, "services are ready after the storm", "; ".join(findings.unready) or "all"),
     ):
         yield f"  {'holds ' if holds else 'BROKEN'}  {claim:50} {found}"

@@ -33,6 +33,7 @@ GAUGES = (
     metrics.OUTBOX_PENDING,
     metrics.OUTBOX_OLDEST,
     metrics.FENCE_CANARY_OK,
+    metrics.AUDIT_FINDINGS,
 )
 
 
@@ -44,6 +45,7 @@ class Levels:
     outbox_pending: int
     outbox_since: Instant | None
     runnable_since: Instant | None
+    findings: int  # executions with an open one
 
 
 def levels_from(row: Row, now: Instant) -> Levels:
@@ -53,6 +55,7 @@ def levels_from(row: Row, now: Instant) -> Levels:
         outbox_pending=row["outbox_pending"],
         outbox_since=row["outbox_since"],
         runnable_since=row["runnable_since"],
+        findings=row["findings"],
     )
 
 
@@ -106,6 +109,7 @@ class Gauges:
         metrics.OUTBOX_PENDING.set(levels.outbox_pending)
         metrics.OUTBOX_OLDEST.set(_age_s(levels.now, levels.outbox_since))
         metrics.RUNNABLE_OLDEST.set(_age_s(levels.now, levels.runnable_since))
+        metrics.AUDIT_FINDINGS.set(levels.findings)
         holds = await self._store.does_fence_hold()
         if holds is not None:
             metrics.FENCE_CANARY_OK.set(int(holds))

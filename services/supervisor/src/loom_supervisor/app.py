@@ -14,6 +14,7 @@ from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.replicas.leadership import Leadership
 from loom_servicekit.replicas.sweeps import Sweep
 from loom_servicekit.service import Service
+from loom_supervisor.audit import ContinuousAudit
 from loom_supervisor.consumer import TRIGGERS, ChildHintHandler
 from loom_supervisor.redrive import ParentRedriver
 from loom_supervisor.resume import ParentResumer
@@ -43,6 +44,7 @@ def build_service(
     every_ms = settings.sweep_ms
     parents = ParentResumer(store, timers, rng or Random())
     actions = SweepActions(store, parents)
+    audit = ContinuousAudit(store, Leadership(store, "supervisor.audit", owner), settings.audit_events_per_s)
     return Service(
         name="supervisor",
         routes=routes(build_redriver(store)),
@@ -59,6 +61,7 @@ def build_service(
                 store, Leadership(store, "supervisor.deadlines", owner), "deadlines", actions.cancel, every_ms=every_ms
             ),
             Sweep(store, Leadership(store, "supervisor.closes", owner), "closes", actions.close, every_ms=every_ms),
+            *([audit] if settings.audit_events_per_s else []),
         ),
         schemas=schemas_of(PATHS),
     )

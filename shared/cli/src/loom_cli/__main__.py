@@ -25,6 +25,7 @@ from loom_cli import (
     approvals,
     archive,
     asking,
+    auditing,
     conformance,
     database,
     dev,
@@ -78,6 +79,7 @@ COMMANDS: tuple[Command, ...] = (
     keys.COMMAND,
     services.FLEET,
     doctor.COMMAND,
+    auditing.COMMAND,
     *kafka.COMMANDS,
     *services.COMMANDS,
 )

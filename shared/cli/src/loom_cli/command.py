@@ -91,14 +91,16 @@ def point_at(commands: Commands, url: str | None, namespace: str | None = None) 
 # --- arguments --------------------------------------------------------------------------------------------------------
 
 
-def declare_server(parser: ArgumentParser) -> None:
-    """Add --url and --namespace."""
+def declare_server(parser: ArgumentParser, without_namespace: str = "default") -> None:
+    """Add --url and --namespace. `without_namespace`: the help's words for the default."""
     url = os.environ.get("LOOM_URL", DEFAULT_URL)
     namespace = os.environ.get("LOOM_NAMESPACE", "default")
     parser.add_argument(
         "--url", type=server_url, default=url, help=f"URL of the server (default: LOOM_URL or {DEFAULT_URL})"
     )
-    parser.add_argument("-n", "--namespace", default=namespace, help="namespace (default: LOOM_NAMESPACE or default)")
+    parser.add_argument(
+        "-n", "--namespace", default=namespace, help=f"namespace (default: LOOM_NAMESPACE or {without_namespace})"
+    )
 
 
 def declare_execution(parser: ArgumentParser) -> None:

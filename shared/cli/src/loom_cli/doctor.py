@@ -58,10 +58,12 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
 
 
 async def _check_server(store: EventStore, settings: DoctorSettings, commands: Commands) -> list[Finding]:
+    from loom_cli.checks.audit import check_audit
     from loom_cli.checks.store import check_store
     from loom_cli.checks.workers import check_workers
 
-    return [*await check_store(store, settings, SystemClock(), commands), *await check_workers(store, commands)]
+    findings = await check_store(store, settings, SystemClock(), commands)
+    return [*findings, *await check_workers(store, commands), await check_audit(store, commands)]
 
 
 async def _check_dependencies(settings: DoctorSettings) -> list[Finding]:

@@ -67,6 +67,10 @@ async def report_end(
         output.note(f"loom: stopped waiting for {execution}; the execution is still running: {format_progress(head)}")
         output.hint(output.commands.format("why", execution))
         return Exit.TIMED_OUT
+    if result.head.ended and result.last_event is None:
+        output.note(f"loom: {execution} has no result: its head says {result.head.status}, but its log hasn't ended")
+        output.hint(output.commands.format("audit", execution))
+        return Exit.FAILED
     _print_end(output, result, await _read_outcome(result, Values(store.ask, namespace, codec), output))
     return result.exit
 

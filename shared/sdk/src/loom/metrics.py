@@ -51,6 +51,9 @@ FENCE_CANARY_OK = Gauge(
     "1 if the database lets only one of two racing writers win, 0 if both do: stop all writers",
     fed_by=_STORE,
 )
+AUDIT_FINDINGS = Gauge(
+    "loom_audit_findings", "Executions with an open finding of the audit; `loom audit` lists them", fed_by=_STORE
+)
 
 # --- executions -------------------------------------------------------------------------------------------------------
 

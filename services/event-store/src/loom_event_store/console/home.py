@@ -32,7 +32,7 @@ def _oldest(need: c.Need) -> Node:
     others = need.count - len(need.oldest)
     if others <= 0:
         return named
-    status = {"blocked": "blocked", "no-worker": None, "approval": None}.get(need.code, "parked")
+    status = {"blocked": "blocked", "no-worker": None, "finding": None, "approval": None}.get(need.code, "parked")
     href = listing_of(need.namespace, status=status, workflow=need.workflow)
     return [named, " and ", a(href=href)[f"{others:,} more"]]
 

@@ -13,6 +13,7 @@ from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.database.urls import SCHEME
 from loom_servicekit.replicas.sweeps import EVERY_MS
 from loom_servicekit.settings import Milliseconds, Pooler
+from loom_supervisor.settings import AUDIT_EVENTS_PER_S
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -24,4 +25,5 @@ class DoctorSettings:
     kafka: KafkaSettings = field(default_factory=KafkaSettings)
     keep: RetentionPolicy = field(default_factory=RetentionPolicy)
     sweep_ms: Milliseconds = EVERY_MS
+    audit_events_per_s: Annotated[int, Field(ge=0)] = AUDIT_EVENTS_PER_S
     retention_every_ms: Milliseconds = RetentionSettings(dev=True).retention_every_ms

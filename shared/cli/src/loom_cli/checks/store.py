@@ -18,6 +18,7 @@ from loom.stores.surfaces import why_unguarded
 from loom_cli.checks.findings import Finding, ok, skip, wrong
 from loom_cli.checks.settings import DoctorSettings
 from loom_servicekit.bus.topics import ServiceName
+from loom_supervisor.audit import EVERY_MS as AUDIT_MS
 
 CLOCK_OFF_MS = 1_000
 RELAY_MS = 10_000  # how often the relay reports a run
@@ -54,6 +55,7 @@ def intervals_of(settings: DoctorSettings) -> Mapping[str, int]:
         "supervisor.cancels": settings.sweep_ms,
         "supervisor.deadlines": settings.sweep_ms,
         "supervisor.closes": settings.sweep_ms,
+        **({"supervisor.audit": AUDIT_MS} if settings.audit_events_per_s else {}),
         "timers.overdue": settings.sweep_ms,
         "retention.sweep": settings.retention_every_ms,
     }

@@ -14,7 +14,8 @@ from loom_conformance.harness import Harness, mint
 from loom_conformance.soak.findings import Findings
 from loom_conformance.soak.processes import OpenStore, Report, run_writers
 from loom_conformance.soak.quorum import Quorum
-from loom_conformance.soak.referee import find_violations
+from loom_conformance.soak.referee import find_violations, list_ids
+from loom_conformance.soak.repairs import Repairer
 from loom_conformance.soak.writer import Ground
 from loom_conformance.soak.writes import WRITES
 from loom_conformance.subject import Subject
@@ -50,7 +51,9 @@ async def run_soak(
         harness.store = store
         findings.violations += await find_violations(harness, ground, findings.history)
         if not findings.violations:
+            ids = await list_ids(harness, ground)
             await _end_executions(harness, ground.arena)
+            findings.violations += await Repairer(harness, None).list_inconsistent(ids)
     return findings
 
 

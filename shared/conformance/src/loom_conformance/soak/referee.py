@@ -77,7 +77,7 @@ async def find_violations(harness: Harness, ground: Ground, history: list[Observ
     """Compare the history with the store, and return every difference."""
     found = list(_list_repeated_grants(history))
     states = replay(history, ground.bystander.execution_id)
-    found += [f"{id}: exists, but not in the history" for id in await _list_ids(harness, ground) if id not in states]
+    found += [f"{id}: exists, but not in the history" for id in await list_ids(harness, ground) if id not in states]
     for id, expected in states.items():
         execution = _address(harness, id)
         events = await execution.log()
@@ -92,7 +92,7 @@ def _list_repeated_grants(history: Iterable[Observation]) -> Iterator[str]:
             yield f"{id}: the token {token.display} was granted {times} times"
 
 
-async def _list_ids(harness: Harness, ground: Ground) -> list[ExecutionId]:
+async def list_ids(harness: Harness, ground: Ground) -> list[ExecutionId]:
     """Return the ids of all executions of this soak, page by page."""
     found: list[ExecutionId] = []
     call = c.ListExecutions(namespace=harness.namespace, id_prefix=ground.arena)

@@ -13,10 +13,11 @@ from loom.clock import SystemClock
 from loom.errors import Busy, Gone, LeaseHeld, LoomError, NotClaimable, NotYet, ResumeContended, Stale
 from loom.ids import Chain, ChainRef, ExecutionId, ExecutionRef
 from loom.kernel import calls as c
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import DamageHook, EventStore
 from loom_conformance.checks import attempt
 from loom_conformance.harness import SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint
 from loom_conformance.soak.observations import ACCEPTED, CLAIM, RECREATE, Observation, Standing
+from loom_conformance.soak.repairs import Repairer
 from loom_conformance.soak.writes import WRITES, make_mark
 from loom_conformance.subject import Subject
 
@@ -49,6 +50,7 @@ class Writer:
     def __init__(self, subject: Subject, ground: Ground, report: Callable[[Observation], None], rng: Random) -> None:
         self._harness = Harness(replace(subject, store=PatientStore(subject.store, rng)), ground.arena)
         self._arena = ground.arena
+        self._repairer = Repairer(self._harness, subject.store if isinstance(subject.store, DamageHook) else None)
         self._bystander = self._find(ground.bystander, Chain(ground.bystander.incarnation))
         self._report = report
         self._rng = rng
@@ -58,6 +60,8 @@ class Writer:
 
     async def take_turn(self) -> None:
         """Try to claim the arena. Own it for some writes, answer its park, or wait a little for its owner."""
+        if self._rng.random() < 0.2:
+            await self._repairer.repair(self._arena)
         claimed = await attempt(self._claim(self._arena))
         match claimed:
             case Execution():
@@ -70,6 +74,8 @@ class Writer:
                 raise error
 
     async def _own(self, arena: Execution) -> None:
+        if self._rng.random() < 0.2:
+            await self._repairer.damage_own(arena.ref, lambda: self._clock.now() < self._held_until)
         last = self._rng.choice(ENDS)
         surfaces = ["events", *self._rng.choices(WORK, k=self._rng.randint(1, 3)), *filter(None, [last])]
         await self._work(arena, surfaces, stall=last is None)

@@ -46,8 +46,8 @@ class AuditFinding:
 
     @property
     def name(self) -> str:
-        """The name under which `loom audit` accepts it: the execution's id, or `~` and the row."""
-        return self.execution.execution_id if self.execution and self.row is None else f"~{self.row}"
+        """The name under which `loom audit` accepts it: the execution's id, or else such as `row:17`."""
+        return self.execution.execution_id if self.execution and self.row is None else f"row:{self.row}"
 
 
 @lenient_dataclass

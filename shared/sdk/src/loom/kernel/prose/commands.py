@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from loom.ids import ExecutionRef
-from loom.kernel.calls import Need, Reason
+from loom.kernel.calls import SUSPECT, Need, Reason
 from loom.kernel.heads import Head
 
 Option = str | bool | tuple[str, ...] | None
@@ -43,7 +43,8 @@ class Commands:
             case "no-worker" if not (isinstance(reason, Reason) and reason.count):  # else the workers are too old
                 return commands.format("run", "FILE", queue=queue != "default" and queue)
             case "finding":
-                return commands.format("audit", execution.execution_id, repair=True)
+                is_sound = isinstance(reason, Reason) and not (reason.detail or "").startswith(SUSPECT)
+                return commands.format("audit", execution.execution_id, repair=is_sound)
             case "blocked":
                 return commands.format("resume", execution.execution_id)
             case "approval":
