@@ -11,12 +11,11 @@ from contextlib import suppress
 from pathlib import Path
 from random import Random
 
-from tools.drills.storm.audits import Audits
-
 from loom_servicekit.database.connecting import FAULTS
 from tests.fixtures.replicas import Process
 from tests.fixtures.stack import Stack, running_stack
 from tests.fixtures.sweeping import count_found_by_sweeps
+from tools.drills.storm.audits import Audits
 from tools.drills.storm.checker import check
 from tools.drills.storm.faults import REPLICAS, faults_of
 from tools.drills.storm.findings import Findings

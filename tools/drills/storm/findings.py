@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tools.drills.storm.audits import Audits
-
 from loom.kernel.heads import Head
 from tools.drills.schedules.tables import Tables
+from tools.drills.storm.audits import Audits
 from tools.drills.storm.checker import Violation
 from tools.drills.storm.forms import Form
 from tools.drills.storm.history import Operation

@@ -12,6 +12,7 @@ from itertools import groupby
 from loom.client.audits import audit_one, audit_pages, repair_one
 from loom.errors import ExecutionGone, Invalid, NotFound
 from loom.ids import ANY, ExecutionRef
+from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
 from loom.kernel.prose.times import show_duration, show_instant
 from loom.stores.event_store import EventStore
@@ -93,7 +94,7 @@ async def _audit_all(store: EventStore, args: Namespace, output: Output) -> Summ
 
 async def _audit_named(store: EventStore, args: Namespace, output: Output) -> Summary:
     """Audit one execution, after the findings of earlier audits were accepted."""
-    namespace, accepted = args.namespace or "default", None
+    namespace, accepted = NamespaceName(args.namespace or "default"), None
     if row := _ROW.fullmatch(args.execution):
         return await _accept_row(store, int(row[1]), args.accept)
     if args.accept is not None:
