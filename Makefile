@@ -254,7 +254,7 @@ upgrade: $(STAMP) ## Upgrade from the last release, on SQLite and under load on 
 bench: $(STAMP) ## Measure the event store beside pgbench; ARGS=--short takes a minute and fails if it is far too slow
 	@$(BIN)/python -m tools.bench.targets $(ARGS)
 
-bench-growth: $(STAMP) ## Measure the event store with 10 million events; ARGS="--executions 50000" has a tenth of them
+bench-growth: $(STAMP) ## Measure the event store with 10 million events, and retention; ARGS="--only retention" runs one part
 	@$(BIN)/python -m tools.bench.targets.growth $(ARGS)
 
 bench-fence: $(STAMP) ## Measure what fencing costs on each event store; ARGS="--cycles 600 --rounds 3" is shorter

@@ -10,7 +10,6 @@ from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.raw_json import RawJson
 from loom.retention.archives import Manifest
-from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom.stores.timer_store import REDRIVE, WAKE, ClaimDue, Schedule, TimerKey, TimerStore
 from loom_conformance import Subject
@@ -18,6 +17,7 @@ from loom_conformance.checks import attempt
 from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
 from loom_retention.catalogue import Catalogue
+from tests.fixtures.policies import set_policy
 
 UNREACHED = (
     "INSERT INTO {at}namespaces (name, limits, paused) VALUES ('dumped', NULL, {false})",
@@ -91,7 +91,7 @@ async def fill_timers(timers: TimerStore) -> None:
 
 async def fill_catalogue(catalogue: Catalogue) -> None:
     """Write a policy, a sweep report and an archive entry."""
-    await catalogue.write_policy(Namespace("n"), RetentionPolicy(completed=5))
+    await set_policy(catalogue, {"completed": 5}, "n")
     await catalogue.write_sweep(Report(started_at=Instant(1), dry_run=False, finished=True, counts={}, items=()))
     manifest = Manifest(
         format=1,

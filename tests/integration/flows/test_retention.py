@@ -53,6 +53,7 @@ async def test_retention_keeps_a_child_until_its_parent_has_the_outcome(cluster:
     await cluster.deliver()
 
     assert (await cluster.events("parent"))[-2].payload.parse()["outcome"] == {"found": 7}
+    cluster.clock.advance(70_000)  # the child is postponed for as long as it had waited
     assert await sweep() == {"deleted": 1}
     assert await cluster.status(child.execution_id) == "deleted"
 

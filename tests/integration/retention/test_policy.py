@@ -4,29 +4,30 @@ import pytest
 
 from loom.ids import Instant
 from loom.retention.policies import ENDINGS, RetentionPolicy
-from loom_retention.policy import Policies, ended_before
+from loom_retention.policy import Place, Policies
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.settings import SettingsError, read_settings
 
 
 def test_each_final_status_has_its_own_retention_time() -> None:
-    """None means forever. The event store's clock counts."""
-    keep = RetentionPolicy(completed=10, failed=20, cancelled=0, continued=None)
+    """None means forever, and so does a time that reaches back before 1970."""
+    policies = Policies(settings=RetentionPolicy(completed=10, failed=200, cancelled=0, continued=None))
 
-    assert {ending.value: ended_before(keep, ending, Instant(100)) for ending in ENDINGS} == {
-        "completed": 90,
-        "failed": 80,
-        "cancelled": 100,
-        "continued": None,
+    assert [policies.rule_of(Place(), ending).ended_before(Instant(100)) for ending in ENDINGS] == [90, 0, 100, 0]
+
+
+def test_the_narrowest_policy_with_a_time_applies() -> None:
+    """Workflow, namespace, default, settings. A workflow's policy counts only in its namespace."""
+    invoice = Place("shop", "invoice")
+    own = {
+        Place(): {"completed": 1, "failed": 1, "cancelled": 1},
+        Place("shop"): {"completed": 2, "failed": 2},
+        invoice: {"completed": None},
     }
+    policies = Policies(settings=RetentionPolicy(continued=9), own=own)
 
-
-def test_a_namespace_without_a_policy_uses_the_default() -> None:
-    """The default comes from the settings."""
-    policies = Policies(default=RetentionPolicy(), by_namespace={"shop": RetentionPolicy(completed=1)})
-
-    assert policies.of("shop").completed == 1
-    assert policies.of("other") == RetentionPolicy()
+    assert policies.of(invoice) == RetentionPolicy(completed=None, failed=2, cancelled=1, continued=9)
+    assert policies.of(Place("other", "invoice")) == RetentionPolicy(completed=1, failed=1, cancelled=1, continued=9)
 
 
 def test_a_negative_retention_time_is_refused() -> None:

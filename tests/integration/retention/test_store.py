@@ -11,12 +11,14 @@ from loom.retention.archives import Manifest
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom_retention.catalogue import Catalogue
+from loom_retention.policy import Place
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SWEEPS_KEPT, SqlCatalogue
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.storage import tables_in
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.own_tables import tables_of_file
+from tests.fixtures.policies import set_policy
 
 NAMESPACE = Namespace("n")
 
@@ -59,15 +61,16 @@ def manifest(incarnation: int, archived_at: int) -> Manifest:
 
 
 async def test_stored_policies_can_be_replaced_and_removed(catalogue: Catalogue) -> None:
-    """A namespace without a policy has the default."""
-    default, other = RetentionPolicy(), RetentionPolicy(completed=1, failed=None)
-    await catalogue.write_policy(NAMESPACE, RetentionPolicy(completed=5))
-    await catalogue.write_policy(NAMESPACE, other)
+    """A namespace without a policy has the default. Each place has a row of its own."""
+    await set_policy(catalogue, {"completed": 5}, NAMESPACE)
+    own = {Place(): {"failed": 3}, Place(NAMESPACE): {"failed": None}, Place(NAMESPACE, "a/b"): {"completed": 1}}
+    for place, times in own.items():
+        await set_policy(catalogue, times, place.namespace, place.workflow)
 
-    assert (await catalogue.read_policies(default)).of(NAMESPACE) == other
+    assert (await catalogue.read_policies(RetentionPolicy())).own == own
 
-    await catalogue.remove_policy(NAMESPACE)
-    assert (await catalogue.read_policies(default)).of(NAMESPACE) == default
+    await set_policy(catalogue, None, NAMESPACE)
+    assert (await catalogue.read_policies(RetentionPolicy())).of(Place(NAMESPACE)) == RetentionPolicy(failed=3)
 
 
 async def test_only_the_newest_sweep_reports_are_kept(catalogue: Catalogue) -> None:

@@ -21,7 +21,8 @@ from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value
 from loom_retention.archive.rows import PAGE
 from loom_retention.catalogue import Catalogue
-from loom_retention.sweep import Sweeper, SweepSchedule
+from loom_retention.schedule import SweepSchedule
+from loom_retention.sweep import Sweeper
 from tests.fixtures.archives import make_archive, read_archived
 from tests.fixtures.executions import (
     NAMESPACE,
@@ -32,6 +33,7 @@ from tests.fixtures.executions import (
     send,
     start_execution,
 )
+from tests.fixtures.policies import set_policy
 from tests.fixtures.store_stub import StoreStub
 
 KEEP = RetentionPolicy(completed=30 * DAY_MS, failed=90 * DAY_MS, cancelled=None)
@@ -56,7 +58,7 @@ def sweep(
 
 
 async def test_old_executions_are_archived_and_deleted(store, sweep, clock, catalogue, tmp_path) -> None:
-    """I45, I46: archive, mark, delete. The head stays as a tombstone with its final status."""
+    """I45, I46: audit, archive, delete. The head stays as a tombstone with its final status."""
     old = await end_execution(store, "old", '{"a": 1}')
     clock.advance(31 * DAY_MS)
     young = await end_execution(store, "young")
@@ -87,11 +89,11 @@ async def test_executions_are_kept_as_long_as_their_final_status_requires(store,
 async def test_a_sweep_applies_the_policy_of_each_namespace(store, sweep, clock, catalogue) -> None:
     """The policy of one namespace does not affect another."""
     await end_execution(store, "a")
-    await catalogue.write_policy(NAMESPACE, RetentionPolicy(completed=None))
+    await set_policy(catalogue, {"completed": None}, NAMESPACE)
     clock.advance(31 * DAY_MS)
     assert (await sweep()).counts == {}
 
-    await catalogue.remove_policy(NAMESPACE)
+    await set_policy(catalogue, None, NAMESPACE)
 
     assert (await sweep()).counts == {"deleted": 1}
 
@@ -141,33 +143,17 @@ async def test_retention_gauges_report_the_backlog_and_the_oldest_pin(store, swe
 
 
 async def test_an_event_after_archiving_prevents_the_deletion(store, sweep, clock) -> None:
-    """I45: an OUTCOME_RECORDED arrives in between, so `archived_seq` is not `last_seq` any more. The next sweep
-    archives again.
-    """
+    """I45: an OUTCOME_RECORDED arrives in between, so the archive lacks it. The next sweep archives again."""
     execution = await end_execution(store, "a")
     clock.advance(31 * DAY_MS)
 
-    async def mark_archived(call: Any) -> Any:
-        marked = await store.ask(call)
+    async def delete_ended(call: Any) -> Any:
         await store.ask(AppendIfUnchanged(**address_of(execution), kind="OUTCOME_RECORDED"))
-        return marked
+        return await store.ask(call)
 
-    assert (await sweep(StoreStub(store, mark_archived=mark_archived))).counts == {"kept": 1}
+    assert (await sweep(StoreStub(store, delete_ended=delete_ended))).counts == {"kept": 1}
     assert (await read_head(store, execution)).status == "completed"
     assert (await sweep()).counts == {"deleted": 1}
-
-
-async def test_deleting_without_comparing_the_archive_loses_an_event(store, sweep, clock) -> None:
-    """Negative control for events that arrive after archiving."""
-    execution = await end_execution(store, "a")
-    clock.advance(31 * DAY_MS)
-
-    async def delete(call: Any) -> Any:
-        if not call.dry_run:
-            await store.ask(AppendIfUnchanged(**address_of(execution), kind="OUTCOME_RECORDED"))
-        return await store.ask(type(call)(**address_of(execution), archived=False, dry_run=call.dry_run))
-
-    assert (await sweep(StoreStub(store, delete=delete))).counts == {"deleted": 1}
 
 
 async def test_a_new_execution_with_a_listed_id_is_not_deleted(store, sweep, clock) -> None:
@@ -176,14 +162,14 @@ async def test_a_new_execution_with_a_listed_id_is_not_deleted(store, sweep, clo
     clock.advance(31 * DAY_MS)
     reborn: list[ExecutionRef] = []
 
-    async def list_executions(call: Any) -> Any:
+    async def list_ended(call: Any) -> Any:
         page = await store.ask(call)
         if page.items and not reborn:
             await sweep(to=None)
             reborn.append(await end_execution_again(store))
         return page
 
-    report = await sweep(StoreStub(store, list_executions=list_executions))
+    report = await sweep(StoreStub(store, list_ended=list_ended))
 
     assert report.counts == {"deleted": 1}
     assert report.items[0].why == "it had already been deleted"
@@ -271,12 +257,12 @@ async def test_an_execution_whose_log_cannot_be_read_is_kept_and_reported(store,
 
 
 async def test_a_log_with_missing_events_is_not_deleted(store, sweep, clock) -> None:
-    """I47: an incomplete archive does not count."""
+    """I47: the audit finds the gap, with or without an archive."""
     execution = await end_execution(store, "a", "1", "2")
     store.rows.log[(await read_head(store, execution)).row_id].pop(1)
     clock.advance(31 * DAY_MS)
 
-    assert (await sweep()).counts == {"failed": 1}
+    assert (await sweep(to=None)).counts == {"kept": 1}
 
 
 async def test_all_unread_messages_are_archived_in_order(store, sweep, clock, catalogue, tmp_path) -> None:
@@ -305,7 +291,7 @@ async def test_an_outage_of_the_store_ends_the_retention_sweep(store, sweep, clo
         raise StoreUnavailable
 
     with pytest.raises(StoreUnavailable):
-        await sweep(StoreStub(store, delete=delete))
+        await sweep(StoreStub(store, delete_ended=delete))
 
 
 async def test_an_overdue_retention_sweep_runs_at_once(store, catalogue, clock) -> None:

@@ -1,7 +1,8 @@
 """`make bench-growth`: a store with 500,000 executions and 10 million events beside one with a hundredth.
 
 Appends go to the newest 2,000 executions, to 2,000 random ones, and to all of them after a checkpoint, when Postgres
-writes whole pages. A full run writes its table into docs/benchmarks.md.
+writes whole pages. The other parts have modules of their own. A run of the default size writes its tables into
+the documents.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ from loom.kernel.heads import Status
 from tests.fixtures.postgres import DURABLE, running_postgres
 from tools.bench.calls import NAMESPACE
 from tools.bench.document import describe_run, write_sections
+from tools.bench.targets import retention
 from tools.bench.targets.appends import append_for
 from tools.bench.targets.filled_store import EVENTS, FIRST, FilledStore, filled_store, name_copy
 from tools.bench.targets.floors import Target
@@ -110,6 +112,16 @@ async def measure(bench: Bench, executions: int, rounds: int) -> None:
 
 
 def main(options: argparse.Namespace) -> None:
+    """Run the parts that were asked for."""
+    writes = all(getattr(options, name) == parser.get_default(name) for name in ("executions", "rounds", "seconds"))
+    parts = options.only.split(",")
+    if "events" in parts:
+        measure_events(options, writes=writes)
+    if "retention" in parts:
+        retention.main(rounds=min(options.rounds, 3), seconds=2 * options.seconds, writes=writes)
+
+
+def measure_events(options: argparse.Namespace, *, writes: bool) -> None:
     """Measure, and print the table."""
     run = describe_run()
     with running_postgres(SETTINGS) as server, Runner(loop_factory=uvloop.new_event_loop) as runner:
@@ -117,7 +129,7 @@ def main(options: argparse.Namespace) -> None:
         runner.run(measure(bench, options.executions, options.rounds))
     table = format_targets(TARGETS, bench.series, with_values=True)
     print(table)
-    if len(sys.argv) == 1:
+    if writes:
         write_sections({"growth": f"{ABOUT}\n\n{table}\n\n{run}"})
 
 
@@ -126,4 +138,5 @@ if __name__ == "__main__":
     parser.add_argument("--executions", type=int, default=500_000, help="executions with 20 events (default: 500000)")
     parser.add_argument("--rounds", type=int, default=5, help="rounds (default: 5)")
     parser.add_argument("--seconds", type=float, default=4, help="seconds of each measurement (default: 4)")
+    parser.add_argument("--only", default="events,retention", help="parts to run (default: %(default)s)")
     main(parser.parse_args())

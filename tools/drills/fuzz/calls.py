@@ -525,6 +525,27 @@ async def _remove_policy(harness: Harness) -> policies.RemovePolicy:
     return policies.RemovePolicy(namespace=Namespace("shop"))
 
 
+@makes(r.READ_NAMESPACE_POLICIES)
+async def _read_namespace_policies(harness: Harness) -> policies.ReadNamespacePolicies:
+    return policies.ReadNamespacePolicies(namespace=Namespace("shop"))
+
+
+@makes(r.WRITE_WORKFLOW_POLICY)
+async def _write_workflow_policy(harness: Harness) -> policies.WriteWorkflowPolicy:
+    keep = OwnPolicy(completed="3653d")
+    return policies.WriteWorkflowPolicy(namespace=Namespace("shop"), workflow="invoice", keep=keep, dry_run=True)
+
+
+@makes(r.WRITE_DEFAULT_POLICY)
+async def _write_default_policy(harness: Harness) -> policies.WriteDefaultPolicy:
+    return policies.WriteDefaultPolicy(keep=OwnPolicy(completed="7d"), dry_run=True)
+
+
+@makes(r.READ_KEEPING)
+async def _read_keeping(harness: Harness) -> policies.ReadKeeping:
+    return policies.ReadKeeping(**(await harness.start_ended()).at)
+
+
 @makes(r.READ_SWEEPS)
 async def _read_sweeps(harness: Harness) -> sweeps.ReadSweeps:
     return sweeps.ReadSweeps()

@@ -10,12 +10,11 @@ from starlette.responses import Response
 
 from loom import tracing
 from loom.client import transport
+from loom.client.http import SWEEP_MS
 from loom.errors import Invalid, StoreUnavailable
 from loom.retention.paths import PATHS
 from loom.wire.paths import Path
 from loom_servicekit.api.routes import Request, Route, route_of
-
-RESPONSE_S = 600.0  # the response to a sweep comes at its end
 
 _REQUEST_HEADERS = frozenset({b"authorization", b"cookie"})
 _RESPONSE_HEADERS = ("Content-Type", "Content-Disposition", "X-Content-Type-Options", "Retry-After", "WWW-Authenticate")
@@ -73,5 +72,5 @@ def _copy_request(request: Request, url: str, trace: dict[str, str]) -> transpor
         url=url + target.decode("latin-1"),
         headers={**headers, **trace, "Content-Type": "application/json"},
         body=request.body or None,
-        timeout_s=RESPONSE_S,
+        timeout_s=SWEEP_MS / 1000,  # no other call takes as long
     )

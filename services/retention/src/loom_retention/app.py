@@ -11,8 +11,9 @@ from loom_retention.archive.reading import ArchiveReader
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import Policies, list_warnings
 from loom_retention.routes import describe_bodies, routes
+from loom_retention.schedule import SweepSchedule
 from loom_retention.settings import RetentionSettings
-from loom_retention.sweep import Sweeper, SweepSchedule
+from loom_retention.sweep import Sweeper
 from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.service import Service
 
@@ -24,7 +25,7 @@ def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: 
 
     `owner` names this process in leader leases and in the fleet.
     """
-    for warning in list_warnings(Policies(default=settings.keep, by_namespace={})):
+    for warning in list_warnings(Policies(settings=settings.keep)):
         log.warning(warning)
     bucket = open_bucket(str(settings.archive), settings.s3) if settings.archive else None
     archive = None if bucket is None else Archive(store, bucket, catalogue.archives)
@@ -39,7 +40,7 @@ def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: 
     )
     return Service(
         name="retention",
-        routes=(*routes(catalogue, schedule, settings.keep), *ArchiveReader(bucket, catalogue.archives).routes),
+        routes=(*routes(store, catalogue, schedule, settings.keep), *ArchiveReader(bucket, catalogue.archives).routes),
         background=(Heartbeats(store, "retention", owner, requires_store=True), schedule),
         schemas=describe_bodies(settings.keep),
     )

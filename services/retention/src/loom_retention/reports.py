@@ -12,22 +12,14 @@ ITEMS_MAX = 1_000
 
 
 class ReportBuilder:
-    """Collects findings for a report. `needed_since`: when the oldest execution ended that something still needs."""
+    """Collects findings for a report."""
 
     def __init__(self) -> None:
         self._counts: Counter[str] = Counter()
         self._items: list[Finding] = []
-        self.needed_since: Instant | None = None
-
-    @property
-    def left(self) -> int:
-        """The number of candidates that were not deleted."""
-        return self._counts["kept"] + self._counts["failed"]
 
     def add(self, head: Head, fate: Disposition, why: str) -> None:
         self._counts[fate] += 1
-        if fate == "kept" and head.ended_at is not None:
-            self.needed_since = min(self.needed_since or head.ended_at, head.ended_at)
         if len(self._items) < ITEMS_MAX:
             self._items.append(Finding(execution=head.ref, final_status=str(head.final_status), fate=fate, why=why))
 

@@ -6,12 +6,18 @@ import logging
 from dataclasses import asdict, replace
 from typing import Any
 
+from loom.errors import FleetBehind
+from loom.kernel.calls import ReadStore
+from loom.kernel.features import POLICIES
 from loom.retention import paths
-from loom.retention.policies import INHERIT, PolicyTable, ReadPolicies, RemovePolicy, RetentionPolicy, WritePolicy
+from loom.retention import policies as p
+from loom.retention.policies import ENDINGS, INHERIT, PolicyTable, RetentionPolicy
 from loom.retention.sweeps import ReadSweeps, Report, Reports, SweepNow
+from loom.stores.event_store import EventStore
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import list_warnings, read_times
-from loom_retention.sweep import SweepSchedule
+from loom_retention.effects import count_effect, read_keeping
+from loom_retention.policy import Place, Policies, Times, list_warnings, read_times
+from loom_retention.schedule import SweepSchedule
 from loom_servicekit.api.routes import Route, routes_of
 from loom_servicekit.api.schemas import schemas_of
 
@@ -20,15 +26,21 @@ log = logging.getLogger(__name__)
 _TIME = rf"^({INHERIT}|([0-9]{{1,9}}(\.[0-9]+)?(ms|s|m|h|d)){{1,5}})$"
 
 
-def routes(catalogue: Catalogue, schedule: SweepSchedule, default: RetentionPolicy) -> tuple[Route, ...]:
+def routes(
+    store: EventStore, catalogue: Catalogue, schedule: SweepSchedule, settings: RetentionPolicy
+) -> tuple[Route, ...]:
     """Return the routes of retention."""
-    handlers = _Handlers(catalogue, schedule, default)
+    handlers = _Handlers(store, catalogue, schedule, settings)
     return routes_of(
         "retention",
         {
             paths.READ_POLICIES: handlers.read_policies,
+            paths.READ_NAMESPACE_POLICIES: handlers.read_namespace_policies,
             paths.WRITE_POLICY: handlers.write_policy,
             paths.REMOVE_POLICY: handlers.remove_policy,
+            paths.WRITE_WORKFLOW_POLICY: handlers.write_workflow_policy,
+            paths.WRITE_DEFAULT_POLICY: handlers.write_default_policy,
+            paths.READ_KEEPING: handlers.read_keeping,
             paths.READ_SWEEPS: handlers.read_sweeps,
             paths.SWEEP: handlers.sweep,
         },
@@ -55,35 +67,72 @@ def describe_bodies(default: RetentionPolicy) -> dict[str, Any]:
 class _Handlers:
     """The handler of each call."""
 
-    def __init__(self, catalogue: Catalogue, schedule: SweepSchedule, default: RetentionPolicy) -> None:
+    def __init__(
+        self, store: EventStore, catalogue: Catalogue, schedule: SweepSchedule, settings: RetentionPolicy
+    ) -> None:
+        self._store = store
         self._catalogue = catalogue
         self._schedule = schedule
-        self._default = default
+        self._settings = settings
 
-    async def read_policies(self, call: ReadPolicies | None = None) -> PolicyTable:
-        policies = await self._catalogue.read_policies(self._default)
-        return PolicyTable(
-            default=policies.default,
-            namespaces=policies.by_namespace,
-            inherited=policies.inherited,
-            warnings=tuple(list_warnings(policies)),
-        )
+    async def read_policies(self, call: p.ReadPolicies) -> PolicyTable:
+        return _tabulate(await self._read())
 
-    async def write_policy(self, call: WritePolicy) -> PolicyTable:
-        own = read_times(call.keep)
-        inherited = asdict(self._default).keys() - own.keys()
-        await self._catalogue.write_policy(call.namespace, replace(self._default, **own), inherited)
-        table = await self.read_policies()
+    async def read_namespace_policies(self, call: p.ReadNamespacePolicies) -> PolicyTable:
+        return _tabulate((await self._read()).within(call.namespace))
+
+    async def write_policy(self, call: p.WritePolicy) -> PolicyTable:
+        return await self._change(Place(call.namespace), read_times(call.keep), call.dry_run)
+
+    async def remove_policy(self, call: p.RemovePolicy) -> PolicyTable:
+        return await self._change(Place(call.namespace), None, call.dry_run)
+
+    async def write_workflow_policy(self, call: p.WriteWorkflowPolicy) -> PolicyTable:
+        return await self._change(Place(call.namespace, call.workflow), read_times(call.keep) or None, call.dry_run)
+
+    async def write_default_policy(self, call: p.WriteDefaultPolicy) -> PolicyTable:
+        return await self._change(Place(), read_times(call.keep) or None, call.dry_run)
+
+    async def _change(self, place: Place, times: Times | None, dry_run: bool) -> PolicyTable:
+        before = await self._read()
+        after = before.change(place, times)
+        table = _tabulate(after.within(place.namespace) if place.namespace and place.workflow else after)
+        if dry_run:
+            return replace(table, effect=await count_effect(self._store, before, after, place))
+        if times and not place.is_namespace and POLICIES not in (await self._store.ask(ReadStore())).features:
+            raise FleetBehind(
+                f"{place} can't be set, because an older retention service wouldn't know it: "
+                f"finish the upgrade, then run `loom features on {POLICIES}`"
+            )
+        await self._catalogue.write_policy(after, place)
         for warning in table.warnings:
             log.warning(warning)
         return table
 
-    async def remove_policy(self, call: RemovePolicy) -> PolicyTable:
-        await self._catalogue.remove_policy(call.namespace)
-        return await self.read_policies()
+    async def _read(self) -> Policies:
+        return await self._catalogue.read_policies(self._settings)
+
+    async def read_keeping(self, call: p.ReadKeeping) -> p.Keeping:
+        return await read_keeping(self._store, await self._read(), call)
 
     async def read_sweeps(self, call: ReadSweeps) -> Reports:
         return Reports(items=await self._catalogue.read_sweeps(call.limit))
 
     async def sweep(self, call: SweepNow) -> Report:
         return await self._schedule.sweep(dry_run=call.dry_run)
+
+
+def _tabulate(policies: Policies) -> PolicyTable:
+    table = PolicyTable(
+        default=policies.of(Place()),
+        own_default=policies.own.get(Place(), {}),
+        namespaces={},
+        warnings=tuple(list_warnings(policies)),
+    )
+    for place, times in policies.own.items():
+        if place.namespace and place.workflow:
+            table.workflows.setdefault(place.namespace, {})[place.workflow] = times
+        elif place.namespace:
+            table.namespaces[place.namespace] = policies.of(place)
+            table.inherited[place.namespace] = tuple(ending.value for ending in ENDINGS if ending.value not in times)
+    return table

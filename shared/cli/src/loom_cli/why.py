@@ -16,6 +16,7 @@ from loom.kernel.why import locate_culprit
 from loom.stores.timer_store import WAKE, ReadTimers, TimerRow, TimerRows
 from loom_cli.command import Command, Session, declare_execution
 from loom_cli.exits import Exit
+from loom_cli.keeping import Whereabouts, locate_purged, read_whereabouts
 from loom_cli.logs import read_ending
 from loom_cli.output import Block, FieldsBlock, TableBlock, TextBlock
 from loom_cli.waiting import WaitResult
@@ -23,17 +24,44 @@ from loom_cli.waiting import WaitResult
 
 async def _why(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
-        why = await server.store.ask(c.ReadWhy(namespace=args.namespace, execution_id=args.execution))
+        try:
+            why = await server.store.ask(c.ReadWhy(namespace=args.namespace, execution_id=args.execution))
+        except NotFound:
+            if purged := await locate_purged(server.store, args.namespace, args.execution):
+                return _print_purged(args.execution, purged, session)
+            raise
+        kept = await read_whereabouts(server.store, why.head)
         causes = [await _ask_timers(server.timers, cause) for cause in why.explained]
         result = WaitResult(head=why.head, last_event=await read_ending(server.store, why.head))
-    document = {"sentence": why.sentence, "next": why.next, "causes": causes}
-    session.output.result(document, *_format_why(why, session.output.commands), causes_table(causes))
+    document = {
+        "sentence": why.sentence,
+        "next": why.next,
+        "causes": causes,
+        "keeping": kept.keeping,
+        "archive": kept.archive,
+    }
+    session.output.result(document, *_format_why(why, kept, session.output.commands), causes_table(causes))
     return result.exit
 
 
-def _format_why(why: c.Why, commands: Commands) -> Iterator[Block]:
+def _print_purged(execution: str, purged: Whereabouts, session: Session) -> Exit:
+    sentence = f"{execution} was deleted by retention, and only the archive still knows it"
+    document: dict[str, object] = {
+        "sentence": sentence,
+        "next": None,
+        "causes": [],
+        "keeping": None,
+        "archive": purged.archive,
+    }
+    session.output.result(document, FieldsBlock((("why", sentence), *purged.fields)))
+    return Exit.NOT_FOUND
+
+
+def _format_why(why: c.Why, kept: Whereabouts, commands: Commands) -> Iterator[Block]:
     """Yield the sentences, and the command that ends the wait of the execution that holds up the others."""
-    yield FieldsBlock(tuple((name, text) for name, text in (("why", why.sentence), ("next", why.next)) if text))
+    yield FieldsBlock(
+        tuple((name, text) for name, text in (("why", why.sentence), ("next", why.next), *kept.fields) if text)
+    )
     way, reason = locate_culprit(why.explained)
     if command := commands.format_remedy(way[-1].head, reason, way[-1].head.queue):
         yield TextBlock(f"      {command}")

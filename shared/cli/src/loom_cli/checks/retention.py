@@ -10,7 +10,7 @@ from loom.kernel.prose.times import show_duration
 from loom.retention.policies import ENDINGS, RetentionPolicy
 from loom_cli.checks.findings import Finding, skip, warn
 from loom_cli.checks.settings import DoctorSettings
-from loom_retention.policy import Policies, list_warnings
+from loom_retention.policy import Place, Policies, list_warnings
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
 from loom_servicekit.database.postgres import open_pool
@@ -22,7 +22,7 @@ async def check_retention(settings: DoctorSettings) -> list[Finding]:
 
     The running service may have other settings than this command, so one row always reports that they aren't checked.
     """
-    policies = Policies(default=settings.keep, by_namespace={})
+    policies = Policies(settings=settings.keep)
     if settings.db_url is not None:
         with suppress(Contended):  # the check of the database reports why
             policies = await _read_policies(settings.db_url, settings.keep)
@@ -30,7 +30,7 @@ async def check_retention(settings: DoctorSettings) -> list[Finding]:
     unseen = skip(
         "retention",
         "the running service's times; only LOOM_KEEP_* of this command's environment is read",
-        "set LOOM_KEEP_* as for the service, or read GET /v1/policies of retention",
+        "set LOOM_KEEP_* as for the service, or read the policies with loom policy or GET /v1/policies",
     )
     return [*short, *_check_built_in(policies), unseen]
 
@@ -45,10 +45,10 @@ async def _read_policies(url: str, default: RetentionPolicy) -> Policies:
 
 def _check_built_in(policies: Policies) -> Iterator[Finding]:
     """Find times that undercut the settings and equal the built-in ones, which release e5541ca stored if left out."""
-    for namespace, keep in policies.by_namespace.items():
+    for place in (place for place in policies.own if place.is_namespace):
         for ending in ENDINGS:
-            ms = keep.ms_of(ending) or 0
-            if ms == RetentionPolicy().ms_of(ending) and ms < (policies.default.ms_of(ending) or 0):
-                found = f"the policy of {namespace} keeps {ending.value} executions for {show_duration(ms)}"
+            ms = policies.rule_of(place, ending).ms or 0
+            if ms == RetentionPolicy().ms_of(ending) and ms < (policies.rule_of(Place(), ending).ms or 0):
+                found = f"{place} keeps {ending.value} executions for {show_duration(ms)}"
                 fix = f"if it should follow LOOM_KEEP_{ending.name}, set it again without `{ending.value}`"
                 yield warn("retention", f"{found}, less than the default", fix)

@@ -26,11 +26,13 @@ from loom.kernel.calls import (
     Renew,
     RenewBatch,
 )
+from loom.retention.sweeps import SweepNow
 from loom.wire.batches import BatchedResponse
 from loom.wire.codec import KEY_HEADER, body_of, decode_answer, headers_of, url_of
 from loom.wire.paths import Path
 
 RESPONSE_S = 10.0
+SWEEP_MS = 600_000  # the response to a sweep comes at its end
 ATTEMPTS = 4
 BACKOFF_S, BACKOFF_CAP_S = 0.05, 1.0
 
@@ -78,7 +80,7 @@ class HttpClient:
             url,
             body=body,
             headers=headers,
-            wait_ms=wait_ms,
+            wait_ms=SWEEP_MS if isinstance(call, SweepNow) else wait_ms,
             template=path.template,
             may_share=_may_share(path, call),
         )
@@ -193,7 +195,12 @@ def _may_share(path: Path, call: Call[Any]) -> bool:
         return call.limit == 1
     if isinstance(call, ReadPark):
         return True
-    return not isinstance(call, _URGENT) and path.method != "GET" and not path.long_poll and not path.has_bytes
+    return (
+        not isinstance(call, (*_URGENT, SweepNow))
+        and path.method != "GET"
+        and not path.long_poll
+        and not path.has_bytes
+    )
 
 
 class _Retryable(Exception):

@@ -17,7 +17,10 @@ REPLAY_4 = "replay-4"
 REPLAY_5 = "replay-5"
 """Logs may get the events of number 5. Older event stores would take them for answers to a park, and ignore `rules`."""
 
-FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5)
+POLICIES = "workflow-policies"
+"""Policies of workflows, and a stored default. An older retention service doesn't know them."""
+
+FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, POLICIES)
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
 REPLAY = 5

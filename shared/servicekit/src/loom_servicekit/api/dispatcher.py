@@ -28,7 +28,7 @@ from loom_servicekit.http.request_telemetry import MEASUREMENT, Measurement
 
 PREFIX = "/v1/"
 
-_FREE_TEXTS = frozenset({"owner", "name", "ref", "key", "message_id"})
+_FREE_TEXTS = frozenset({"owner", "name", "ref", "key", "message_id", "workflow"})
 """The values in a path that may contain slashes and line breaks."""
 
 _AS_JSON = [(b"content-type", JSON)]

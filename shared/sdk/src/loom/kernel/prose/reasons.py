@@ -81,7 +81,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "finding":
             return f"has an open finding of the audit ({reason.detail})"
         case "deleted":
-            return f"was deleted after it {_format_end(reason.detail or '')}"
+            by = f", by {head.deletion}" if head.deletion else ""
+            return f"was deleted after it {_format_end(reason.detail or '')}{by}"
         case ended:
             return f"{_format_end(ended)} {past} ago"
 

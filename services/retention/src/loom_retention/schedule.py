@@ -1,0 +1,90 @@
+"""When retention sweeps: in one replica at a time, at an interval and on request."""
+
+from __future__ import annotations
+
+import asyncio
+
+from loom import metrics
+from loom.errors import IllegalTransition, LeaseHeld
+from loom.kernel.calls import ReadStore
+from loom.retention.sweeps import Report
+from loom.stores.event_store import EventStore
+from loom_retention.catalogue import Catalogue
+from loom_retention.sweep import Sweeper
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.replicas.leadership import Leadership
+
+LOOK_MS = 30_000
+LEADER_TTL_MS = 60_000
+
+
+class SweepSchedule:
+    """Runs a sweep every `every_ms` in one replica, at once if one is overdue at the start, and on request.
+
+    With `has_default_file` it refuses to sweep an event store on Postgres, because it wouldn't know the policies there.
+    """
+
+    def __init__(
+        self,
+        store: EventStore,
+        sweeper: Sweeper,
+        catalogue: Catalogue,
+        owner: str,
+        *,
+        every_ms: int,
+        has_default_file: bool = False,
+    ) -> None:
+        self._store = store
+        self._has_default_file = has_default_file
+        self._sweeper = sweeper
+        self._catalogue = catalogue
+        self._every_ms = every_ms
+        self._leadership = Leadership(store, "retention.sweep", owner, ttl_ms=LEADER_TTL_MS)
+        self._loop = Loop("retention", self.step, every_ms=min(every_ms, LOOK_MS))
+        self._lock = asyncio.Lock()
+
+    async def start(self) -> None:
+        await self._loop.start()
+
+    async def stop(self) -> None:
+        await self._loop.stop()
+        await self._leadership.resign()
+
+    def why_unready(self) -> str | None:
+        return self._loop.why_unready()
+
+    async def step(self) -> None:
+        """Sweep if this replica is the leader and a sweep is due."""
+        await self._check_storage()
+        async with self._lock:
+            if not await self._leadership.acquire_or_renew():
+                metrics.RETENTION_BACKLOG.clear()
+                metrics.PINNED_OLDEST.clear()
+            elif self._leadership.is_due(self._every_ms):
+                report = await self._sweep(dry_run=False, postponed=False)
+                if report.finished:
+                    self._leadership.mark_run()
+
+    async def sweep(self, *, dry_run: bool) -> Report:
+        """Sweep now, and look at postponed executions too. Raises LeaseHeld if another replica is the leader."""
+        await self._check_storage()
+        async with self._lock:
+            if not await self._leadership.acquire_or_renew():
+                raise LeaseHeld(
+                    "another replica of retention is the leader: send the request to that one, or retry later"
+                )
+            return await self._sweep(dry_run=dry_run, postponed=True)
+
+    async def _check_storage(self) -> None:
+        if self._has_default_file and (await self._store.ask(ReadStore())).database == "postgres":
+            raise IllegalTransition(
+                "retention deletes nothing, because the event store is on Postgres, but retention would read its "
+                "policies from a SQLite file: set LOOM_DB_URL, or LOOM_DATA to an absolute path if that is intended"
+            )
+
+    async def _sweep(self, *, dry_run: bool, postponed: bool) -> Report:
+        report = await self._sweeper.run(
+            self._leadership.now(), dry_run=dry_run, postponed=postponed, proceed=self._leadership.acquire_or_renew
+        )
+        await self._catalogue.write_sweep(report)
+        return report
