@@ -65,7 +65,7 @@ ARGS         ?=
 pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
-LONG := test-slow test-brokers test-databases test-dumps test-versions chart agents laws conformance access boot-storm \
+LONG := test-slow test-brokers test-databases test-s3 test-dumps test-versions chart agents laws conformance access boot-storm \
         failover frozen killpoints neighbours upgrade fuzz soak storm
 
 # The stack of the demo: one process on sqlite or postgres, or full, which has all services as in `make up`.
@@ -74,7 +74,7 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-starts bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-starts bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-fence bench-growth bench-peers bench-replicas bench-starts bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
@@ -164,6 +164,9 @@ test-brokers: $(STAMP) ## Run the tests that need three Kafka brokers
 test-databases: $(STAMP) ## Run the conformance tests on Postgres 15 and 18 and the oldest SQLite, from conda-forge
 	$(PGBOUNCER)
 	$(call pytest,tests/long/test_databases.py) -n0 -s --timeout 1800
+
+test-s3: $(STAMP) ## Run the archive on SeaweedFS, a server with the API of S3, from conda-forge
+	$(call pytest,tests/long/test_s3.py) -n0 --timeout 900
 
 test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
 	$(call pytest,tests/long/test_upgraded.py)

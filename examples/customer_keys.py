@@ -1,6 +1,9 @@
 """A key for each customer. Destroy it, and nobody can read that customer's data: in the store, archives or backups.
 
-loom dev examples/customer_keys.py --codec examples/customer_keys.py:codec
+The worker needs the codec, so run `loom dev` without a file, and the worker in a terminal of its own.
+
+loom dev
+loom run examples/customer_keys.py --codec examples/customer_keys.py:codec
 loom start welcome Ada --id ada --subject customer-17 --codec examples/customer_keys.py:codec --wait
 python examples/customer_keys.py customer-17
 loom result ada --codec examples/customer_keys.py:codec

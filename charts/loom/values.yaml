@@ -181,9 +181,29 @@ monitoring:
 
 archive:
   # Volume to which retention writes the event logs of executions before it deletes them, as in a pod's `volumes`:
-  # `{persistentVolumeClaim: {claimName: loom-archive}}`. Nothing is archived without one.
+  # `{persistentVolumeClaim: {claimName: loom-archive}}`. Nothing is archived without this or `s3.url`.
   # @schema {additionalProperties: true}
   volume: {}
+  # Bucket for the archive, in place of a volume.
+  s3:
+    # Bucket and prefix, such as `s3://my-bucket/loom`.
+    # @schema {pattern: "^(s3://.+)?$"}
+    url: ""
+    # URL of the server, if it isn't Amazon's.
+    # @schema {pattern: "^(https?://.+)?$"}
+    endpoint: ""
+    # Region of the bucket.
+    region: ""
+    # Secret with an access key. Without one, retention uses the role of its pod.
+    credentials:
+      # Name of the Secret.
+      existingSecret: ""
+      # Key of the access key's ID in the Secret.
+      accessKeyIdKey: access-key-id
+      # Key of the access key's secret in the Secret.
+      secretAccessKeyKey: secret-access-key
+    # Existing service account for retention's pods, to which you have given a role.
+    serviceAccountName: ""
 
 ingress:
   # Expose the event store through an Ingress.

@@ -22,7 +22,7 @@ TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", list: 
 # Variables with a value of their own in the chart, or with a place that its pods rely on.
 CHART_SETS = re.compile(
     "LOOM_(HOST|PORT|METRICS_(HOST|PORT)|DEV|ACCESS_(KEYS|JWKS|ISSUER|AUDIENCE)"
-    "|DATA|ARCHIVE|REDRIVERS|DB_.*|.*_URL|TRACING_RATIO)"
+    "|DATA|ARCHIVE|S3_.*|REDRIVERS|DB_.*|.*_URL|TRACING_RATIO)"
     "|LOOM_KAFKA_(BOOTSTRAP|SECURITY|MECHANISM|USERNAME|PASSWORD|CA_FILE|CERT_FILE|KEY_FILE|TOPIC_PREFIX)"
 )
 

@@ -63,6 +63,19 @@ LOOM_REDRIVERS: http://{{ $name }}-supervisor:7301
 {{- if and (eq $.role "retention") .archive.volume }}
 LOOM_ARCHIVE: /var/lib/loom/archive
 {{- end }}
+{{- if and (eq $.role "retention") (.archive.s3).url }}
+LOOM_ARCHIVE: {{ .archive.s3.url | quote }}
+{{- with .archive.s3.endpoint }}
+LOOM_S3_ENDPOINT: {{ . | quote }}
+{{- end }}
+{{- with .archive.s3.region }}
+LOOM_S3_REGION: {{ . | quote }}
+{{- end }}
+{{- if (.archive.s3.credentials).existingSecret }}
+LOOM_S3_ACCESS_KEY_ID_FILE: /etc/loom/secrets/s3-access-key-id
+LOOM_S3_SECRET_ACCESS_KEY_FILE: /etc/loom/secrets/s3-secret-access-key
+{{- end }}
+{{- end }}
 {{- if eq $.role "test" }}
 LOOM_URL: http://{{ $name }}-event-store:7300
 LOOM_TIMERS_URL: http://{{ $name }}-timers:7302
@@ -122,6 +135,15 @@ LOOM_KAFKA_KEY_FILE: /etc/loom/secrets/kafka-client.key
 {{- end }}
 {{- if has $.role (list "event-store" "timers" "retention") }}
 {{- include "loom.secret" (list "db-url" "database.url" .database.url) }}
+{{- end }}
+{{- if and (eq $.role "retention") ((.archive.s3).credentials).existingSecret }}
+{{- with .archive.s3.credentials }}
+- secret:
+    name: {{ .existingSecret }}
+    items:
+      - {key: {{ default "access-key-id" .accessKeyIdKey }}, path: s3-access-key-id}
+      - {key: {{ default "secret-access-key" .secretAccessKeyKey }}, path: s3-secret-access-key}
+{{- end }}
 {{- end }}
 {{- if eq $.role "migrate" }}
 {{- include "loom.secret" (list "db-owner-url" "database.ownerUrl" .database.ownerUrl) }}

@@ -3,6 +3,14 @@
 {{- if and (.Values.kafka.clientCertificate).existingSecret (not (hasSuffix "ssl" .Values.kafka.security)) }}
 {{- fail "kafka.clientCertificate needs TLS: set kafka.security to ssl or sasl_ssl" }}
 {{- end }}
+{{- with .Values.archive.s3 }}
+{{- if and .url $.Values.archive.volume }}
+{{- fail "archive.volume and archive.s3.url are both set: copy the volume's files into the bucket, and set only the URL" }}
+{{- end }}
+{{- if and (not .url) (or .endpoint .region (.credentials).existingSecret .serviceAccountName) }}
+{{- fail "archive.s3.url is missing, so the bucket would get no copies: set it to s3://BUCKET/PREFIX" }}
+{{- end }}
+{{- end }}
 {{- with .Values.auth.tokens }}
 {{- if and .jwks (not (and .issuer .audience)) }}
 {{- fail "auth.tokens.jwks needs auth.tokens.issuer and auth.tokens.audience: without them, Loom would accept tokens that are meant for others" }}

@@ -33,6 +33,9 @@ spec:
         {{- end }}
     spec:
       {{- include "loom.pod" (dict "root" $ "securityContext" $component.podSecurityContext) | nindent 6 }}
+      {{- if and (eq $role "retention") ($.Values.archive.s3).serviceAccountName }}
+      serviceAccountName: {{ $.Values.archive.s3.serviceAccountName | quote }}
+      {{- end }}
       terminationGracePeriodSeconds: {{ add $component.preStopSeconds 40 }}
       containers:
         - name: {{ $role }}

@@ -82,7 +82,7 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* Ports at which a role reaches what isn't part of the release: database, brokers, collector, identity provider. */}}
+{{/* Ports at which a role reaches what isn't part of the release: database, brokers, collector, identity provider, bucket. */}}
 {{- define "loom.outsidePorts" -}}
 {{- with .root.Values }}
 {{- if ne $.role "supervisor" }}
@@ -93,7 +93,14 @@ spec:
 - {{ regexFind "[0-9]+$" . }}
 {{- end }}
 {{- end }}
-{{- range compact (list .tracing.endpoint .auth.tokens.jwks) }}
+{{- $urls := list .tracing.endpoint .auth.tokens.jwks }}
+{{- if and (eq $.role "retention") (.archive.s3).url }}
+{{- $urls = append $urls .archive.s3.endpoint }}
+{{- if not (and .archive.s3.endpoint (.archive.s3.credentials).existingSecret) }}
+- 443  # Amazon's buckets, and its tokens for a role
+{{- end }}
+{{- end }}
+{{- range compact $urls }}
 {{- $url := urlParse . }}
 - {{ regexFind ":[0-9]+$" $url.host | trimPrefix ":" | default (eq $url.scheme "https" | ternary 443 80) }}
 {{- end }}

@@ -1,10 +1,12 @@
 """`loom show`, `loom result` and `loom archive`, for executions that only the archive has."""
 
 import asyncio
+import io
 import json
 import shutil
 import zlib
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -15,14 +17,23 @@ from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.raw_json import RawJson
 from loom.retention.policies import DAY_MS
-from loom_cli.command import Server
+from loom_cli.__main__ import run
+from loom_cli.command import Server, connect
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
+from loom_retention.app import build_service
 from loom_retention.archive import reading
+from loom_retention.settings import RetentionSettings
+from loom_servicekit.access.gate import open_gate
+from loom_servicekit.access.settings import AccessSettings
+from loom_servicekit.process.app import create_app
 from tests.fixtures.archives import add_archive, make_archive
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.paths import ROOT
+from tests.fixtures.served_store import write_key
+from tests.fixtures.serving import serve_app
 from tests.fixtures.store_stub import fail_times
+from tests.integration.retention.test_forwarding import serve_event_store
 
 CODEC = ("--codec", f"{__name__}:Compressed")
 
@@ -177,6 +188,26 @@ async def test_an_archive_of_format_1_is_read_page_by_page(shell, catalogue, tmp
     assert (shown.exit, shown.document["head"]["final_status"], len(shown.document["events"])) == (0, "completed", 6)
     assert len(read_lines(await shell("archive", "get", "archived"))) == 7
     assert (await shell("result", "archived")).exit == 0
+
+
+@pytest.mark.parametrize(("scope", "exit"), [("read:default", 0), ("read:other", 6), ("start,send,work,operate", 2)])
+async def test_the_event_store_forwards_reads_for_keys_that_may_read(
+    shell, catalogue, tmp_path, monkeypatch, scope, exit
+):
+    """Here only retention checks keys. A foreign namespace looks like an empty one."""
+    await shell.finish(order, 1)
+    await shell.archive()
+    expected = (await shell("archive", "get", "a")).out
+    monkeypatch.setenv("LOOM_API_KEY", write_key(tmp_path / "keys", scope))
+    settings = RetentionSettings(dev=True, archive=str(tmp_path / "archive"))
+    service = build_service(settings, store=shell.store, catalogue=catalogue, owner="one")
+    app = create_app([replace(service, background=())], gate=open_gate(AccessSettings(keys=tmp_path / "keys")))
+    out = io.StringIO()
+
+    with serve_app(app) as retention_url, serve_event_store(shell.store, retention_url) as url:
+        assert await run(["archive", "get", "a", "--url", url], connect, out, io.StringIO()) == exit
+
+    assert out.getvalue() == ("" if exit else expected)
 
 
 def read_lines(result):

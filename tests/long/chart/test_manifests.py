@@ -73,7 +73,7 @@ def test_chart_renders_below_a_parent_chart(tmp_path: Path) -> None:
 def test_chart_renders_without_the_defaults_that_are_new_since_the_release() -> None:
     """`helm upgrade --reuse-values` uses the defaults of the installed chart."""
     new = ("workers", "workerDefaults", "kafka.clientCertificate", "tracing.protocol", "jobs.nodeSelector")
-    without = ",".join(f"{name}=null" for name in (*new, "jobs.tolerations", "database.role"))
+    without = ",".join(f"{name}=null" for name in (*new, "jobs.tolerations", "database.role", "archive.s3"))
 
     assert render(LOOM, scenario("gitops"), "--set", without) == render(LOOM, scenario("gitops"))
 

@@ -18,6 +18,8 @@ OTHERS = {
     "image.digest": f"sha256:{'f' * 64}",
     "tracing.endpoint": "http://elsewhere:4318",
     "kafka.bootstrap": ["elsewhere:9092"],
+    "archive.s3.url": "s3://elsewhere",
+    "archive.s3.endpoint": "http://elsewhere",
     "archive.volume": {"emptyDir": {}},
     "networkPolicy.clients": [],
     "networkPolicy.scrapers": [],

@@ -17,6 +17,7 @@ import httpx
 import pytest
 
 import loom
+from loom.errors import Shredded
 from loom.testing import Loom, run_virtually
 from loom.worker.registry import Workflow
 from tests.fixtures.paths import ROOT
@@ -157,7 +158,7 @@ def test_web_example_answers_within_its_timeout():
     assert "parked: waiting for your payment" in page
 
 
-PUBLIC = {"loom", "loom.agents.pydantic_ai", "loom.errors", "loom.testing"}
+PUBLIC = {"loom", "loom.agents.pydantic_ai", "loom.errors", "loom.subjects", "loom.testing"}
 
 
 def list_private(source: str) -> Iterator[str]:
@@ -216,6 +217,28 @@ def test_nightly_example_survives_a_crash_and_its_broken_item(tmp_path: Path) ->
 def test_shop_prices_items():
     """The tests of docs/rest.md use its other workflows, with curl."""
     assert play("shop", "price", "tea", 2) == 900
+
+
+def test_customer_keys_example_shreds_one_customer_and_keeps_the_others(tmp_path):
+    """examples/customer_keys.py makes no new key for a shredded customer."""
+    names = runpy.run_path(str(EXAMPLES.joinpath("customer_keys").with_suffix(".py")))
+    keys, welcome = names["CustomerKeys"](tmp_path), names["welcome"]
+
+    async def scenario():
+        async with Loom(codec=keys) as env:
+            env.work(welcome)
+            for name in ("Ada", "Bob"):
+                await (await env.client.start(welcome.options(id=name, subject=f"shop/{name}"), name)).result()
+
+            keys.shred("shop/Ada")
+
+            assert await env.client.result("Bob") == "Welcome, Bob!"
+            with pytest.raises(Shredded):
+                await env.client.result("Ada")
+            with pytest.raises(Shredded):
+                await env.client.start(welcome.options(subject="shop/Ada"), "Ada")
+
+    run_virtually(scenario)
 
 
 def test_every_example_is_tested_and_listed_in_the_readme():

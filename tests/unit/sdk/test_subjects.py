@@ -1,5 +1,4 @@
 import asyncio
-import runpy
 
 import pytest
 
@@ -7,7 +6,6 @@ import loom
 from loom.kernel import calls as c
 from loom.subjects import KeyedCodec, Shredded
 from loom.testing import Loom, run_virtually
-from tests.fixtures.paths import ROOT
 
 ADA, BOB = "customer-17", "Bob/ü"
 
@@ -217,23 +215,3 @@ def test_values_without_a_subject_are_stored_as_an_ordinary_codec_stores_them():
 
     assert codec.encode(b"data") == codec.decode(b"data") == b"data"
     assert codec.decode(codec.encode(look_alike)) == look_alike
-
-
-def test_the_example_shreds_one_customer_and_keeps_the_others(tmp_path):
-    """examples/customer_keys.py makes no new key for a shredded customer."""
-    example = runpy.run_path(str(ROOT / "examples" / "customer_keys.py"))
-
-    async def test(env, client, keys):
-        for id, subject in (("ada", ADA), ("bob", BOB)):
-            await client.start(example["welcome"].options(id=id, subject=subject), id.title())
-            await client.result(id)
-
-        keys.shred(ADA)
-
-        assert await client.result("bob") == "Welcome, Bob!"
-        with pytest.raises(Shredded):
-            await client.result("ada")
-        with pytest.raises(Shredded):
-            await client.start(example["welcome"].options(subject=ADA), "Ada")
-
-    run(test, example["welcome"], codec=example["CustomerKeys"](tmp_path))

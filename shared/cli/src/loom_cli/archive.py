@@ -87,7 +87,7 @@ async def _choose_manifests(store: EventStore, args: Namespace, output: Output) 
 def _why_absent(execution: str, head: Head | None, output: Output) -> str:
     earlier = f"`{output.commands.format('archive', 'list', execution)}` lists all that had this ID"
     if head is None:
-        return f"the archive has no such execution {execution}; {earlier}"
+        return f"the archive has no {execution} that matches; {earlier}"
     state = "was deleted without a copy in the archive" if head.status is Status.DELETED else "isn't archived yet"
     return f"{execution} {state}; {earlier}"
 

@@ -126,5 +126,7 @@ def _find_cause(error: Exception) -> str:
     summary, _, details = str(error).partition("\n\nDebug source:")
     if code := re.search(r"<Code>(\w+)</Code>", summary):
         return f"the server responded with {code[1]}"
+    if "kind: Timeout" in details:
+        return "the server didn't respond in time"
     innermost = re.findall(r'(?:message|error): "([^"]+)"', details)[-1:]
-    return ": ".join([" ".join(summary.split())[:300], *innermost])
+    return ": ".join([" ".join(summary.split())[:400], *innermost])
