@@ -68,6 +68,8 @@ def request_of(rng: Random, path: Path, client: httpx.AsyncClient) -> httpx.Requ
     """Return a random request for the path."""
     id = rng.choice(["e", "e", "f", "\0", "é~", ".."])
     place = {
+        "message_id": "m",
+        "key": "k",
         "namespace": "a",
         "execution_id": id,
         "instance": id,
