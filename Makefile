@@ -74,7 +74,7 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-starts bench-wake bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-starts bench-wake bench-warm bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-fence bench-growth bench-peers bench-replicas bench-starts bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
@@ -290,6 +290,9 @@ bench-wake: $(STAMP) ## Measure the time from a child's end until its parent run
 
 bench-starts: $(STAMP) ## Measure a start with `wait` over REST beside the SDK's start and result
 	@$(BIN)/python -m tools.bench.starts $(ARGS)
+
+bench-warm: $(STAMP) ## Measure the cost of a wake and of a child at ten times the size; ARGS="--parked 5000" is shorter
+	@$(BIN)/python -m tools.bench.warm $(ARGS)
 
 bench-http: $(STAMP) ## Measure the CPU time of a call through the SDK's HTTP client, httpx and aiohttp
 	@$(BIN)/python -m tools.bench.http_client

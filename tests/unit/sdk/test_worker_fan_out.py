@@ -3,7 +3,6 @@
 
 import asyncio
 from collections import Counter
-from functools import partial
 
 import pytest
 
@@ -12,12 +11,11 @@ from loom.errors import NonDeterminism
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES, REPLAY_5
 from loom.kernel.parks import AwaitedWait
-from loom.testing import Loom, run_virtually
+from loom.testing import Loom
 from loom.testing.histories import replay_events
 from loom.worker.running.owned_log import in_callback
 from loom.worker.warm import Warm
 from tests.fixtures.sdk.virtually import virtually
-from tests.fixtures.store_stub import StoreStub
 from tools.bench.warm.workflows import FAN_OUTS, nap
 
 WARM_OR_NOT = pytest.mark.parametrize("warm", [Warm(age_ms=None), None], ids=["warm", "replayed"])
@@ -46,31 +44,6 @@ async def run(env: Loom, workflow, *args, **options):
 
 async def read_why(env: Loom) -> c.Why:
     return await env.memory.ask(c.ReadWhy(namespace=env.client.namespace, execution_id="parent"))
-
-
-class ItemCounter(StoreStub):
-    """Counts the edges and keys that a worker reads."""
-
-    items = 0
-
-    async def ask(self, call):
-        found = await super().ask(call)
-        self.items += len(found.items) if isinstance(found, c.Children) else len(getattr(found, "keys", ()))
-        return found
-
-
-@pytest.mark.parametrize("workflow", FAN_OUTS, ids=lambda workflow: workflow.name)
-def test_the_cost_of_a_child_does_not_grow_with_their_number(workflow):
-    """The children end one by one."""
-
-    async def measure(count):
-        async with Loom() as env:
-            store = ItemCounter(env.memory)
-            assert await run(env, workflow, list(range(1, count + 1)), store=store) == list(range(1, count + 1))
-            assert store.items <= 2 * count + 16
-            return (await env.client.get("parent")).log_bytes / count
-
-    assert run_virtually(partial(measure, 200)) <= 1.5 * run_virtually(partial(measure, 20))
 
 
 @WARM_OR_NOT

@@ -3,10 +3,8 @@
 
 import asyncio
 import gc
-import itertools
 from collections import Counter
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
 from opentelemetry import trace
@@ -16,11 +14,9 @@ from loom.errors import Invalid, NonDeterminism
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2, REPLAY_5
 from loom.testing import Loom, run_virtually
-from loom.wire.codec import decode_answer
 from loom.worker.running import segments
 from loom.worker.running.gates import REFRESH_S
 from loom.worker.running.run import Run
-from loom.worker.running.warm_cache import WarmCache
 from loom.worker.warm import Warm
 from tests.fixtures.sdk.virtually import virtually
 from tests.fixtures.spans import record_spans
@@ -74,39 +70,6 @@ async def say(env: Loom, text: str, id: str = "chat", times: int = 1):
     for _ in range(times):
         await env.client.send(id, "say", text)
         await env.until(id, "parked", "completed", "blocked")
-
-
-class ReadingStore(StoreStub):
-    """Counts the events that a worker gets."""
-
-    events = 0
-
-    async def ask(self, call):
-        found = await super().ask(call)
-        if isinstance(found, c.Claims):
-            logs = [decode_answer(c.Log, item.log.encode()) for item in found.items if item.log]
-            self.events += sum(len(log.events) for log in logs)
-        elif isinstance(found, c.Log):
-            self.events += len(found.events)
-        return found
-
-
-@virtually
-async def test_a_warm_wake_reads_at_most_ten_events_after_a_thousand_parks(env):
-    """Short logs are replayed. After that the function begins only once more, for the check of `loom.testing`."""
-    store = ReadingStore(env.memory)
-    env.work(chat, store=store)
-    await start(env)
-    await say(env, "a", times=1_000)
-    store.events = 0
-
-    await say(env, "b")
-
-    assert 0 < store.events <= 10
-    assert begun["0"] == 8
-    await say(env, "bye")
-    assert await env.client.result("chat") == ["A"] * 1_000 + ["B"]
-    assert begun["0"] == 9
 
 
 @pytest.mark.parametrize(("warm", "features"), [(None, FEATURES), (Warm(), FEATURES), (ALWAYS, (REDRIVES, REPLAY_2))])
@@ -191,20 +154,6 @@ async def test_a_workflow_leaves_the_cache_at_its_age_and_when_the_worker_stops(
     await env.stop(worker)
     assert closed[:2] == ["old", "young"]
     assert (len(worker.cache), worker.cache.bytes) == (0, 0)
-
-
-async def test_the_cache_stays_within_its_bounds_with_100_000_parks():
-    """`make bench-warm` does the same with real workflows, and measures the memory."""
-    cache, closes = WarmCache(Warm(executions_max=1_000, bytes_max=5_000_000)), itertools.count()
-
-    for number in range(100_000):
-        instance = SimpleNamespace(size_bytes=number % 20_000, close=closes.__next__)
-        cache.keep(number, SimpleNamespace(instance=instance))
-        assert len(cache) <= 1_000
-        assert cache.bytes <= 5_000_000
-
-    await cache.close()
-    assert next(closes) == 100_000
 
 
 @virtually

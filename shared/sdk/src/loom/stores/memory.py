@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, MutableMapping
 from dataclasses import replace
 from itertools import islice
 from random import Random, SystemRandom
@@ -84,12 +84,12 @@ class Rows(AuditRows):
         super().__init__()
         self.now = clock.now
         self.epoch = 1
-        self.heads: dict[int, Head] = {}
+        self.heads: MutableMapping[int, Head] = {}
         self.ids: dict[tuple[Namespace, ExecutionId], int] = {}
         self.incarnations: dict[Incarnation, int] = {}
         self.log: dict[int, list[Event]] = defaultdict(list)
         self.batches: dict[tuple[int, str], Event] = {}
-        self.edges: dict[tuple[Incarnation, str], Edge] = {}
+        self.edges: MutableMapping[tuple[Incarnation, str], Edge] = {}
         self.inboxes: dict[int, dict[str, InboxMessage]] = defaultdict(dict)
         self.approval_rows: dict[tuple[Chain, str], Approval] = {}
         self.last_approval = 0
@@ -193,14 +193,17 @@ class Rows(AuditRows):
         return sum(not edge.ended for edge in self.edges_of_parent(parent))
 
     def has_outcomes(self, parent: ExecutionRef) -> bool:
-        return any(map(_has_unread_outcome, self.edges_of_parent(parent)))
+        return any(self.list_unread(parent))
+
+    def list_unread(self, parent: ExecutionRef) -> Iterator[Edge]:
+        return filter(has_unread_outcome, self.edges_of_parent(parent))
 
     def pending_items(self, heads: Iterable[Head]) -> dict[int, PendingItems]:
         return {head.row_id: self._pending_items_of(head) for head in heads}
 
     def _pending_items_of(self, head: Head) -> PendingItems:
         messages = self.waiting(head.row_id)
-        keys = sorted(edge.child_key for edge in self.edges_of_parent(head.ref) if _has_unread_outcome(edge))
+        keys = sorted(edge.child_key for edge in self.list_unread(head.ref))
         return PendingItems(messages[-1].inbox_seq if messages else None, tuple(keys[:TOGETHER_MAX]))
 
     def meta(self, head: int) -> Meta | None:
@@ -399,7 +402,7 @@ class Rows(AuditRows):
         found = (
             UncheckedEdge(number, edge.parent.incarnation, edge.child_key)
             for number, edge in enumerate(self.edges.values(), 1)
-            if number > after and _has_unread_outcome(edge) and not edge.judged
+            if number > after and has_unread_outcome(edge) and not edge.judged
         )
         return tuple(islice(found, limit))
 
@@ -429,6 +432,10 @@ class Rows(AuditRows):
         sleeping = [head for head in self.heads.values() if head.status is Status.PARKED and (head.wake_at or 0) > now]
         parents = list(self._parked_on(ChildWait, GroupWait, AwaitedWait))
         return min(len(self._list_queued()), limit), min(len(sleeping), limit), min(len(parents), limit)
+
+    def list_for_polls(self) -> Iterable[Head]:
+        """Return at least the heads that are pending or running."""
+        return self.heads.values()
 
     def _list_queued(self) -> list[Head]:
         queued = (Status.PENDING, Status.RUNNING)
@@ -577,7 +584,8 @@ class Rows(AuditRows):
             table.pop(head, None)
         self.approval_rows = {key: row for key, row in self.approval_rows.items() if row.head != head}
         self.batches = {key: event for key, event in self.batches.items() if key[0] != head}
-        self.edges = {key: edge for key, edge in self.edges.items() if edge.parent.incarnation != parent.incarnation}
+        for edge in self.edges_of_parent(parent):
+            del self.edges[parent.incarnation, edge.child_key]
 
 
 class MemoryEventStore:
@@ -636,13 +644,13 @@ class MemoryEventStore:
             polled = (call.namespace, call.queue, workflow, call.quarantined, call.owner)
             self.rows.polls[polled] = (tx.now, call.replay)
             self.rows.versions.setdefault((call.namespace, call.queue, *WorkflowKey.parse(workflow)), tx.now)
-        held = list_still_held(self.rows, call, self.rows.heads.values(), tx)
+        held = list_still_held(self.rows, call, self.rows.list_for_polls(), tx)
         if held.items:
             return Change((), held)
         queue = (call.namespace, call.queue)
-        queued = (head for head in self.rows.heads.values() if (head.namespace, head.queue) == queue)
+        queued = (head for head in self.rows.list_for_polls() if (head.namespace, head.queue) == queue)
         self.commit(free(queued, tx))
-        runnable = (head for head in self.rows.heads.values() if is_runnable(head, call, tx))
+        runnable = (head for head in self.rows.list_for_polls() if is_runnable(head, call, tx))
         in_order = sorted(runnable, key=place_in_queue)
         return claim_runnable(self.rows, call, in_order, tx)
 
@@ -716,7 +724,7 @@ def _is_free(head: Head, now: Instant) -> bool:
     return (head.lease_until is None or head.lease_until <= now) and (head.not_before is None or head.not_before <= now)
 
 
-def _has_unread_outcome(edge: Edge) -> bool:
+def has_unread_outcome(edge: Edge) -> bool:
     """Return whether the child has ended and its parent has not read the outcome yet."""
     return edge.ended and edge.consumed_at_seq is None and not edge.ignored
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, MutableMapping
 from dataclasses import replace
 from itertools import islice
 from typing import Any
@@ -22,11 +22,11 @@ from loom.kernel.pins import AUDIT_OWNER
 class AuditRows:
     """The tables of audits as dicts, with the methods of `AuditView`. `Rows` inherits them and adds the others."""
 
-    heads: dict[int, Head]
+    heads: MutableMapping[int, Head]
     ids: dict[tuple[Namespace, ExecutionId], int]
     incarnations: dict[Incarnation, int]
     log: dict[int, list[Event]]
-    edges: dict[tuple[Incarnation, str], Edge]
+    edges: MutableMapping[tuple[Incarnation, str], Edge]
     inboxes: dict[int, dict[str, InboxMessage]]
     pin_rows: dict[int, dict[str, Pin]]
     granted: dict[int, list[GrantRow]]

@@ -14,6 +14,7 @@ from loom.kernel.heads import LIVE, Head
 from loom.kernel.limits import Limits
 from loom.stores.event_store import is_enough
 from loom.stores.memory import MemoryEventStore
+from loom.testing.indexed_rows import IndexedRows
 from loom.testing.virtual_time import Deadlock, LoopClock, VirtualLoop, to_loop_time
 
 A = TypeVar("A")
@@ -31,6 +32,7 @@ class LocalStore(MemoryEventStore):
 
     def __init__(self, limits: Limits | None = None) -> None:
         super().__init__(LoopClock(), limits=limits, rng=Random(7))
+        self.rows: IndexedRows = IndexedRows(LoopClock())
         self._polls: dict[asyncio.Future[None], ExecutionId | None] = {}  # with the execution that a reader waits for
         self._leaving: set[str] = set()  # workers that are stopping
         self._progress_at = Instant(0)
@@ -101,7 +103,7 @@ class LocalStore(MemoryEventStore):
     def _locate_next_due(self) -> float | None:
         """Return the loop's time of the next instant at which a service or a worker has something to do."""
         now = self.rows.now()
-        instants = (at for head in self.rows.heads.values() for at in self._list_instants(head, now))
+        instants = (at for head in self.rows.list_next_due(now) for at in self._list_instants(head, now))
         future = [at for at in instants if at is not None and at > now]
         return to_loop_time(min(future)) if future else None
 
