@@ -74,10 +74,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-starts bench-wake bench-warm bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replicas bench-starts bench-streams bench-wake bench-warm bench-http docs pictures crowds frozen killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replicas bench-starts bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+bench bench-fence bench-growth bench-peers bench-replicas bench-starts bench-streams bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -280,6 +280,9 @@ killpoints: $(STAMP) ## Kill a worker before and after each write of a workflow,
 
 neighbours: $(STAMP) ## Check that executions that kill or block their worker don't harm others
 	@$(BIN)/python -m tools.drills.neighbours
+
+bench-streams: $(STAMP) ## Measure what 10,000 open streams of updates cost; ARGS="--streams 1000" is shorter
+	@$(BIN)/python -m tools.bench.streams $(ARGS)
 
 crowds: $(STAMP) ## Count the rows that claims read beside 100,000 waiting executions; ARGS="--size 10000" is shorter
 	@$(BIN)/python -m tools.bench.crowds $(ARGS)

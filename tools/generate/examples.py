@@ -12,7 +12,7 @@ import re
 import sys
 import tempfile
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, chdir
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
@@ -82,8 +82,8 @@ class Shop(Harness):
 @asynccontextmanager
 async def open_shop() -> AsyncIterator[tuple[Shop, httpx.AsyncClient]]:
     """Open all services with empty stores. Their sweeps don't run."""
-    with tempfile.TemporaryDirectory() as folder:
-        async with open_cluster(Path(folder), {}, SERVICES) as services:
+    with tempfile.TemporaryDirectory() as folder, chdir(folder):
+        async with open_cluster(Path(folder), {"LOOM_ARCHIVE": "archive"}, SERVICES) as services:
             app = create_app(services)
             store = HttpEventStore(URL, transport=OverHttpx(httpx.ASGITransport(app)))
             async with store, httpx.AsyncClient(base_url=URL, transport=httpx.ASGITransport(app)) as http:
@@ -98,6 +98,8 @@ async def record(method: str, template: str, operation: Any) -> dict[str, Any]:
             query = {"id": ["order-17"], "wait": ["30s"]}
             request = Draft({"namespace": shop.namespace, "name": "order"}, query, {}, {"item": "tea"})
             tasks.create_task(shop.complete("order-17"))
+        if operation["operationId"] == "ask_execution":
+            request = replace(request, query={"wait": ["0s"]})
         if operation["operationId"] == "read_ends":
             ended = await shop.start_ended()
             request = replace(request, body={"items": [{"execution_id": ended.ref.execution_id}], "wait_ms": 10_000})
@@ -157,7 +159,8 @@ async def main(again: list[str]) -> None:
 
 
 def _tidy(text: str) -> str:
-    """Replace the harness's own workflow, and grant secrets, which scanners would take for real ones."""
+    """Replace the harness's workflow, the cluster's folder, and grant secrets, which scanners take for real ones."""
+    text = re.sub(rf"{re.escape(tempfile.gettempdir())}/\w+", "/var/lib/loom", text)
     return re.sub(r'(?<="grant_secret": ")\w+', "choose-128-random-bits", text.replace(f'"{WORKFLOW}', '"order'))
 
 

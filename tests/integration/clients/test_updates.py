@@ -22,6 +22,7 @@ from loom_conformance.harness import Harness, event
 from loom_conformance.waits import message
 from loom_event_store.clients import capacity
 from loom_event_store.clients.updates import connection, feed, reader
+from tests.fixtures.bus.waiting import until
 from tests.fixtures.front_door import open_door, url_of
 from tests.fixtures.served_store import serve_store
 from tests.fixtures.updates import open_updates, read_until, read_updates
@@ -121,6 +122,24 @@ async def test_failures_come_without_their_tracebacks():
     assert (step.data["status"], step.data["failure"]) == ("failed", {"type": "Fatal", "message": "no idea"})
     assert end.data["status"] == "failed"
     assert "Traceback" not in json.dumps(end.data)
+
+
+@loom.workflow
+async def refund(ctx: loom.Context) -> None:
+    await ctx.approval("refund", show={"cents": 900}, by=["ada"])
+
+
+async def test_approvals_appear_with_their_decisions_and_nothing_else_of_them():
+    async with open_door(refund) as http, loom.Client(url_of(http)) as client:
+        await client.start(refund.options(id="r"))
+        async with open_updates(http, "r", only="approval,decision,emit,step") as updates:
+            asked = await anext(updates)
+            await client.decide("r", asked.data["key"], True, decided_by="ada")
+            decided = await anext(updates)
+
+    schema = {"type": "boolean"}
+    assert asked.data == {"run": 1, "key": "refund", "show": {"cents": 900}, "schema": schema, "by": ["ada"]}
+    assert decided.data == {"run": 1, "key": "refund", "status": "decided", "decision": True, "decided_by": "ada"}
 
 
 class Compressed:
@@ -290,6 +309,35 @@ async def test_the_stream_of_a_parked_execution_has_heartbeats_and_reads_nothing
 
     assert response.headers["x-accel-buffering"] == "no"
     assert served.store.reads <= 2  # at first, and perhaps after the late hint of the start
+
+
+async def test_a_parked_execution_is_looked_at_again_in_case_a_hint_was_lost(served, monkeypatch):
+    monkeypatch.setattr(feed, "IDLE_S", 0.1)
+    execution = await served.harness.start_parked(message("say"))
+    async with open_updates(served.http, execution.ref.execution_id) as updates:
+        await anext(updates)
+        await execution.terminate()
+
+        assert [update.type async for update in updates] == ["status", "end"]
+
+
+async def test_streams_share_a_read_only_until_it_begins():
+    class SlowStore:
+        async def ask(self, call):
+            begun.append(call)
+            number = len(begun)
+            await gate.wait()
+            return number
+
+    shared, store, begun, gate = capacity.Capacity(), SlowStore(), [], asyncio.Event()
+    early = [asyncio.create_task(shared.read(store, c.ReadStore())) for _ in range(3)]
+    await until(lambda: asyncio.sleep(0, begun))
+    late = asyncio.create_task(shared.read(store, c.ReadStore()))
+    early.pop().cancel()
+    await asyncio.sleep(0)
+    gate.set()
+
+    assert await asyncio.gather(*early, late) == [1, 1, 2]
 
 
 async def test_a_stream_ends_in_time_so_that_access_is_checked_again(served, monkeypatch):

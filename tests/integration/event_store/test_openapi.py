@@ -30,7 +30,7 @@ def test_the_routes_for_clients_come_first(document):
 
 
 def test_every_description_in_the_table_is_used(document):
-    """Otherwise its member was renamed or removed."""
+    """Otherwise its member was renamed or removed, or its class describes it now."""
     used = {(name, text) for _, name, text in list_members(document)}
     used |= {("batch_id", text) for name, text in used if name == "Idempotency-Key"}
 

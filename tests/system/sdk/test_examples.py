@@ -241,6 +241,22 @@ def test_customer_keys_example_shreds_one_customer_and_keeps_the_others(tmp_path
     run_virtually(scenario)
 
 
+def test_chat_example_goes_on_if_nobody_approves_a_booking():
+    """tests/system/console/test_chat.py uses it in a browser."""
+
+    async def scenario():
+        async with Loom() as env:
+            chat = load("chat", env)["chat"]
+            env.work(chat)
+            await env.client.send("c", "say", "Book a train to Leeds", start=chat, args=([],))
+            await asyncio.sleep(2 * 86_400)
+            return [e.payload async for e in env.client.events("c") if e.kind == "EXECUTION_STARTED"]
+
+    (second_run,) = run_virtually(scenario)
+
+    assert [line["text"] for line in second_run["input"][0]][2] == "nothing was booked"
+
+
 def test_every_example_is_tested_and_listed_in_the_readme():
     """Each example is one file."""
     files = {path.stem for path in EXAMPLES.glob("*.py")}

@@ -36,7 +36,7 @@ class Draft:
     def of(cls, path: Path, call: Any) -> Draft:
         """Return the request that makes this call."""
         return cls(
-            path_parameters={name: quote(getattr(call, name), safe="") for name in path.in_path},
+            path_parameters={name: quote(str(getattr(call, name)), safe="") for name in path.in_path},
             query=parse_qs(urlsplit(url_of(path, call)).query),
             headers=headers_of(path, call),
             body=call.data if path.has_bytes else json.loads(body_of(path, call) or "{}"),

@@ -142,7 +142,7 @@ class Edge:
     """The edge from a parent to a child, under `child_key`.
 
     `outcome`: the result or failure of the ended child, and `types` those of its last event. `consumed_at_seq`: the
-    event in the parent's log with a copy of both. `ignored`: the parent doesn't need the outcome.
+    event in the parent's log with the outcome. `ignored`: the parent doesn't need the outcome.
 
     `workflow` (`name@version`) and `input_digest` are those that the child was started with. An attached child has no
     `input_digest`, and edges from older stores have neither.

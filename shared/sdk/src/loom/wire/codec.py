@@ -91,7 +91,7 @@ _BRIEF = Encoders(lambda cls: {field.name: (field.default,) for field in _fields
 
 def url_of(path: Path, call: Any) -> str:
     """Return the URL path of `call`, with its query."""
-    address = path.template.format_map({name: _escape(getattr(call, name)) for name in path.in_path})
+    address = path.template.format_map({name: _escape(str(getattr(call, name))) for name in path.in_path})
     query = [
         f"{name}={text if _is_unreserved(text) else quote_plus(text)}"
         for name, omitted in _layout_of(path).query.items()

@@ -2,8 +2,8 @@
 
 A member gets the first of these that exists:
 
-1. The entry for the member's class in `descriptions.toml`.
-2. The sentences after "`member`:" in the docstring of its class.
+1. The sentences after "`member`:" in the docstring of its class.
+2. The entry for its class in `descriptions.toml`.
 3. The entry in the table `everywhere` of that file, for a name that means the same in many classes.
 """
 
@@ -26,7 +26,7 @@ _NAMES = re.compile(r"((?:`\w+`(?:, | and )?)+): (.+)")
 def describe_members(name: str, schema: Mapping[str, Any]) -> dict[str, Any]:
     """Return the schema of the class with this name, with a description for each member that has one."""
     table, members = read_table(), schema["properties"]
-    texts = {**table[EVERYWHERE], **read_docstring(schema.get("description", ""), members), **table.get(name, {})}
+    texts = {**table[EVERYWHERE], **table.get(name, {}), **read_docstring(schema.get("description", ""), members)}
     described = {member: {**members[member], "description": texts[member]} for member in members.keys() & texts}
     return {**schema, "properties": {**members, **described}}
 

@@ -67,23 +67,29 @@ def _operations(document: Schema) -> Iterator[tuple[str, str, Schema]]:
 
 def _operation(path: str, method: str, described: Schema) -> Element:
     body = described.get("requestBody", {}).get("content", {})
-    description = described.get("description", "")
+    description, responses = described.get("description", ""), described.get("responses", {})
+    answers = {status: answer for status, answer in sorted(responses.items()) if "$ref" not in answer}
     return article(".operation")[
         h3[span(".method")[method], " ", code[path]],
         p[strong[described.get("summary", "")]],
         description != described.get("summary") and p[_format_code(description)],
         _members({f"{each['name']} ({each['in']})": _schema_of(each) for each in described.get("parameters", ())}),
         dl[
-            [(dt["body"], dd[_type(content.get("schema", {}))]) for content in body.values()],
-            [(dt[status], dd[_answer(answer)]) for status, answer in sorted(described.get("responses", {}).items())],
+            [(dt["body"], dd[_describe_body(content.get("schema", {}))]) for content in body.values()],
+            [(dt[status], dd[_answer(answer)]) for status, answer in answers.items()],
+            len(answers) < len(responses) and (dt["errors"], dd[a(href="docs#Problem")["Problem"]]),
         ],
         [_example("Example of a body", content) for content in body.values()],
         [
             _example(f"Example of a response with {status}", content)
-            for status, answer in described.get("responses", {}).items()
+            for status, answer in answers.items()
             for content in answer.get("content", {}).values()
         ],
     ]
+
+
+def _describe_body(schema: Schema) -> Node:
+    return _format_code(schema["description"]) if "description" in schema else _type(schema)
 
 
 def _example(title: str, content: Schema) -> Node:

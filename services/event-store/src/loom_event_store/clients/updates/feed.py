@@ -103,10 +103,11 @@ class Feed:
         if self._place is None:
             await connection.flush()
             return None
-        page, status = await self._reader.read_page(self._place)
+        page = await self._reader.read_page(self._place)
         with Share(self._backend.capacity.memory) as share:
             if (size := size_of_page(page)) > SMALL_BYTES:
                 share.take(size)
+            status = await self._reader.read_status(page)
             for message, place in list_messages(page, self._place):
                 await self._send(connection, message, place)
             if status is not None and status != self._sent_status:

@@ -58,10 +58,10 @@ def _describe_event(event: Event, run: int) -> m.Message | None:
             return _describe_step(event, run)
         case EventKind.EXECUTION_CONTINUED:
             return m.ContinuedMessage(run=run)
-        case "EXECUTION_APPROVAL_REQUESTED":
+        case EventKind.EXECUTION_APPROVAL_REQUESTED:
             asked = split_members(event.payload)
             return m.ApprovalMessage(run=run, **{name: asked[name] for name in ("key", "show", "schema", "by")})
-        case "EXECUTION_APPROVAL_CLOSED":
+        case EventKind.EXECUTION_APPROVAL_CLOSED:
             closed, names = split_members(event.payload), ("key", "status", "decision", "decided_by")
             return m.DecisionMessage(run=run, **{name: closed[name] for name in names})
     is_emitted = kind_of(event.kind) is None and not event.kernel

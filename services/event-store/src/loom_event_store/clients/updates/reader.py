@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from typing import TypeVar
 
 from loom.client.runs import Page, Place, Runs
 from loom.client.values import Values
 from loom.errors import NotFound
-from loom.ids import ANY, ExecutionId, Namespace
+from loom.ids import ANY, ExecutionId, Namespace, SeenIncarnation
 from loom.kernel import calls as c
 from loom.kernel.events import Event
 from loom.kernel.guards import of_chain
@@ -24,6 +25,8 @@ from loom_event_store.clients.values import KeptCoded
 
 PAGE_EVENTS = 200
 
+A = TypeVar("A")
+
 
 def may_have_more(page: Page) -> bool:
     """Return whether the next page may exist already. A log doesn't say whether it has all reports."""
@@ -35,31 +38,43 @@ class Reader:
 
     def __init__(self, backend: Backend, namespace: Namespace, execution_id: ExecutionId) -> None:
         self._backend = backend
-        self._turn = backend.capacity.reads
         self._namespace = namespace
         self._id = execution_id
-        self._runs = Runs(backend, namespace, execution_id)
         self._last_status: Status | None = None
+        self._is_parked = False  # and the last page had all that there is
+
+    async def ask(self, call: c.Call[A], /) -> A:
+        """Make a query."""
+        return await self._backend.capacity.read(self._backend.store, call)
 
     async def locate(self, after: Place | None, *, all_runs: bool) -> Place:
         """Return the first place of the stream. Raises NotFound, Deleted, or Gone if `after` is in another chain."""
-        async with self._turn:
-            head = of_chain(await self._read_head(), after.chain if after else ANY)
+        head = of_chain(await self._read_head(), after.chain if after else ANY)
         return after or (Place.before_chain(head) if all_runs else Place.before(head))
 
-    async def read_page(self, place: Place) -> tuple[Page, m.StatusMessage | None]:
-        """Return the next page. If it reaches the present, also return the status, unless that can't have changed."""
-        async with self._turn:
-            page = trim_page(await self._runs.read(place, limit=PAGE_EVENTS))
-            return page, await self._read_status(page) if page.is_present and self._may_have_changed(page.log) else None
+    async def read_page(self, place: Place) -> Page:
+        """Return the next page. Most streams watch a parked execution, so first ask cheaply whether it has moved."""
+        if self._is_parked:
+            log = await self._read_last(ANY)
+            if (log.incarnation, log.last_seq, log.status) == (place.incarnation, place.seq, Status.PARKED):
+                return Page(place=place, log=log, is_newest=True)
+        page = trim_page(await Runs(self, self._namespace, self._id).read(place, limit=PAGE_EVENTS))
+        self._is_parked = page.log.status is Status.PARKED and not may_have_more(page)
+        return page
+
+    async def read_status(self, page: Page) -> m.StatusMessage | None:
+        """Return the status after a page. Return None if the page is in the past, or shows that nothing has changed."""
+        if not page.is_present or not self._may_have_changed(page.log):
+            return None
+        status = self._last_status = page.log.status
+        is_blocked = status is Status.PARKED and (await self._read_head()).display_status == "blocked"
+        meta = await self.ask(c.ReadMeta(namespace=self._namespace, execution_id=self._id))
+        value = split_members(meta.meta or NULL)["status"]
+        return m.StatusMessage(run=page.place.run, status="blocked" if is_blocked else str(status), value=value)
 
     async def read_end(self, place: Place) -> Event:
         """Return the terminal event of the run that has ended at this place."""
-        call = c.ReadEvents(
-            namespace=self._namespace, execution_id=self._id, incarnation=place.incarnation, from_seq=c.END
-        )
-        async with self._turn:
-            end = (await self._backend.ask(call)).end
+        end = (await self._read_last(place.incarnation)).end
         assert end is not None
         return end
 
@@ -78,20 +93,18 @@ class Reader:
         if reference is not None and reference.size <= self._backend.limits.value_bytes:
             share.take(reference.size)
             with suppress(NotFound, UnicodeDecodeError):
-                async with self._turn:
-                    return await Values(self._backend.ask, self._namespace, KeptCoded()).read(stored)
+                return await Values(self.ask, self._namespace, KeptCoded()).read(stored)
         return stored
 
     def _may_have_changed(self, log: c.Log) -> bool:
         """Only an owner changes the status without an event. While its reports flow, a later look is enough."""
         return bool(log.events) or log.status != self._last_status or (log.status is Status.RUNNING and not log.reports)
 
-    async def _read_status(self, page: Page) -> m.StatusMessage:
-        status = self._last_status = page.log.status
-        is_blocked = status is Status.PARKED and (await self._read_head()).display_status == "blocked"
-        meta = await self._backend.ask(c.ReadMeta(namespace=self._namespace, execution_id=self._id))
-        value = split_members(meta.meta or NULL)["status"]
-        return m.StatusMessage(run=page.place.run, status="blocked" if is_blocked else str(status), value=value)
+    async def _read_last(self, incarnation: SeenIncarnation) -> c.Log:
+        """Return the state of the log without its events, but with its end if it has one."""
+        return await self.ask(
+            c.ReadEvents(namespace=self._namespace, execution_id=self._id, incarnation=incarnation, from_seq=c.END)
+        )
 
     async def _read_head(self) -> Head:
-        return await self._backend.ask(c.ReadHead(namespace=self._namespace, execution_id=self._id))
+        return await self.ask(c.ReadHead(namespace=self._namespace, execution_id=self._id))

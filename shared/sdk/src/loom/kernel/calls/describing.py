@@ -48,7 +48,7 @@ class DescribeWorkflows(Call[Described]):
 class KnownWorkflow:
     """A version of a workflow for which workers have polled a queue.
 
-    `polled_at`: when a worker last did so, in milliseconds since 1970. It is null if that was long ago.
+    `polled_at`: when a worker last polled for it, in milliseconds since 1970. It is null if that was long ago.
 
     `description`: its docstring. `input_schema`: the JSON Schema of its arguments by name. Its member `x-positional`
     has their order in a list. `result_schema`: the JSON Schema of its result.

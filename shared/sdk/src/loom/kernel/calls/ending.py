@@ -37,7 +37,7 @@ class Cancel(Call[CancelRequested]):
     `chain`: the execution's chain, or `*` for any. `deadline_ms`: how long it may take before the supervisor terminates
     it. This time doesn't run while no worker has the execution. A second request can only shorten it.
 
-    `by`: you can send `deadline` only after the execution's `deadline_at` has passed.
+    `by`: the cause of the request. You can send `deadline` only after the execution's `deadline_at` has passed.
     """
 
     namespace: Namespace

@@ -46,7 +46,7 @@ class ListExecutions(Query[Executions]):
 
 @lenient_dataclass
 class Counts:
-    """The number of executions in each status, up to 1,000. `more`: the statuses that have more than that."""
+    """The number of executions in each status, up to 1,000. `more`: the statuses that have even more."""
 
     counts: dict[str, int]
     more: tuple[str, ...] = ()
