@@ -137,6 +137,33 @@ async def test_resumed_execution_is_handed_over_and_its_last_owner_is_stale(scen
         await execution.append("STEP_COMPLETED")
 
 
+async def test_park_that_finds_its_message_is_handed_over(scene):
+    """In a quick conversation, the next message often comes before the park."""
+    execution = await scene.start_owned()
+    await execution.send("mail")
+    poll = await scene.poll()
+
+    parked = await execution.park(message("mail"))
+
+    (claimed,) = (await poll).items
+    assert (claimed.head.last_seq, claimed.credential.token) == (parked.answered_seq, parked.token + 1)
+    assert claimed.pending == c.PendingWork()
+
+
+async def test_long_log_is_handed_over_as_its_tail(scene):
+    """A warm worker needs no more, and the poll would have got the same by asking."""
+    execution = await scene.start_parked(message("mail"))
+    poll = await scene.poll(tails_from=2, grant_secret="s" * 32)
+
+    await execution.send("mail")
+
+    (claimed,) = (await poll).items
+    members = {"namespace": scene.namespace, "queue": scene.queue, "workflows": (), "max": 1, "owner": "o"}
+    again = c.ClaimRunnable(**members, grant_secret="s" * 32, replay=99, tails_from=2)
+    assert (await scene.store.ask(again)).items == (claimed,)
+    assert "EXECUTION_STARTED" not in claimed.log
+
+
 async def test_children_are_divided_among_the_polls_and_the_rest_is_announced(scene):
     """No poll gets more than its `max`."""
     parent = await scene.start_owned()

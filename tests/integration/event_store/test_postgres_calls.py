@@ -288,7 +288,9 @@ async def test_frequent_calls_are_decided_by_their_sql_function(
     assert (await ask(c.Send(**NAME, chain="*", message_id="m2", name="mail", sender=None))).resumed
     head = await store.ask(HEAD)
     third = await claim(int(head.token), "c")
-    await ask(c.Release(**NAME, credential=third))
+    letter = (MessageWait(id="l", message=Message(name="letter")),)
+    answered = await ask(c.Park(**NAME, credential=third, batch_id="p3", waits=letter))
+    await ask(c.Release(**NAME, credential=await claim(int(answered.token), "d")))
 
     assert done == CALLS_WITH_FUNCTION
     assert again.park_seq < head.last_seq

@@ -138,7 +138,6 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
     unmarked = [name for name, text in FUNCTIONS.items() if "event_store.mark()" not in add_marks(text)]
 
     assert unmarked == [
-        "approvals_v1",
         "edges_v1",
         "fence",
         "locks",

@@ -58,7 +58,11 @@ CALLS = {
     "renew": "renew_v2(ARRAY[(OWNED, 1000)::event_store.renew_call_v2])",
     "release": "release_v2(ARRAY[(OWNED, NULL, NULL)::event_store.release_call_v2])",
     "park": """park_v3(ARRAY[(OWNED, ARRAY['{"id":"nap","timer":{"wake_at":0,"delay_ms":null}}'], '{NULL}', '{timer}',
-        '{child}', '{other}', '{NULL}', NULL, 'b', 'd', 1000, NULL, '{}', 0, false)::event_store.park_call_v3])""",
+        '{child}', '{w}', '{other}', '{NULL}', NULL, 'b', 'd', 1000, NULL, '{}', 0, false, 9
+    )::event_store.park_call_v3])""",
+    "park with a message": """park_v3(ARRAY[(OWNED, ARRAY['{"id":"w","message":{"name":"m"}}'], '{NULL}', '{message}',
+        '{}', '{w}', '{m}', '{NULL}', NULL, 'b', 'd', 1000, NULL, '{}', 0, false, 9
+    )::event_store.park_call_v3])""",
     "resume": """resume_v2('{"(n,parked200001,,2,nap,{},,,b,d,)"}')""",
     "resume by a child": """resume_v2('{"(n,parked200001,,2,kid,{child},,,b,d,)"}')""",
     "acquire": """acquire_if_parked_v2(

@@ -262,6 +262,7 @@ def meetings_of(first: str, second: str, most: int) -> tuple[Meeting, ...]:
 BROKE = (
     (scenarios.two_running_executions, ("cancel", 0), ("park", 0)),
     (scenarios.parent_of_two, ("append", 3), ("park", 1)),  # a child ends while its parent parks on it
+    (scenarios.parent_of_two, ("append", 3), ("park", 2)),  # the same, if the park carries events and takes outcomes
     (scenarios.parent_of_two, ("append", 3), ("park", 3)),  # or marks it as awaited
     (scenarios.parked_on_all_awaited, ("append", 3), ("resume", 0)),  # or is resumed too early
     (scenarios.parent_of_two, ("continue_as_new", 0), ("append", 3)),  # and while its parent continues

@@ -33,6 +33,7 @@ from loom_event_store.rows import GREATEST, Row
 from loom_servicekit.database.postgres import Connection
 
 _NO_WORK = c.PendingWork()
+_ANSWER_BYTES = 16_384  # of a message that a park takes in its function; larger ones would delay the calls beside it
 _WAIT_KINDS = {"TimerWait": "timer", "ChildWait": "child", "GroupWait": "group", "MessageWait": "message"}
 
 A = TypeVar("A")
@@ -262,20 +263,23 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
         return None
     if (carried := _describe_carried(call.events, limits)) is None or call.begun or call.ceased:
         return None
-    messages = [wait.message for wait in call.waits if isinstance(wait, MessageWait)]
+    messages = [wait for wait in call.waits if isinstance(wait, MessageWait)]
     waits = [encode(wait) for wait in call.waits]
     return _make(
         "make_parks",
         call,
-        lambda row: c.Parked(park_seq=row["park_seq"], token=Token(row["token"])),
+        lambda row: c.Parked(park_seq=row["park_seq"], token=Token(row["token"]), answered_seq=row["answered_seq"]),
+        work=[(call.execution_id, None)] if messages else (),
         size=carried["bytes"] + sum(map(len, waits)),
         **identify_writer(call),
         waits=waits,
         delays=[wait.timer.delay_ms if isinstance(wait, TimerWait) else None for wait in call.waits],
         kinds=sorted({_WAIT_KINDS[type(wait).__name__] for wait in call.waits}),
         keys=list({key for wait in call.waits for key in children_of(wait)}),
-        names=[message.name for message in messages],
-        message_keys=[message.key for message in messages],
+        message_waits=[wait.id for wait in messages],
+        names=[wait.message.name for wait in messages],
+        message_keys=[wait.message.key for wait in messages],
+        message_bytes=_ANSWER_BYTES,
         seen_cancel_seq=call.seen_cancel_seq,
         batch_id=call.batch_id,
         digest=digest_of(call),

@@ -175,14 +175,15 @@ class PostgresEventStore(SqlEventStore):
         await self._database.run(work)
 
     async def _write_polls(self, due: tuple[PollKey, ...], replay: int | None) -> None:
-        """Record the polls, except those whose names are too long for the index."""
+        """Record the rows of one poll, except those whose names are too long for the index."""
 
         async def work(connection: Connection) -> None:
             at = Statements(connection)
             polls = [poll for poll in due if sum(len(part.encode()) for part in poll[:4]) <= POLL_BYTES]
-            for poll in polls:
-                await at.run("write_poll", **poll._asdict(), replay=replay)
             if polls:
+                await at.run(
+                    "write_polls", **polls[0]._asdict(), workflows=[poll.workflow for poll in polls], replay=replay
+                )
                 workflows, versions = zip(*(WorkflowKey.parse(poll.workflow) for poll in polls), strict=True)
                 place = {"namespace": polls[0].namespace, "queue": polls[0].queue}
                 await at.run("write_versions", **place, workflows=workflows, code_versions=versions)

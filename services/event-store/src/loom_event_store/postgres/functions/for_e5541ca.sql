@@ -89,9 +89,13 @@ CREATE OR REPLACE FUNCTION event_store.park_v2(p_calls event_store.park_call_v2[
 RETURNS TABLE (item integer, park_seq bigint, token bigint)
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
-    RETURN QUERY SELECT * FROM park_v3(ARRAY(
-        SELECT ROW(given.*, '{}', 0, false)::park_call_v3 FROM unnest(p_calls) AS given
-    ));
+    RETURN QUERY SELECT made.item, made.park_seq, made.token FROM park_v3(ARRAY(
+        SELECT (
+            namespace, execution_id, incarnation, given.token, grant_hash, waits, delays, kinds, keys, names, names,
+            message_keys, seen_cancel_seq, batch_id, digest, room, traceparent, '{}', 0, false,
+            0 -- no message is this short, so the caller's kernel answers the park
+        )::park_call_v3 FROM unnest(p_calls) AS given
+    )) AS made;
 END
 $$;
 

@@ -47,9 +47,7 @@ DECLARE
     now bigint := instant();
     next_seq bigint;
     wait text;
-    answered bigint;
-    consumed text;
-    answer text;
+    message event_store.inbox;
 BEGIN
     SELECT * INTO h FROM heads
      WHERE head = ANY (locked) AND namespace = given.namespace AND execution_id = given.execution_id
@@ -82,34 +80,44 @@ BEGIN
         h.head, given.message_id, next_seq, given.name, given.key, given.payload, given.types,
         given.sender_id || '@' || given.sender_incarnation, now, wait IS NOT NULL,
         CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END, CASE WHEN wait IS NOT NULL THEN now END
-    ) ON CONFLICT (head, message_id) DO NOTHING;
+    ) ON CONFLICT (head, message_id) DO NOTHING RETURNING * INTO message;
     IF NOT FOUND THEN
         RETURN;
     END IF;
     IF wait IS NOT NULL THEN
-        answered := h.park_seq;
-        consumed := consumed_payload(given.message_id, given.name, given.key, given.payload, wait);
-        answer := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"send"}';
         PERFORM hint_unparked(h, wait, now, given.traceparent);
-        UPDATE heads SET
-            token = CASE WHEN unfenced THEN token ELSE next_token(token, generation) END,
-            grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL, waits = NULL,
-            wake_at = NULL, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
-            not_before = NULL, last_seq = last_seq + 2,
-            log_bytes = log_bytes + size_of(consumed, given.types) + octet_length(answer), status_at = now,
-            traceparent = given.traceparent
-         WHERE head = h.head
-        RETURNING * INTO h;
-        INSERT INTO events (head, seq, kind, payload, types, fence, kernel, answers_park, traceparent, recorded_at)
-        VALUES (
-            h.head, h.last_seq - 1, 'MESSAGE_CONSUMED', consumed, given.types, h.token, true, NULL, given.traceparent, now
-        ), (
-            h.head, h.last_seq, 'EXECUTION_RESUMED', answer, NULL, h.token, true, answered, given.traceparent, now
-        );
-        PERFORM hint_runnable(h, 'send', now, given.traceparent);
+        PERFORM answer_with_message(h, message, wait, 'send', generation, now, given.traceparent);
     ELSE
         PERFORM hint_owner(h, 'send', now, given.traceparent);
     END IF;
     RETURN QUERY SELECT next_seq, wait IS NOT NULL;
+END
+$$;
+
+-- Answer the park of a locked head with a message, whose row the caller marks as consumed. Returns the new head.
+CREATE OR REPLACE FUNCTION event_store.answer_with_message(
+    h event_store.heads, message event_store.inbox, wait text, whose text, generation bigint, now bigint,
+    p_traceparent text
+) RETURNS event_store.heads
+LANGUAGE plpgsql VOLATILE AS $$
+DECLARE
+    answered bigint := h.park_seq;
+    consumed text := consumed_payload(message.message_id, message.name, message.key, message.payload, wait);
+    answer text := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"' || whose || '"}';
+BEGIN
+    UPDATE heads SET
+        token = CASE WHEN unfenced THEN token ELSE next_token(token, generation) END,
+        grant_hash = NULL, owner = NULL, lease_until = NULL, status = 'running', park_seq = NULL, waits = NULL,
+        wake_at = NULL, claims_without_progress = 0, failures = 0, failure = NULL, quarantined_at = NULL,
+        not_before = NULL, last_seq = last_seq + 2,
+        log_bytes = log_bytes + size_of(consumed, message.types) + octet_length(answer), status_at = now,
+        traceparent = p_traceparent
+     WHERE head = h.head
+    RETURNING * INTO h;
+    INSERT INTO events (head, seq, kind, payload, types, fence, kernel, answers_park, traceparent, recorded_at)
+    VALUES (h.head, h.last_seq - 1, 'MESSAGE_CONSUMED', consumed, message.types, h.token, true, NULL, p_traceparent, now),
+           (h.head, h.last_seq, 'EXECUTION_RESUMED', answer, NULL, h.token, true, answered, p_traceparent, now);
+    PERFORM hint_runnable(h, whose, now, p_traceparent);
+    RETURN h;
 END
 $$;

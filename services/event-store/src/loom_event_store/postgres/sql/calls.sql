@@ -29,7 +29,8 @@ SELECT * FROM own.append_v4(:calls);
 SELECT * FROM own.consume_v1(:calls);
 
 -- name: make_parks
-SELECT * FROM own.park_v3(:calls);
+SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
+  FROM own.park_v3(:calls) WHERE (SELECT own.hurry_for(:offer));
 
 -- name: make_resumes
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed

@@ -29,13 +29,13 @@ SELECT own.timeline() IS NULL OR own.system_identifier() IS NULL;
 INSERT INTO own.leader_leases AS there (name, term) VALUES (:name, 0)
 ON CONFLICT (name) DO UPDATE SET term = there.term;
 
--- name: write_poll
+-- name: write_polls
 -- polls for quarantined executions and for other ones have separate times
 INSERT INTO own.polls AS there (namespace, queue, workflow, worker, seen_at, replay, quarantine_seen_at)
-VALUES (
-    :namespace, :queue, :workflow, :worker, CASE WHEN :quarantined THEN 0 ELSE own.instant() END, :replay,
-    CASE WHEN :quarantined THEN own.instant() END
-)
+SELECT :namespace, :queue, workflow, :worker, CASE WHEN :quarantined THEN 0 ELSE own.instant() END, :replay,
+       CASE WHEN :quarantined THEN own.instant() END
+  FROM unnest(:workflows::text[]) AS workflow
+ ORDER BY workflow -- as another replica locks them
 ON CONFLICT (namespace, queue, workflow, worker) DO UPDATE SET
     seen_at = greatest(there.seen_at, excluded.seen_at), replay = excluded.replay,
     quarantine_seen_at = coalesce(excluded.quarantine_seen_at, there.quarantine_seen_at);
