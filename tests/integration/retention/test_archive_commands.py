@@ -9,14 +9,16 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from functools import partial
 
 import pytest
 
 import loom
-from loom.errors import StoreUnavailable
+from loom.errors import Shredded, StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.raw_json import RawJson
-from loom.retention.policies import DAY_MS
+from loom.retention.policies import DAY_MS, RetentionPolicy
+from loom.subjects import KeyedCodec
 from loom_cli.__main__ import run
 from loom_cli.command import Server, connect
 from loom_conformance import Subject
@@ -24,6 +26,7 @@ from loom_conformance.harness import Harness
 from loom_retention.app import build_service
 from loom_retention.archive import reading
 from loom_retention.settings import RetentionSettings
+from loom_retention.sweep import Sweeper
 from loom_servicekit.access.gate import open_gate
 from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.process.app import create_app
@@ -44,6 +47,22 @@ class Compressed:
 
     def decode(self, data):
         return zlib.decompress(data)
+
+
+class Keys(KeyedCodec):
+    """Changes nothing, and records the subjects."""
+
+    def __init__(self):
+        self.destroyed, self.subjects = set(), []
+
+    def encode_for(self, subject, data):
+        self.subjects.append(subject)
+        return self.decode_for(subject, data)
+
+    def decode_for(self, subject, data):
+        if subject in self.destroyed:
+            raise Shredded(subject)
+        return data
 
 
 class ArchivingShell(Shell):
@@ -70,10 +89,15 @@ class ArchivingShell(Shell):
 
     async def finish(self, workflow, *args, codec=None):
         """Run a workflow with the id `a` to its end."""
+        await loom.Client(self.store, codec=codec).start(workflow.options(id="a", recreate=True), *args)
+        await self.work("a", codec)
+
+    async def work(self, id, codec):
+        """Run a worker until this execution and all children have ended."""
         client = loom.Client(self.store, codec=codec)
         worker = loom.Worker(client, [order, chain, part], idle_ms=10)
         working = asyncio.create_task(worker.run())
-        await client.outcome((await client.start(workflow.options(id="a", recreate=True), *args)).id, timeout=30)
+        await client.outcome(id, timeout=30)
         async for child in client.list(workflow="part"):
             if child.ended_at is None:
                 await client.outcome(child.execution_id, timeout=30)
@@ -128,6 +152,29 @@ async def test_commands_print_the_same_from_the_archive(shell, times, codec):
     assert before[0].exit == 1 if times < 0 else before[0].document == ["1.50", "2026-01-02", "Zoë\u2028\x85" * times]
 
 
+async def test_shredded_executions_are_audited_archived_and_deleted(shell, catalogue, monkeypatch):
+    """No service needs the key. The commands encode for the subject, and say when its key is gone."""
+    keys = Keys()
+    monkeypatch.setattr("loom_cli.targets.Targets.find_codec", lambda targets, name: keys)
+    for id, delay in (("a", "0s"), ("late", "1h")):
+        await shell("start", "chain", "0", "--id", id, "--subject", "ada", "--delay", delay, *CODEC)
+    await shell("send", "late", "note", "1", *CODEC)
+    await shell("ask", "late", "note", "1", "--timeout", "1ms", *CODEC)
+    await shell.work("a", keys)
+    keys.destroyed.add("ada")
+    shell.clock.advance(DAY_MS)
+    await shell.work("late", keys)
+    shell.clock.advance(91 * DAY_MS)
+
+    sweeper = Sweeper(shell.store, catalogue, shell.writer, RetentionPolicy())
+    report = await sweeper.run(shell.clock.now(), dry_run=False, proceed=partial(asyncio.sleep, 0, True))
+
+    assert (report.counts, set(keys.subjects)) == ({"deleted": 2}, {"ada"})
+    for id in ("a", "late"):
+        result = await shell("result", id, *CODEC)
+        assert (result.exit, result.out, "the key of ada was destroyed" in result.err) == (1, "", True)
+
+
 async def test_a_reused_id_means_its_last_execution(shell):
     """If that wasn't archived, an earlier one must not stand in for it."""
     for times in (1, 2):
@@ -151,8 +198,8 @@ async def test_the_runs_of_a_chain_are_written_in_order(shell):
     await shell.finish(chain, 2)
     links = [head.execution_id async for head in loom.Client(shell.store).list(statuses=["continued"])]
     await shell.archive(*links)
-    partial = await shell("archive", "get", "a", "--links")
-    assert (list_links(partial), "the lines end before a," in partial.err) == ([1, 2], True)
+    some = await shell("archive", "get", "a", "--links")
+    assert (list_links(some), "the lines end before a," in some.err) == ([1, 2], True)
 
     await shell.archive()
     await shell.purge()

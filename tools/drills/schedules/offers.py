@@ -390,6 +390,12 @@ def read_value(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
+def export_executions(scenario: Scenario) -> Iterator[Any]:
+    incarnations = tuple(driver.head.incarnation for driver in _everybody(scenario))
+    yield c.ExportExecutions(namespace=scenario.namespace, incarnations=incarnations)
+
+
+@_offer
 def mark_archived(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         if driver.head.status in ENDED:

@@ -47,7 +47,7 @@ async def _ask(args: Namespace, session: Session) -> Exit:
     payload, codec = choose_payload(args, output), load_codec(args.codec, output.warn)
     address = {"namespace": args.namespace, "execution_id": args.execution, "message_id": message_id}
     async with session.connect(args.url) as server:
-        values = Values(server.store.ask, args.namespace, codec)
+        values = await Values(server.store.ask, args.namespace, codec).for_receiver(args.execution)
         written = await values.write_packed(payload)
         await server.store.ask(
             c.Send(**address, chain=ANY, name=args.name, key=args.key, payload=written.json, types=written.types)

@@ -101,8 +101,7 @@ def url_of(path: Path, call: Any) -> str:
     return f"{address}?{'&'.join(query)}" if query else address
 
 
-def _escape(name: str | int) -> str:
-    text = str(int(name)) if isinstance(name, int) else name
+def _escape(text: str) -> str:
     return text if _is_unreserved(text) else quote(text, safe="")
 
 
