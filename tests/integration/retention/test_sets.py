@@ -17,7 +17,7 @@ from loom_retention.sweep import Sweeper
 from tests.fixtures.archives import make_archive
 from tests.fixtures.executions import NAMESPACE, end_execution, read_head, start_execution
 from tests.fixtures.policies import set_policy
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.store_stub import StoreStub, fail_times
 
 
 async def proceed():
@@ -115,25 +115,31 @@ async def test_one_execution_that_cannot_be_deleted_keeps_no_other(ten, store, s
 
     async def delete_ended(call):
         if any(item.execution_id == "e5" for item in call.items):
-            raise RuntimeError("a trigger refuses it")
+            raise StoreUnavailable("status 500")
         return await store.ask(call)
 
     assert (await sweep(delete_ended=delete_ended)).counts == {"deleted": 9, "failed": 1}
 
 
-async def test_pages_shrink_while_they_time_out(ten, store, catalogue, clock, sweep):
-    """Transcripts can make a page too slow for one call, which would then fail for ever."""
+async def test_a_set_that_times_out_is_halved(ten, store, sweep):
+    """Transcripts can make a page too slow for one call, which would then fail in every sweep."""
 
     async def delete_ended(call):
-        if len(call.items) > 2:
+        if len(call.items) > 1:
             raise StoreUnavailable("no response within 10 s")
         return await store.ask(call)
 
-    sweeper = Sweeper(StoreStub(store, delete_ended=delete_ended), catalogue, None, RetentionPolicy())
-    with pytest.raises(StoreUnavailable):
-        await sweeper.run(clock.now(), dry_run=False, proceed=proceed)
+    assert (await sweep(delete_ended=delete_ended)).counts == {"deleted": 10}
 
-    assert (await sweeper.run(clock.now(), dry_run=False, proceed=proceed)).counts == {"deleted": 10}
+
+async def test_a_group_that_cannot_be_listed_keeps_no_other(ten, store, clock, sweep):
+    """The sweep doesn't count as finished."""
+    await end_execution(store, "failed", kind="EXECUTION_FAILED")
+    clock.advance(91 * DAY_MS)
+
+    report = await sweep(list_ended=fail_times(StoreUnavailable("status 500"), 1, store.ask))
+
+    assert (report.finished, report.counts) == (False, {"deleted": 1})
 
 
 async def test_a_failing_archive_ends_the_sweep_visibly(ten, store, catalogue, sweep, tmp_path):

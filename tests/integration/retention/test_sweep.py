@@ -291,7 +291,7 @@ async def test_an_outage_of_the_store_ends_the_retention_sweep(store, sweep, clo
         raise StoreUnavailable
 
     with pytest.raises(StoreUnavailable):
-        await sweep(StoreStub(store, delete_ended=delete))
+        await sweep(StoreStub(store, delete_ended=delete, read_store=delete))
 
 
 async def test_an_overdue_retention_sweep_runs_at_once(store, catalogue, clock) -> None:

@@ -17,6 +17,7 @@ from loom.wire.paths import Path
 from loom_servicekit.api.routes import Request, Route, route_of
 
 _REQUEST_HEADERS = frozenset({b"authorization", b"cookie"})
+_OWN_HEADERS = {"Content-Type": "application/json", "Connection": "close"}  # a retry may then reach another replica
 _RESPONSE_HEADERS = ("Content-Type", "Content-Disposition", "X-Content-Type-Options", "Retry-After", "WWW-Authenticate")
 
 
@@ -70,7 +71,7 @@ def _copy_request(request: Request, url: str, trace: dict[str, str]) -> transpor
     return transport.Request(
         method=request.method,
         url=url + target.decode("latin-1"),
-        headers={**headers, **trace, "Content-Type": "application/json"},
+        headers={**headers, **trace, **_OWN_HEADERS},
         body=request.body or None,
         timeout_s=SWEEP_MS / 1000,  # no other call takes as long
     )

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Iterable, Sequence
 
 from loom import metrics
-from loom.errors import Contended, ExecutionGone, NotFound
+from loom.errors import ExecutionGone, NotFound
 from loom.ids import Incarnation, Instant
 from loom.kernel import calls as c
 from loom.kernel.heads import Head
@@ -92,13 +92,12 @@ class Remover:
         return [head for head in heads if head.incarnation not in failures]
 
     async def _delete(self, heads: list[Head]) -> None:
-        """Delete the executions in one call. If that fails, halve them until the one that causes it is alone."""
+        """Delete the executions in one call. If that fails, halve them: they may be too large, or one is bad."""
         call = c.DeleteEnded(namespace=heads[0].namespace, items=_list_logs(heads), reason=self._reason)
         try:
             self._report_deletions(heads, await self._store.ask(call))
-        except Contended:
-            raise
         except Exception as error:
+            await check_store(self._store)
             if len(heads) == 1:
                 self._fail(heads[0], "delete", error)
             else:
@@ -118,6 +117,11 @@ class Remover:
         metrics.RETENTION_ERRORS.add(reason=stage)
         log.error("%s is kept: its log could not be archived or deleted", head.ref, exc_info=error)
         self._report.add(head, "failed", f"{type(error).__name__}: {error}")
+
+
+async def check_store(store: EventStore) -> None:
+    """Raise Contended if the store is down. Over REST, a call that fails because of its rows raises the same error."""
+    await store.ask(c.ReadStore())
 
 
 def why_unsound(head: Head, report: c.AuditReport) -> str | None:

@@ -12,16 +12,18 @@ ITEMS_MAX = 1_000
 
 
 class ReportBuilder:
-    """Collects findings for a report."""
+    """Collects findings for a report. Failures come first, so that a thousand deletions don't hide one."""
 
     def __init__(self) -> None:
         self._counts: Counter[str] = Counter()
-        self._items: list[Finding] = []
+        self._failed: list[Finding] = []
+        self._others: list[Finding] = []
 
     def add(self, head: Head, fate: Disposition, why: str) -> None:
         self._counts[fate] += 1
-        if len(self._items) < ITEMS_MAX:
-            self._items.append(Finding(execution=head.ref, final_status=str(head.final_status), fate=fate, why=why))
+        items = self._failed if fate == "failed" else self._others
+        if len(items) < ITEMS_MAX:
+            items.append(Finding(execution=head.ref, final_status=str(head.final_status), fate=fate, why=why))
 
     def report(self, started_at: Instant, *, dry_run: bool, finished: bool) -> Report:
         return Report(
@@ -29,5 +31,5 @@ class ReportBuilder:
             dry_run=dry_run,
             finished=finished,
             counts=dict(self._counts),
-            items=tuple(self._items),
+            items=(*self._failed, *self._others)[:ITEMS_MAX],
         )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 
 from loom import metrics
 from loom.errors import IllegalTransition, LeaseHeld
@@ -13,6 +14,8 @@ from loom_retention.catalogue import Catalogue
 from loom_retention.sweep import Sweeper
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.replicas.leadership import Leadership
+
+log = logging.getLogger(__name__)
 
 LOOK_MS = 30_000
 LEADER_TTL_MS = 60_000
@@ -87,4 +90,8 @@ class SweepSchedule:
             self._leadership.now(), dry_run=dry_run, postponed=postponed, proceed=self._leadership.acquire_or_renew
         )
         await self._catalogue.write_sweep(report)
+        if report.counts and not dry_run:
+            log.info(
+                "a sweep of retention has ended: %s", ", ".join(f"{n} {fate}" for fate, n in report.counts.items())
+            )
         return report

@@ -7,7 +7,6 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
 
 from loom import metrics, tracing
-from loom.errors import Contended
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.retention.policies import RetentionPolicy
@@ -17,7 +16,7 @@ from loom_retention.archive import Archive, ArchiveUnavailable
 from loom_retention.catalogue import Catalogue
 from loom_retention.groups import Group, read_groups, turn_page
 from loom_retention.policy import Rule
-from loom_retention.removal import Remover
+from loom_retention.removal import Remover, check_store
 from loom_retention.reports import ReportBuilder
 
 log = logging.getLogger(__name__)
@@ -42,7 +41,7 @@ class _Sweep:
     report: ReportBuilder = field(default_factory=ReportBuilder)
     left: list[c.EndedCount] = field(default_factory=list)
     is_archive_down: bool = False
-    failure: Contended | None = None
+    has_failed: bool = False
 
     async def check_leadership(self) -> None:
         if not await self.proceed():
@@ -59,7 +58,6 @@ class Sweeper:
         self._catalogue = catalogue
         self._archive = archive
         self._settings = settings
-        self._limit = PAGE  # halved after a sweep that failed, in case a page took too long
 
     async def run(self, now: Instant, *, dry_run: bool, proceed: Proceed, postponed: bool = False) -> Report:
         """Sweep once. `now` is the event store's time. `proceed` is called before each page; False ends the sweep.
@@ -75,11 +73,7 @@ class Sweeper:
                 await self._tidy_up(sweep)
         except _Deposed:
             return sweep.report.report(now, dry_run=dry_run, finished=False)
-        if sweep.failure is not None:
-            self._limit = max(1, self._limit // 2)
-            raise sweep.failure
-        self._limit = min(PAGE, 2 * self._limit)
-        return sweep.report.report(now, dry_run=dry_run, finished=not sweep.is_archive_down)
+        return sweep.report.report(now, dry_run=dry_run, finished=not sweep.has_failed)
 
     async def _sweep_groups(self, sweep: _Sweep) -> None:
         """Sweep the groups with expired executions. One that fails doesn't keep the others from being swept."""
@@ -87,14 +81,14 @@ class Sweeper:
         async for group in read_groups(self._store):
             if group.oldest_at >= group.rule_in(policies).ended_before(sweep.now):
                 continue
-            await sweep.check_leadership()  # raises if the store is down
+            await sweep.check_leadership()
             try:
                 await self._sweep_group(sweep, group)
-            except Contended as error:
-                sweep.failure = error
             except _Deposed:
                 raise
             except Exception:
+                await check_store(self._store)
+                sweep.has_failed = True
                 metrics.RETENTION_ERRORS.add(reason="delete")
                 log.exception("the %s executions of %s in %s are kept", group.ending, group.workflow, group.namespace)
             sweep.left.append(await self._store.ask(group.count_ended(group.rule_in(policies).ended_before(sweep.now))))
@@ -104,7 +98,7 @@ class Sweeper:
         call: c.ListEnded | None = group.list_ended(sweep.now, postponed=sweep.postponed)
         while call is not None and not sweep.is_archive_down:
             rule = group.rule_in(await self._catalogue.read_policies(self._settings))
-            page = await self._store.ask(replace(call, ended_before=rule.ended_before(sweep.now), limit=self._limit))
+            page = await self._store.ask(replace(call, ended_before=rule.ended_before(sweep.now), limit=PAGE))
             if page.items:
                 with tracing.retention_sweep(len(page.items)):
                     await self._handle_page(sweep, page.items, rule)
@@ -120,7 +114,7 @@ class Sweeper:
         try:
             await Remover(self._store, self._archive, sweep.report, sweep.now, str(rule)).remove(page)
         except ArchiveUnavailable as error:
-            sweep.is_archive_down = True
+            sweep.is_archive_down = sweep.has_failed = True
             log.error("retention deletes nothing until the archive works again: %s", error)
 
     async def _tidy_up(self, sweep: _Sweep) -> None:

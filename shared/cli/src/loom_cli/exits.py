@@ -61,6 +61,8 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
     """Return the next step as a command or a sentence. None if the message says enough."""
     execution, commands = str(error.extensions.get("execution_id", "ID")), commands or Commands()
     match error:
+        case e.StoreUnavailable() if "LOOM_RETENTION_URL" in error.detail:  # the event store itself has responded
+            return None
         case e.StoreUnavailable() if url is not None:
             return _advise_server(url, commands) if is_server_absent(error) else _advise_present_server(error)
         case e.NotFound() if error.detail in (e.NO_ROUTE, e.PREFIXED_ROUTE):

@@ -6,19 +6,21 @@ import math
 import re
 from argparse import SUPPRESS, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import asdict, replace
 
-from loom.errors import Forbidden, Invalid
+from loom.errors import Forbidden, Invalid, LeaseHeld
 from loom.kernel import calls as c
 from loom.kernel.durations import parse_duration
 from loom.retention import policies as p
 from loom.retention.policies import DAY_MS, ENDINGS, INHERIT, OwnPolicy, PolicyTable, show_time
-from loom.retention.sweeps import SweepNow
+from loom.retention.sweeps import Report, SweepNow
 from loom.stores.event_store import EventStore
 from loom_cli.command import Command, Session, declare_server, filled_text
 from loom_cli.exits import Exit
 from loom_cli.output import Output, TableBlock, TextBlock
 
+SWEEP_ATTEMPTS = 20
 NAMES = tuple(ending.value for ending in ENDINGS)
 
 Times = Mapping[str, int | str | None]
@@ -182,13 +184,21 @@ def _list_rows(table: PolicyTable) -> Iterator[tuple[str, ...]]:
 
 
 async def _sweep(store: EventStore, args: Namespace, output: Output) -> Exit:
-    report = await store.ask(SweepNow(dry_run=args.dry_run))
+    report = await _ask_leader(store, SweepNow(dry_run=args.dry_run))
     shown = (item for item in report.items if item.fate != "deleted")
     rows = tuple((item.execution.namespace, item.execution.execution_id, item.fate, item.why) for item in shown)
     counts = ", ".join(f"{fate} {count:,}" for fate, count in report.counts.items()) or "no execution has expired"
     table = [TableBlock(("namespace", "execution", "fate", "why"), rows)] if rows else []
     output.result(report, *table, TextBlock(counts if report.finished else f"{counts}; the sweep ended early"))
     return Exit.COMPLETED if report.finished and "failed" not in report.counts else Exit.FAILED
+
+
+async def _ask_leader(store: EventStore, call: SweepNow) -> Report:
+    """Send the call until it reaches the replica of retention that sweeps. The others refuse it at once."""
+    for _ in range(SWEEP_ATTEMPTS - 1):
+        with suppress(LeaseHeld):
+            return await store.ask(call)
+    return await store.ask(call)
 
 
 COMMAND = Command("policy", "list or set how long ended executions are kept", _declare, _policy)

@@ -100,7 +100,7 @@ CREATE INDEX heads_without_message ON event_store.heads (status_at, head)
 CREATE INDEX heads_deleted ON event_store.heads (status_at) WHERE status = 'deleted';
 -- list_ended: the executions that have expired, without tombstones
 CREATE INDEX heads_expiring ON event_store.heads (
-    namespace, workflow, status, ended_at, head, coalesce(postponed_until, 0)
+    namespace, workflow, status, ended_at, head, coalesce(postponed_until, 0), postponed_until
 ) WHERE status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL;
 -- retention: executions by the time they ended
 CREATE INDEX heads_ended ON event_store.heads (namespace, ended_at, head) WHERE ended_at IS NOT NULL;

@@ -26,7 +26,7 @@ class Finding:
 
 @lenient_dataclass
 class Report:
-    """Counts of all candidates, and the first 1,000 of them. `finished` is false if it ended early."""
+    """Counts of all candidates, and up to 1,000 of them, failures first. `finished` is false if it ended early."""
 
     started_at: Instant
     dry_run: bool
