@@ -42,6 +42,11 @@ INEXPRESSIBLE_RULES = (
         r"members can never complete",
     ),
     InexpressibleRule(
+        "`begun` and `ceased` that share a key or lack an `awaited` wait, or this wait beside one for a child",
+        "JSON Schema can't compare two lists",
+        r"`begun` and `ceased` (need|must be distinct)|an `awaited` wait must be the only wait",
+    ),
+    InexpressibleRule(
         "an execution twice in one batch",
         "JSON Schema can only compare whole items, not one of their fields",
         r"at least one execution, and each only once",

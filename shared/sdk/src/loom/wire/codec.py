@@ -52,8 +52,8 @@ class _Layout:
 @cache
 def _layout_of(path: Path) -> _Layout:
     elsewhere = frozenset({*path.in_path, "batch_id"})
-    rest = {
-        field.name: (None, ()) if field.default == () else (None,)
+    rest = {  # an older store rejects a newer field, even if it is empty or false
+        field.name: (None, field.default) if field.default == () or field.default is False else (None,)
         for field in _fields(path.call)
         if field.name not in elsewhere
     }
