@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import Deleted, ExecutionPinned, Gone, NotFound, Stale
+from loom.errors import Deleted, ExecutionPinned, Gone, IllegalTransition, NotFound, Stale
 from loom.ids import Incarnation, Namespace, Token
 from loom.kernel import calls as c
 from loom.kernel.heads import Status
@@ -142,6 +142,7 @@ async def a_stranded_execution_is_reopened(harness: Harness) -> None:
 
     check_equal((finding.dangling_steps, finding.open_waits), (("0/charge/0",), (wait.id,)))
     await check_refused(ExecutionPinned, execution.delete())
+    await check_refused(IllegalTransition, (await harness.start_owned()).attach("kid", execution))
     why = await harness.store.ask(c.ReadWhy(**execution.at))
     check(finding.evidence in why.sentence, "`why` names the finding")
     await check_repaired(execution, "stranded")

@@ -103,8 +103,8 @@ def _correct_head(changes: ChangeBuilder, facts: Facts) -> None:
     changes.update_head(**corrections)
     if "last_seq" in corrections:
         changes.update_head(log_bytes=facts.progress.size)
-    if "status" in corrections:
-        changes.update_head(owner=None, grant_hash=None, lease_until=None)
+    if "status" in corrections and changes.head.status is not Status.RUNNING:
+        changes.update_head(owner=None)  # its lease has expired
     if "status" in corrections or "cancel_seq" in corrections:
         _correct_cancel(changes)
     if not changes.head.ended:

@@ -395,5 +395,9 @@ def _copy_outcome(view: View, edge: Edge, child: Head) -> Edge:
     if not child.ended:
         return edge
     end = view.terminal_event(child.row_id)
-    assert end is not None, "what has ended has a terminal event"
+    if end is None:
+        raise IllegalTransition(
+            f"the head of {child.execution_id} says {child.status}, but its log hasn't ended: run `loom audit`",
+            execution_id=child.execution_id,
+        )
     return replace(edge, status=EDGE_STATUS[child.status], outcome=end.payload, types=end.types)
