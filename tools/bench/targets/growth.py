@@ -23,7 +23,7 @@ from loom.kernel.heads import Status
 from tests.fixtures.postgres import DURABLE, running_postgres
 from tools.bench.calls import NAMESPACE
 from tools.bench.document import describe_run, write_sections
-from tools.bench.targets import retention
+from tools.bench.targets import audit, retention
 from tools.bench.targets.appends import append_for
 from tools.bench.targets.filled_store import EVENTS, FIRST, FilledStore, filled_store, name_copy
 from tools.bench.targets.floors import Target
@@ -119,6 +119,8 @@ def main(options: argparse.Namespace) -> None:
         measure_events(options, writes=writes)
     if "retention" in parts:
         retention.main(rounds=min(options.rounds, 3), seconds=2 * options.seconds, writes=writes)
+    if "audit" in parts:
+        audit.main(rounds=min(options.rounds, 4), seconds=2.5 * options.seconds, writes=writes)
 
 
 def measure_events(options: argparse.Namespace, *, writes: bool) -> None:
@@ -138,5 +140,5 @@ if __name__ == "__main__":
     parser.add_argument("--executions", type=int, default=500_000, help="executions with 20 events (default: 500000)")
     parser.add_argument("--rounds", type=int, default=5, help="rounds (default: 5)")
     parser.add_argument("--seconds", type=float, default=4, help="seconds of each measurement (default: 4)")
-    parser.add_argument("--only", default="events,retention", help="parts to run (default: %(default)s)")
+    parser.add_argument("--only", default="events,retention,audit", help="parts to run (default: %(default)s)")
     main(parser.parse_args())

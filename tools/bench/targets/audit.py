@@ -1,0 +1,91 @@
+"""The part of `make bench-growth` about the audit: its rate, and what the continuous audit costs whole workflows."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import time
+
+from loom.client.audits import audit_pages
+from loom.client.event_store import HttpEventStore
+from loom_supervisor.audit import EVERY_MS
+from tools.bench.document import describe_run, write_sections
+from tools.bench.targets.floors import Target
+from tools.bench.targets.measurements import Bench
+from tools.bench.targets.report import format_targets
+from tools.bench.targets.retention import IN_FLIGHT, Installation, running_installation
+
+ROUND_S = EVERY_MS / 1000
+
+# The supervisor audits only while it has its leader lease. A restart would also disturb its consumers.
+PAUSE = """UPDATE event_store.leader_leases SET owner = 'bench', term = term + 1, ttl_ms = 3600000,
+    until = event_store.instant() + 3600000 WHERE name = 'supervisor.audit'"""
+CONTINUE = "UPDATE event_store.leader_leases SET owner = NULL, until = NULL WHERE name = 'supervisor.audit'"
+AUDITS = "SELECT count(*) FROM event_store.audits"
+
+TARGETS = (
+    Target(measured="finished/s with the audit", beside="finished/s without", floor=0.97),
+    Target(
+        measured="CPU ms/s of the continuous audit", beside="CPU ms/s of the workflows", floor=0.03, is_ceiling=True
+    ),
+    Target(measured="executions/s of a full audit", beside="finished/s without", floor=3),
+    Target(measured="executions/s of a later audit", beside="finished/s without", floor=3),
+)
+
+ABOUT = """### The audit
+
+`make bench-growth ARGS="--only audit"` runs workflows of three steps as fast as the machine can, in turn with and without
+the continuous audit at its default budget. The second row is less noisy: it is the CPU time that the audit adds to an
+idle installation while it spends its whole budget. `loom audit` then reads all of these executions, one call at a time."""
+
+
+def measure_workflows(bench: Bench, loom: Installation, *, audits: bool) -> None:
+    """Run workflows for a whole number of the audit's rounds."""
+    loom.query(CONTINUE if audits else PAUSE)
+    before, began = loom.read_cpu_s()[1], time.monotonic()
+    rate = loom.turn.measure("three", seconds=bench.seconds, in_flight=IN_FLIGHT).rate
+    bench.add("finished/s with the audit" if audits else "finished/s without", rate)
+    if not audits:
+        bench.add("CPU ms/s of the workflows", (loom.read_cpu_s()[1] - before) / (time.monotonic() - began) * 1000)
+
+
+def measure_idle_ms(loom: Installation, seconds: float, *, audits: bool) -> float:
+    """Return the CPU time of all processes in each second in which no workflow runs."""
+    loom.query(CONTINUE if audits else PAUSE)
+    audited, before = loom.query(AUDITS), loom.read_cpu_s()[1]
+    time.sleep(seconds)
+    after = loom.read_cpu_s()[1]
+    assert not audits or loom.query(AUDITS) > audited, "the continuous audit had no new executions to read"
+    return (after - before) / seconds * 1000
+
+
+async def measure_audit(url: str, *, full: bool) -> float:
+    """Audit the whole store, and return the executions per second."""
+    async with HttpEventStore(url) as store:
+        began = time.monotonic()
+        pages = [page async for page in audit_pages(store, None, full=full)]
+        took_s = time.monotonic() - began
+    assert not any(page.findings for page in pages), "the audit has findings"
+    return sum(page.executions for page in pages) / took_s
+
+
+def main(*, rounds: int, seconds: float, writes: bool) -> None:
+    """Measure, and print the table. `seconds`: about how long workflows run each time. `writes`: into the document."""
+    run = describe_run()
+    with running_installation() as loom:
+        bench = Bench(server=loom.stack.postgres, seconds=max(1, round(seconds / ROUND_S)) * ROUND_S)
+        for number in range(rounds):
+            print(f"audit: round {number + 1} of {rounds}", file=sys.stderr)
+            for audits in (False, True) if number % 2 == 0 else (True, False):  # a growing store slows both alike
+                measure_workflows(bench, loom, audits=audits)
+        loom.query("VACUUM ANALYZE")  # or an autovacuum would count as the audit's time
+        added_ms = measure_idle_ms(loom, 3 * ROUND_S, audits=True) - measure_idle_ms(loom, 3 * ROUND_S, audits=False)
+        rates = [asyncio.run(measure_audit(loom.stack["event-store-1"].url, full=full)) for full in (True, False)]
+    for _ in range(rounds):
+        bench.add("CPU ms/s of the continuous audit", added_ms)
+        bench.add("executions/s of a full audit", rates[0])
+        bench.add("executions/s of a later audit", rates[1])
+    table = format_targets(TARGETS, bench.series, with_values=True)
+    print(table)
+    if writes:
+        write_sections({"audit": f"{ABOUT}\n\n{table}\n\n{run}"})
