@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import sqlite3
+from contextlib import closing
 from dataclasses import replace
 
 import pytest
@@ -75,6 +77,17 @@ async def test_a_log_that_was_set_back_with_its_head_is_suspect():
     await damage(execution, last_seq=1)
 
     await check_findings(execution, "suspect")
+
+
+@pytest.mark.parametrize("subject", ["sqlite"], indirect=True)
+async def test_a_payload_that_is_no_text_is_a_finding_and_fails_no_page(subject, tmp_path):
+    """SQLite stores any bytes as text, and its driver refuses to read them."""
+    harness = Harness(subject, "bytes")
+    damaged, _ = await harness.start(), await harness.start()
+    with closing(sqlite3.connect(tmp_path / "events.sqlite")) as file, file:
+        file.execute("UPDATE events SET payload = CAST(x'ff' AS TEXT) WHERE head = 1")
+
+    assert [finding.execution for finding in await list_findings(subject.store)] == [damaged.ref]
 
 
 async def test_a_pin_that_was_removed_comes_back(subject):

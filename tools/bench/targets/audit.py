@@ -34,9 +34,9 @@ TARGETS = (
 
 ABOUT = """### The audit
 
-`make bench-growth ARGS="--only audit"` runs workflows of three steps as fast as the machine can, in turn with and without
-the continuous audit at its default budget. The second row is less noisy: it is the CPU time that the audit adds to an
-idle installation while it spends its whole budget. `loom audit` then reads all of these executions, one call at a time."""
+`make bench-growth ARGS="--only audit"` runs workflows of three steps as fast as the machine can, in turn with and
+without the continuous audit at its default budget. The second row is less noisy: it is the CPU time that the audit adds
+to an idle installation while it spends its whole budget. `loom audit` then reads all executions, one call at a time."""
 
 
 def measure_workflows(bench: Bench, loom: Installation, *, audits: bool) -> None:

@@ -82,6 +82,7 @@ async def healthy_executions_audit_clean(harness: Harness) -> None:
     """Executions in every state are consistent, also those of engines with events of their own."""
     engine = await harness.start_unfenced()
     await engine.append(event("order.placed", [1], position=7), event("STEP_STARTED", "no object"))
+    await engine.append(event("STEP_STARTED", {"command": "\ud800\x00", "type": "step"}))
     cancelled = await harness.start_owned()
     await cancelled.cancel()
     link = await harness.start_owned()

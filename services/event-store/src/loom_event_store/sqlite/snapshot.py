@@ -12,8 +12,9 @@ from typing import Any, NamedTuple, TypeVar
 
 from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
+from loom.kernel.audit_rows import Wanted
 from loom.kernel.change import TxContext
-from loom.kernel.events import TraceLength
+from loom.kernel.events import Event, TraceLength
 from loom.kernel.heads import Head
 from loom.kernel.limits import Limits
 from loom.kernel.pages import fit
@@ -52,6 +53,10 @@ class SqliteView(SqlView):
 
     def pending_items(self, heads: Iterable[Head]) -> dict[int, PendingItems]:
         return dict(self._all("unheard", unheard_from, heads=encode([head.row_id for head in heads])))
+
+    def wanted_events(self, wanted: tuple[Wanted, ...]) -> tuple[tuple[int, Event], ...]:
+        with self._statements.replacing_bad_text():  # or one damaged payload would stop the audit of all others
+            return super().wanted_events(wanted)
 
     def _read_awaited(self, wanted: list[EdgeKey]) -> tuple[Edge, ...]:
         return self._all("awaited_edges", rows.edge_from, wanted=encode(wanted))

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import sqlite3
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from functools import partial
 from typing import Any, TypeVar
 
 from loom_servicekit.database.tables import read_statements
@@ -34,6 +36,15 @@ class Statements:
     def first(self, name: str, of: From[T], /, **parameters: Any) -> T | None:
         row = self._execute(name, parameters).fetchone()
         return None if row is None else of(row)
+
+    @contextmanager
+    def replacing_bad_text(self) -> Iterator[None]:
+        """Read bytes that aren't UTF-8 as replacement characters, instead of failing the statement. This is slower."""
+        self._connection.text_factory = partial(str, encoding="utf-8", errors="replace")
+        try:
+            yield
+        finally:
+            self._connection.text_factory = str
 
     def _execute(self, name: str, parameters: dict[str, Any]) -> sqlite3.Cursor:
         statement = STATEMENTS[name]

@@ -21,6 +21,7 @@ UNION
  ORDER BY id LIMIT :limit;
 
 -- name: subjects
+-- a withdrawn message is consumed at 0, which is in no log
 -- LIMIT 1 makes Postgres look up each row by its key
 SELECT wanted.number, heads.*, audits.version AS audit_version, audits.incarnation AS audit_incarnation, is_live,
        audits.seq AS seal_seq, audits.digest AS seal_digest, progress, audits.waits AS audit_waits, findings, accepted,

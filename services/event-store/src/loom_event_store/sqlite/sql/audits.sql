@@ -19,6 +19,7 @@ SELECT head FROM (
  ORDER BY id LIMIT :limit;
 
 -- name: subjects
+-- a withdrawn message is consumed at 0, which is in no log
 SELECT wanted.value AS number, heads.*, audits.version AS audit_version, audits.incarnation AS audit_incarnation,
        is_live, audits.seq AS seal_seq, audits.digest AS seal_digest, progress, audits.waits AS audit_waits, findings,
        accepted,

@@ -19,6 +19,7 @@ from loom.kernel.prose.events import list_running_steps
 
 FAULTS_MAX = 10
 SHOWN_MAX = 100  # dangling steps, and open waits
+STEP_NAME_MAX = 255
 
 NOTHING_READ = Progress(port_version=PORT_VERSION)
 
@@ -68,10 +69,16 @@ def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
         children=children,
         outcomes=outcomes,
         messages=messages,
-        dangling_steps=() if folded.status in ENDED else list_running_steps(events, before.dangling_steps)[:SHOWN_MAX],
+        dangling_steps=() if folded.status in ENDED else _list_dangling(before, events),
         faults=(*before.faults, *faults)[-FAULTS_MAX:],
         unknown_kind=before.unknown_kind or next(unknown, None),
     )
+
+
+def _list_dangling(before: Progress, events: list[Event]) -> tuple[str, ...]:
+    """Return the steps that haven't ended. Other engines may name theirs in ways that can't be stored or shown."""
+    steps = list_running_steps(events, before.dangling_steps)
+    return tuple(step for step in steps if len(step) <= STEP_NAME_MAX and step.isprintable())[:SHOWN_MAX]
 
 
 def _digest(before: Progress, seal: Seal, events: list[Event]) -> tuple[str, bool]:
