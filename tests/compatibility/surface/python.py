@@ -26,6 +26,7 @@ NAMED = {
     "loom.clock": ("ManualClock",),
     "loom.django": ("setup",),
     "loom.hooks": ("around_steps",),
+    "loom.worker.approvals": ("Decided",),
     "loom.worker.warm": ("Warm",),
     "loom.stores.event_store": ("EventStore",),
     "loom.stores.memory": ("MemoryEventStore",),

@@ -175,6 +175,41 @@ def test_the_program_in_the_documentation_runs():
     assert run_virtually(scenario) == "it is sunny in Rome; too expensive; charged 9 cents"
 
 
+@pytest.mark.parametrize(
+    ("decision", "answer"),
+    [
+        (True, "your train to Rome is booked"),
+        ({"deny": "too far"}, "too far"),
+        (None, "Nobody approved the call in time."),
+    ],
+)
+def test_an_agent_can_ask_for_approvals(decision, answer):
+    """The call is listed with its arguments, and a timeout denies it."""
+    durability = adapter.LoomDurability(approvers=["ada"], approval_timeout=3600)
+    agent = Agent(make_model(("book_train", {"city": "Rome"})), name="travel", capabilities=[durability])
+
+    @agent.tool_plain(requires_approval=True)
+    async def book_train(city: str) -> str:
+        return f"your train to {city} is booked"
+
+    @loom.workflow
+    async def travel(ctx: loom.Context) -> str:
+        return (await agent.run("somewhere sunny")).output
+
+    async def scenario() -> str:
+        async with Loom() as env:
+            env.work(travel)
+            execution = await env.client.start(travel.options(id="trip"))
+            await env.until("trip", "parked")
+            (approval,) = [each async for each in env.client.approvals()]
+            assert (approval.show, approval.by) == ({"tool": "book_train", "args": {"city": "Rome"}}, ("ada",))
+            if decision is not None:
+                await execution.decide("book_train", decision, decided_by="ada")
+            return await execution.result()
+
+    assert run_virtually(scenario) == answer
+
+
 def test_only_a_clear_answer_denies_a_call_and_late_readers_get_the_text():
     """A text such as `yes` must not count as a reason for denial. The answer is readable after the run."""
     travel = read_workflow("PydanticAI", '"openai:gpt-5"', make_model(("book_train", {"city": "Rome"})))

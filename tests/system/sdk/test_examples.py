@@ -158,7 +158,7 @@ def test_web_example_answers_within_its_timeout():
     assert "parked: waiting for your payment" in page
 
 
-PUBLIC = {"loom", "loom.agents.pydantic_ai", "loom.errors", "loom.subjects", "loom.testing"}
+PUBLIC = {"loom", "loom.agents.pydantic_ai", "loom.errors", "loom.subjects", "loom.testing", "loom.worker.approvals"}
 
 
 def list_private(source: str) -> Iterator[str]:

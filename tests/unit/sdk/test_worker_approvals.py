@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+import re
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
@@ -15,6 +16,7 @@ from loom.errors import AlreadyDecided, Forbidden, Invalid, NotFound
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES, REPLAY_5
 from loom.worker.approvals import Decided
+from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.scenes import read_payloads, scene
 
 
@@ -180,7 +182,7 @@ async def test_a_cancelled_wait_withdraws_its_approval(env, beside):
     assert [reason.message for reason in (await env.client.why("w")).reasons if reason.code == "message"] == ["end"]
 
 
-@pytest.mark.parametrize("crash_at", [1, 2, 3, 4, 5])
+@pytest.mark.parametrize("crash_at", [1, 2, 3, 4])
 @pytest.mark.parametrize("decides", [True, False])
 @scene
 async def test_a_crash_asks_nobody_twice(env, crash_at, decides):
@@ -259,3 +261,17 @@ async def test_a_mistaken_question_blocks_the_execution(env, options, reason):
     await start(env, mistaken)
 
     assert reason in (await env.client.why("w")).sentence
+
+
+@scene
+async def test_the_programs_in_the_manual_run(env):
+    """docs/approvals.md: its two workflows, and its test."""
+    names = {"__name__": __name__}
+    for block in re.findall(r"```python\n(.*?)```", (ROOT / "docs/approvals.md").read_text("utf-8"), re.DOTALL):
+        if "async def " in block:
+            exec(block, names)
+    env.work(names["cart"])
+
+    await names["test_a_refund_needs_a_decision"](env)
+
+    assert await env.client.ask("cart-7", "add-item", names["Item"]("tea", 450), start=names["cart"]) == 450

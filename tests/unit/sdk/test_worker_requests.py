@@ -77,7 +77,7 @@ async def test_a_refusal_reaches_the_caller_and_the_workflow_goes_on(env):
 
     with pytest.raises(RequestRejected, match=r"^no discounts$"):
         await execution.ask("add", Item(-1))
-    with pytest.raises(RequestRejected, match=r"(?s)payload of add doesn't fit.*cents"):
+    with pytest.raises(RequestRejected, match=r"^the payload of add doesn't fit: cents: Input should [^[]*$"):
         await execution.ask("add", {"cents": "many"})
     assert await execution.ask("add", {"cents": 5}) == 5
     with pytest.raises(Unanswered):

@@ -79,5 +79,5 @@ def shorten_polls(case: Case[Any]) -> None:
     for members in (case.query, case.body):
         if isinstance(members, dict) and "wait_ms" in members:
             members["wait_ms"] = HELD_MS
-    if "wait" in (case.query or {}) or case.path.endswith("/updates"):  # a stream waits by default
+    if "wait" in (case.query or {}) or case.path.endswith(("/updates", "/ask/{name}")):  # these wait by default
         case.query = {**(case.query or {}), "wait": f"{HELD_MS}ms"}

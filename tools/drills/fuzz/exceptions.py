@@ -72,6 +72,11 @@ INEXPRESSIBLE_RULES = (
         r"this version knows no feature",
     ),
     InexpressibleRule(
+        "a decision without a body",
+        "the routes for clients describe every body as optional",
+        r"the body is empty: send the decision",
+    ),
+    InexpressibleRule(
         "an archive that is longer than the event log",
         "the document can't know what is stored",
         r"the log of \S+ ends at",

@@ -30,7 +30,7 @@ def _list_violations(before: Tables, after: Tables) -> Iterator[str]:
                 yield f"I46: the tombstone {head.execution_id} has events"
             continue
         yield from _check_log(head, log)
-        yield from _check_messages(head, log, after)
+        yield from _check_messages(head, after)
         yield from _check_grants(head, log, after)
     yield from _check_edges(after)
 
@@ -47,9 +47,10 @@ def _check_log(head: Head, log: list[Event]) -> Iterator[str]:
         yield f"{str(error).splitlines()[0]} in {head.execution_id}"
 
 
-def _check_messages(head: Head, log: list[Event], after: Tables) -> Iterator[str]:
-    consumed = sorted(row.consumed_at_seq for row in after.inbox[head.row_id] if row.consumed_at_seq)  # 0: withdrawn
-    if consumed != [event.seq for event in log if event.kind == "MESSAGE_CONSUMED"]:
+def _check_messages(head: Head, after: Tables) -> Iterator[str]:
+    runs = [number for number, run in after.heads.items() if run.chain == head.chain]  # the next run takes the rows
+    consumed = sorted(row.consumed_at_seq for run in runs for row in after.inbox[run] if row.consumed_at_seq)
+    if consumed != sorted(event.seq for run in runs for event in after.events[run] if event.kind == "MESSAGE_CONSUMED"):
         yield f"I16: the consumed messages of {head.execution_id} differ from those in its log"
     numbers = [message.inbox_seq for message in after.inbox[head.row_id]]
     if len(numbers) != len(set(numbers)):

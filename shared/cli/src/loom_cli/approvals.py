@@ -61,7 +61,7 @@ def _show_in_full(approvals: list[Approval], commands: Commands) -> Iterator[Blo
             "show": approval.show,
             "schema": approval.schema,
             "by": _format_by(approval),
-            "problem": approval.problem and " ".join(approval.problem.split()),
+            "problem": approval.problem,
             "requested": show_second(approval.requested_at),
             "expires": None if approval.expires_at is None else show_second(approval.expires_at),
             "decide": _format_decide(approval, commands),

@@ -11,6 +11,7 @@ from loom.kernel.heads import LIVE
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import SURFACES
 from loom_conformance.harness import Harness, mint
+from loom_conformance.soak.desk import list_double_wins
 from loom_conformance.soak.findings import Findings
 from loom_conformance.soak.processes import OpenStore, Report, run_writers
 from loom_conformance.soak.quorum import Quorum
@@ -50,18 +51,22 @@ async def run_soak(
     async with open_store() as store:
         harness.store = store
         findings.violations += await find_violations(harness, ground, findings.history)
+        desk = await harness.unknown_execution().read_execution(ground.desk)
+        findings.violations += await list_double_wins(desk)
         if not findings.violations:
             ids = await list_ids(harness, ground)
             await _end_executions(harness, ground.arena)
-            findings.violations += await Repairer(harness, None).list_inconsistent(ids)
+            await desk.terminate()
+            findings.violations += await Repairer(harness, None).list_inconsistent([*ids, ground.desk.execution_id])
     return findings
 
 
 async def prepare_ground(harness: Harness) -> Ground:
-    """Start the bystander. The first writer starts the arena."""
+    """Start the bystander and the desk. The first writer starts the arena."""
     arena = ExecutionId(mint("soak"))
     bystander = await harness.start(execution_id=f"{arena}-bystander")
-    return Ground(arena=arena, bystander=bystander.ref)
+    desk = await harness.start_unfenced(execution_id=f"desk-{arena}")
+    return Ground(arena=arena, bystander=bystander.ref, desk=desk.ref)
 
 
 async def _end_executions(harness: Harness, prefix: str) -> None:

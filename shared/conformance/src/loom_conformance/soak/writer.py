@@ -16,6 +16,7 @@ from loom.kernel import calls as c
 from loom.stores.event_store import DamageHook, EventStore
 from loom_conformance.checks import attempt
 from loom_conformance.harness import SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint
+from loom_conformance.soak.desk import race_at
 from loom_conformance.soak.observations import ACCEPTED, CLAIM, RECREATE, Observation, Standing
 from loom_conformance.soak.repairs import Repairer
 from loom_conformance.soak.writes import WRITES, make_mark
@@ -37,11 +38,12 @@ A = TypeVar("A")
 class Ground:
     """The executions of a soak. All writers compete for the `arena`. Nobody owns the `bystander`.
 
-    The ids of all others begin with that of the arena, too.
+    The ids of all others begin with that of the arena, too, except for that of the `desk`, which has no owner to lose.
     """
 
     arena: ExecutionId
     bystander: ExecutionRef
+    desk: ExecutionRef
 
 
 class Writer:
@@ -52,6 +54,7 @@ class Writer:
         self._arena = ground.arena
         self._repairer = Repairer(self._harness, subject.store if isinstance(subject.store, DamageHook) else None)
         self._bystander = self._find(ground.bystander, Chain(ground.bystander.incarnation))
+        self._desk = self._find(ground.desk, Chain(ground.desk.incarnation))
         self._report = report
         self._rng = rng
         self._numbers = count()
@@ -69,6 +72,7 @@ class Writer:
             case NotClaimable():
                 await self._answer_park()
             case LeaseHeld() | NotYet():
+                await race_at(self._desk, self._rng)
                 await self._harness.pass_time(self._rng.randint(10, 50))
             case error:
                 raise error

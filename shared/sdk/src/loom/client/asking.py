@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from loom.client.event_logs import PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS
-from loom.errors import Contended, ReplyTimeout, RequestRejected, Unanswered
+from loom.errors import NO_ROUTE, Contended, Invalid, NotFound, ReplyTimeout, RequestRejected, Unanswered
 from loom.kernel import calls as c
 from loom.kernel.raw_json import NULL
 from loom.stores.event_store import EventStore
@@ -18,9 +18,14 @@ async def await_reply(store: EventStore, call: c.ReadReply, timeout_ms: int | No
 
     Raises the errors of `check_replied`, and ReplyTimeout. `withdraws`: first take an unread message out of the inbox.
     """
-    with suppress(TimeoutError):
-        async with asyncio.timeout(None if timeout_ms is None else timeout_ms / 1000):
-            return check_replied(await _poll(store, call), call)
+    try:
+        with suppress(TimeoutError):
+            async with asyncio.timeout(None if timeout_ms is None else timeout_ms / 1000):
+                return check_replied(await _poll(store, call), call)
+    except NotFound as error:
+        if error.detail != NO_ROUTE:
+            raise
+        raise Invalid("the message was sent, but the event store is too old to return a reply: upgrade it") from error
     withdrawal = c.WithdrawMessage(
         namespace=call.namespace, execution_id=call.execution_id, message_id=call.message_id, chain=call.chain
     )

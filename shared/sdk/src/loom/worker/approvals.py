@@ -10,7 +10,6 @@ from typing import Any, Generic, TypeVar, get_args, get_origin
 
 from pydantic import PydanticUserError
 
-from loom.client.failures import describe
 from loom.client.payloads.annotations import locate_adapter
 from loom.client.payloads.plain import encode_plain
 from loom.errors import MessageTimeout, StepFailed
@@ -20,6 +19,7 @@ from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import RawJson, encode
 from loom.worker.effects.commands import Announce, AwaitDecision, Commands, Sleep, check_name
 from loom.worker.event_loop import waiting
+from loom.worker.requests import explain_misfit
 
 R_co = TypeVar("R_co", covariant=True)
 
@@ -73,7 +73,7 @@ class Approvals:
                 raise MessageTimeout(f"nobody decided {name} within {timeout_ms} ms")
             if not isinstance(error := ended.exception(), StepFailed):
                 return ended.result() if wants_name else ended.result().value
-            problem = describe(error.type_name, error.message)["message"]
+            problem = explain_misfit(error)
 
     async def _ask_once(self, question: _Question, problem: str | None) -> asyncio.Future[Any]:
         """Return the wait for the decision, once it is done. It is cancelled if the timeout was first in the store."""

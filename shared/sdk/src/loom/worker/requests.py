@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from typing import Any, Generic, TypeVar
 
 from loom.client.failures import describe
+from loom.errors import StepFailed
 from loom.kernel.events import NewEvent
 from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import RawJson
 from loom.worker.effects.commands import Announce, Commands
 
 R_co = TypeVar("R_co", covariant=True)
+
+_FOR_PROGRAMMERS = re.compile(r"\A\d+ validation errors? for .*| \[type=.*|\n +For further information visit .*")
 
 
 class Request(Generic[R_co]):
@@ -54,5 +58,15 @@ class Request(Generic[R_co]):
 
 def build_rejection(message_id: str, reason: str) -> NewEvent:
     """Build the event that rejects a request. The reason is shortened, and isn't coded, as the messages of errors."""
-    text = RawJson.of(describe("rejected", reason)["message"])
+    text = RawJson.of(_shorten(reason))
     return NewEvent(kind=EventKind.EXECUTION_MESSAGE_REJECTED, message_id=message_id, payload=text)
+
+
+def explain_misfit(error: StepFailed) -> str:
+    """Return why a value doesn't fit its type in one line, without pydantic's codes and links."""
+    text = _FOR_PROGRAMMERS.sub("", error.message).strip()
+    return _shorten(text.replace("\n  ", ": ").replace("\n", "; "))
+
+
+def _shorten(text: str) -> str:
+    return str(describe("", text)["message"])

@@ -10,17 +10,19 @@ from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.features import REPLAY_5
 from loom.worker.effects.commands import Announce, Command
-from loom.worker.requests import build_rejection
+from loom.worker.requests import build_rejection, explain_misfit
 from loom.worker.running import event_factory
+from loom.worker.running.gates import Gates
 from loom.worker.running.owned_log import OwnedLog
 
 
 class Announcer:
     """Writes such events for one run. Its methods raise StepFailed, which blocks the execution, if the gate is off."""
 
-    def __init__(self, log: OwnedLog, replay: int) -> None:
+    def __init__(self, log: OwnedLog, gates: Gates, replay: int) -> None:
         self._log = log
-        self._is_gate_on = replay >= 5
+        self._gates = gates
+        self._replay = replay
 
     async def announce(self, command: Command, request: Announce, now: Instant) -> None:
         """Write the command's event together with its end. If the store refuses the event, fail the command."""
@@ -37,12 +39,14 @@ class Announcer:
     async def reject_unfit(self, message_id: str, consumed_seq: Sequence, error: StepFailed) -> None:
         """Set a request aside whose payload doesn't fit its type, and return the reason to its sender."""
         await self._check_gate()
-        rejection = build_rejection(message_id, f"the payload of {error.name} doesn't fit: {error.message}")
+        rejection = build_rejection(message_id, f"the payload of {error.name} doesn't fit: {explain_misfit(error)}")
         await self._log.append(event_factory.message_set_aside(consumed_seq, error), rejection)
 
     async def _check_gate(self) -> None:
         """Ask the store, because an older one would accept the event as an application's own, and not act on it."""
-        self._is_gate_on = self._is_gate_on or REPLAY_5 in (await self._log.ask(c.ReadStore())).features
-        if not self._is_gate_on:
+        if self._replay >= 5 or self._gates.has_replay_5:
+            return
+        self._gates.note(await self._log.ask(c.ReadStore()))
+        if not self._gates.has_replay_5:
             remedy = f"upgrade the services, run `loom features on {REPLAY_5}`, and resume the execution"
             raise StepFailed("the store", "FeatureOff", f"replies and approvals need the gate {REPLAY_5}: {remedy}")

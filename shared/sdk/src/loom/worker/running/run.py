@@ -160,7 +160,7 @@ class Run:
         self._attempts = Attempts(claimed.credential, runtime.threads, self._log.wake, seat, self._log, retry)
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
-        self._announcer = Announcer(self._log, claimed.head.replay)
+        self._announcer = Announcer(self._log, runtime.gates, claimed.head.replay)
         self._children = self._instance.child_waits
         self._ended_children = EndedChildren(self._log, self._children)
         # Derived from the claim. Deadlines of sleeps in the log are on the store's clock, which may differ from ours.

@@ -1,0 +1,52 @@
+"""`loom approvals`, `loom decide` and `loom ask`."""
+
+from loom.kernel.events import NewEvent
+from loom_conformance.approvals import requested
+from loom_conformance.harness import event
+
+
+async def start_asking(shell, id):
+    """Start an execution with an open approval."""
+    await shell.start(id)
+    await shell.append(await shell.claim(id), requested(show={"cents": 900}, schema={"type": "boolean"}, by=["ada"]))
+
+
+async def test_approvals_lists_what_waits_and_the_command_that_decides_it(shell):
+    """A list that is cut says so."""
+    empty = await shell("approvals", "--json")
+    for id in ("o-1", "o-2"):
+        await start_asking(shell, id)
+
+    listed, one = await shell("approvals", "--limit", "1"), await shell("approvals", "o-2")
+
+    assert empty.document == []
+    assert listed.out.splitlines()[1].split()[:3] == ["o-1", "refund", "ada"]
+    assert ("o-2" in listed.out, "the oldest 1" in listed.err) == (False, True)
+    assert '{"type":"boolean"}' in one.out
+    assert "loom decide o-2 refund DECISION" in one.out
+    assert "loom decide o-1 refund DECISION" in (await shell("why", "o-1")).out
+
+
+async def test_decide_reports_each_refusal_and_show_names_the_decider(shell):
+    """I65: only the third decision counts."""
+    await start_asking(shell, "o-1")
+    words = [("true",), ("yes", "--as", "ada"), ("true", "--as", "ada"), ("false", "--as", "ada")]
+
+    results = [await shell("decide", "o-1", "refund", *each) for each in words]
+
+    assert [result.exit for result in results] == [2, 2, 0, 1]
+    assert "already decided by ada" in results[3].err
+    assert "refund was decided by ada: true" in (await shell("show", "o-1")).out
+
+
+async def test_ask_prints_the_reply_of_a_request_that_timed_out_before(shell):
+    """I66: without --id a request is withdrawn instead."""
+    await shell.start("o-1")
+    late = [await shell("ask", "o-1", "add", "1", "--timeout", "0", *id) for id in ((), ("--id", "m"))]
+    consumed = NewEvent(kind="MESSAGE_CONSUMED", message_id="m")
+    await shell.append(await shell.claim("o-1"), consumed, event("EXECUTION_MESSAGE_REPLIED", 7, message_id="m"))
+
+    again = await shell("ask", "o-1", "add", "1", "--id", "m")
+
+    assert [(each.exit, "withdrawn" in each.err) for each in late] == [(8, True), (8, False)]
+    assert (again.exit, again.out) == (0, "7\n")
