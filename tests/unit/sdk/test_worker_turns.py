@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+import json
 from collections import Counter
 
 import pytest
@@ -11,6 +12,8 @@ from loom.errors import Invalid, StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES, REPLAY_5
 from loom.testing import Loom, run_virtually
+from loom.wire.codec import body_of
+from loom.wire.paths import BY_CALL
 from tests.fixtures.store_stub import StoreStub
 
 BEFORE = tuple(feature for feature in FEATURES if feature != REPLAY_5)
@@ -61,8 +64,9 @@ def play(fault=None, features=FEATURES, **options):
 
 
 def is_new(call):
-    """Return whether a store of the last release rejects the call."""
-    return isinstance(call, c.Park | c.StartChildren) and (call.events or getattr(call, "take_outcomes", False))
+    """Return whether a store of the last release rejects the call, as it is sent."""
+    is_joinable = isinstance(call, c.Park | c.StartChildren)
+    return is_joinable and {"events", "take_outcomes"} & json.loads(body_of(BY_CALL[type(call)], call)).keys()
 
 
 def test_a_turn_needs_no_append_before_its_park_or_its_children_and_no_read():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from loom.errors import IllegalTransition, Invalid, KeyReused, LimitReached, Stale, TooLarge
+from loom.errors import IllegalTransition, KeyReused, LimitReached, Stale, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.features import REPLAY
 from loom.kernel.heads import Status
@@ -85,7 +85,7 @@ async def only_ordinary_work_travels_with_another_call(harness: Harness) -> None
     async with harness.check_unchanged(execution):
         for call in (execution.park_call(), _children_call(execution, "a")):
             for events in wrong:
-                await check_refused(Invalid, harness.store.ask(replace(call, events=events)))
+                await check_refused(IllegalTransition, harness.store.ask(replace(call, events=events)))
             await check_refused(TooLarge, harness.store.ask(replace(call, events=_EVENTS * limits.append_events)))
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from loom.errors import Invalid
+from loom.errors import IllegalTransition
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.sizes import check_sizes
 from loom.kernel.events import NewEvent
@@ -16,10 +16,15 @@ def can_carry(event: NewEvent) -> bool:
 
 
 def add_carried(changes: ChangeBuilder, events: tuple[NewEvent, ...]) -> None:
-    """Add the events of a writer who may park or start children. Raises Invalid, TooLarge or LimitReached."""
+    """Add the events of a writer who may park or start children.
+
+    Raises IllegalTransition for those that can't travel, TooLarge and LimitReached as an append does.
+    """
     if events:
         check_sizes(events, changes.tx.limits)
     for event in events:
         if not can_carry(event):
-            raise Invalid(f"{event.kind} can't travel with this call, or not with a position: append it first")
+            raise IllegalTransition(
+                f"{event.kind} can't travel with this call, or not with a position: append it first"
+            )
         changes.add(event.kind, event.payload, types=event.types, reserved=False)
