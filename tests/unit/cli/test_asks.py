@@ -1,6 +1,9 @@
 """`loom approvals`, `loom decide` and `loom ask`."""
 
+from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
+from loom.subjects import KeyedCodec
+from loom_cli import asking
 from loom_conformance.approvals import requested
 from loom_conformance.harness import event
 
@@ -50,3 +53,24 @@ async def test_ask_prints_the_reply_of_a_request_that_timed_out_before(shell):
 
     assert [(each.exit, "withdrawn" in each.err) for each in late] == [(8, True), (8, False)]
     assert (again.exit, again.out) == (0, "7\n")
+
+
+async def test_ask_codes_the_payload_for_the_subject_of_its_receiver(shell, monkeypatch):
+    """Otherwise it would stay readable after that key is destroyed."""
+    subjects = []
+
+    class Noting(KeyedCodec):
+        def encode_for(self, subject, data):
+            subjects.append(subject)
+            return data
+
+        def decode_for(self, subject, data):
+            return data
+
+    monkeypatch.setattr(asking, "load_codec", lambda *_: Noting())
+    start = c.Start(namespace="default", execution_id="o-1", batch_id="k", workflow="w", queue="q", subject="ada")
+    await shell.store.ask(start)
+
+    await shell("ask", "o-1", "add", "tea", "--timeout", "0")
+
+    assert subjects == ["ada"]
