@@ -9,7 +9,7 @@ from contextlib import aclosing
 from dataclasses import dataclass, field, replace
 from typing import Any, TypeVar, cast
 
-from loom.errors import NotFound, StoreUnavailable
+from loom.errors import Invalid, NotFound, StoreUnavailable
 from loom.ids import ExecutionId, Incarnation, Namespace
 from loom.kernel import calls as c
 from loom.kernel.events import Event
@@ -34,7 +34,7 @@ async def choose_source(store: EventStore, namespace: Namespace, execution: Exec
         return store
     try:
         manifest = await locate_manifest(store, namespace, execution, head.incarnation if head else None)
-    except NotFound:  # the server is too old to forward the call
+    except (NotFound, Invalid):  # an older server lacks the route, or its parameters
         return store
     except StoreUnavailable as error:
         output.warn(f"can't look for {execution} in the archive: {error.detail}")
