@@ -1,11 +1,13 @@
-"""Caches of warm executions that are broken on purpose. Each of them must fail a test."""
+"""Workers whose cache or whose parks for many children are broken on purpose. Each must fail a test."""
 
 import pytest
 
+from loom.worker.driving.child_waits import ChildWaits
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.running import warm_cache
 from tests.fixtures.mutant import always_true, no_op
 from tests.system.sdk import test_replay_laws as laws
+from tests.unit.sdk import test_worker_fan_out as fan_out
 from tests.unit.sdk import test_worker_warm as warm
 
 TWO_WAITS = [("gather", [[("sleep", 60), ("sleep", 60)], [("child", "a"), ("sleep", 10)]])]
@@ -27,12 +29,24 @@ MUTANTS = {
         (WorkflowInstance, "offer_again", no_op),
         lambda: laws.check_cache_changes_nothing(TWO_WAITS),
     ),
+    "children awaited for ever": (
+        (ChildWaits, "_cease", no_op),
+        lambda: fan_out.test_children_that_are_no_longer_awaited_do_not_wake_their_parent(None),
+    ),
+    "ignored child not marked again": (
+        (ChildWaits, "doubt", no_op),
+        lambda: fan_out.test_a_marked_child_is_awaited_again_after_a_named_group_has_ignored_it(None),
+    ),
+    "rest of a large group kept": (
+        (WorkflowInstance, "take_left_over", lambda instance: set()),
+        lambda: fan_out.test_a_large_gather_follows_its_rule({"policy": "any"}, 1, 1, None),
+    ),
 }
 
 
 @pytest.mark.parametrize(("fault", "check"), MUTANTS.values(), ids=MUTANTS)
-def test_each_fault_of_the_cache_is_caught(fault, check, monkeypatch):
-    """Negative control for the tests of warm executions."""
+def test_each_fault_is_caught(fault, check, monkeypatch):
+    """Negative control for the tests of warm executions and of many children."""
     check()
 
     monkeypatch.setattr(*fault)

@@ -98,6 +98,24 @@ async def test_children_that_are_no_longer_awaited_do_not_wake_their_parent(env,
     assert (await env.kinds("parent")).count("CHILD_OUTCOME") == 2
 
 
+@WARM_OR_NOT
+@virtually
+async def test_a_marked_child_is_awaited_again_after_a_named_group_has_ignored_it(env, warm):
+    """The sweep doesn't look at ignored children, so the next large park must name it."""
+
+    @loom.workflow
+    async def parent(ctx: loom.Context):
+        slow = await ctx.start_child(nap, 100)
+        waiting = asyncio.ensure_future(slow)
+        await asyncio.gather(*await start_all(ctx, nap, 20))
+        await ctx.gather(slow, await ctx.start_child(nap, 1), policy="any")
+        began = ctx.now()
+        await ctx.gather(waiting, *(ctx.run_child(nap, 1_000) for _ in range(20)), policy="any")
+        return (ctx.now() - began).total_seconds()
+
+    assert await run(env, parent, warm=warm) < 100
+
+
 @pytest.mark.parametrize("is_switched_off_later", [False, True])
 @virtually
 async def test_parks_name_every_child_while_the_gate_is_off(env, is_switched_off_later):

@@ -38,7 +38,8 @@ from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.received import Received
 from loom.worker.registry import Workflow
 
-EVENT_BYTES = 600  # the memory that an event takes beyond its payload: its share of a command, a future and a task
+COMMAND_BYTES = 1_200  # the usual memory of a command beyond its values
+CHILD_BYTES = 3_000  # and of a child beyond its commands: its handle, its waits and its task
 
 
 class WorkflowInstance:
@@ -60,7 +61,7 @@ class WorkflowInstance:
             head.replay_rules > 2
         )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
         self.child_waits = ChildWaits()
-        self.size_bytes = 0  # an estimate of its memory, from the events
+        self._payload_bytes = 0
         self._workflow = workflow
         self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
         self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
@@ -90,6 +91,11 @@ class WorkflowInstance:
         error = self._task.exception()
         return self._task.result() if error is None else error
 
+    @property
+    def size_bytes(self) -> int:
+        """An estimate of the function's memory, from its events and commands."""
+        return self._payload_bytes + COMMAND_BYTES * len(self.commands.by_id) + CHILD_BYTES * len(self._children)
+
     def preview(self, event: Event) -> None:
         """Look at an event of `defaults.may_hold` before the replay begins."""
         payload = event.payload.parse()
@@ -103,7 +109,7 @@ class WorkflowInstance:
         used something that a replay can't repeat. Raises UnsupportedValue if this worker can't restore a value.
         """
         self._index_new_commands()
-        self.size_bytes += EVENT_BYTES + len(event.payload)
+        self._payload_bytes += len(event.payload)
         payload = self._parse(event)
         self.context.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
         match event.kind:
