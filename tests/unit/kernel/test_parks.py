@@ -262,7 +262,7 @@ def test_unreadable_wait_becomes_an_operator_wait(form):
 @pytest.mark.parametrize(
     ("wait", "why"),
     [
-        (group(), "needs members"),
+        (group(policy=1), "can never complete"),
         (group("a", "a"), "distinct"),
         (group("a", policy=2), "never complete"),
         (group("a", policy=0), "never complete"),

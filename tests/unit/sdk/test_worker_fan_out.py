@@ -10,7 +10,7 @@ import loom
 from loom.errors import NonDeterminism
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES, REPLAY_5
-from loom.kernel.parks import AwaitedWait
+from loom.kernel.parks import is_unnamed
 from loom.testing import Loom
 from loom.testing.histories import replay_events
 from loom.worker.running.owned_log import in_callback
@@ -123,7 +123,7 @@ async def test_parks_name_every_child_while_the_gate_is_off(env, is_switched_off
     env.memory.rows.features_on = FEATURES if is_switched_off_later else old
     running = asyncio.create_task(run(env, FAN_OUTS[0], list(range(1, 31))))
     await asyncio.sleep(2.5)
-    assert isinstance((await env.client.get("parent")).waits[0], AwaitedWait) is is_switched_off_later
+    assert is_unnamed((await env.client.get("parent")).waits[0]) is is_switched_off_later
     env.memory.rows.features_on = old
 
     await asyncio.sleep(2)

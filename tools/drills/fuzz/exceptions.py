@@ -42,9 +42,9 @@ INEXPRESSIBLE_RULES = (
         r"members can never complete",
     ),
     InexpressibleRule(
-        "`begun` and `ceased` that share a key or lack an `awaited` wait, or this wait beside one for a child",
+        "a group without members that doesn't fit `begun`, `ceased` or the other waits",
         "JSON Schema can't compare two lists",
-        r"`begun` and `ceased` (need|must be distinct)|an `awaited` wait must be the only wait",
+        r"`begun` and `ceased` (need|must be distinct)|a group without members must be|a group needs members",
     ),
     InexpressibleRule(
         "an execution twice in one batch",

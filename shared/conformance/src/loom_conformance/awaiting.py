@@ -92,9 +92,9 @@ async def a_wait_for_all_lasts_until_the_last_child(harness: Harness) -> None:
 
 @SUITE.case
 async def a_failure_can_end_a_wait_for_all(harness: Harness) -> None:
-    """I40: with `all_or_failure`, a child that is cancelled or fails answers the park, but not one that completes."""
+    """I40: with `raise`, a child that is cancelled or fails answers the park, but not one that completes."""
     parent, kids = await _start_family(harness, "abc")
-    await parent.park(awaited("all_or_failure"), begun=("a", "b", "c"))
+    await parent.park(awaited("all", "raise"), begun=("a", "b", "c"))
     await kids["a"].end()
     check_equal(await _read_answer(parent), set())
     await check_refused(IllegalTransition, parent.resume("children", "a"))
@@ -171,7 +171,7 @@ async def a_park_that_no_child_could_answer_is_refused(harness: Harness) -> None
     await _wake(parent)
 
     async with harness.check_unchanged(parent):
-        await check_refused(IllegalTransition, parent.park(awaited(), ceased=("a",)))
+        await check_refused(Invalid, parent.park(awaited(), ceased=("a",)))
         await check_refused(IllegalTransition, parent.park(awaited(), begun=("unknown",)))
         await check_refused(Invalid, parent.park(awaited(), begun=("b",), ceased=("b",)))
         await check_refused(Invalid, parent.park(awaited(), child("b")))
@@ -180,12 +180,12 @@ async def a_park_that_no_child_could_answer_is_refused(harness: Harness) -> None
 
 @SUITE.case
 async def marks_need_their_gate_and_keep_older_workers_away(harness: Harness) -> None:
-    """I56: an older store would show the execution as blocked, and an older worker couldn't replay it."""
+    """I56: an older store would never resume the execution, and an older worker couldn't replay it."""
     parent, _ = await _start_family(harness, "a")
     rules = (await parent.head()).replay
     await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=False))
     try:
-        await check_refused(IllegalTransition, parent.park(awaited(), begun=("a",)))
+        await check_refused(Invalid, parent.park(awaited(), begun=("a",)))
     finally:
         await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=True))
 
@@ -201,14 +201,14 @@ async def why_counts_the_awaited_children_and_finds_circles(harness: Harness) ->
     parent, kids = await _start_family(harness, "abc")
     await kids["b"].claim()
     await kids["b"].attach("up", parent)
-    await parent.park(awaited("all", total=5), begun=("a", "b", "c"))
+    await parent.park(awaited("all"), begun=("a", "b", "c"))
     await kids["a"].end()
     await kids["b"].park(child("up"))
 
     why = await harness.store.ask(c.ReadWhy(**parent.at))
 
     found = [(reason.code, reason.count, reason.total, reason.key) for reason in why.reasons if reason.code != "outbox"]
-    children = [("children", 2, 5, None), ("child", None, None, "b"), ("child", None, None, "c")]
+    children = [("children", 2, 3, None), ("child", None, None, "b"), ("child", None, None, "c")]
     check_equal(found, [("circle", None, None, None), *children])
 
 

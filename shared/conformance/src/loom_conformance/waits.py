@@ -31,9 +31,11 @@ def group(
     return parks.GroupWait(id=id, group=parks.Group(members=members, policy=policy, on_error=on_error, keep=keep))
 
 
-def awaited(until: Literal["any", "all", "all_or_failure"] = "any", *, total: int = 0) -> parks.AwaitedWait:
+def awaited(
+    policy: Literal["any", "all"] = "any", on_error: Literal["raise", "collect"] = "collect"
+) -> parks.GroupWait:
     """Return a wait for the children that are marked as awaited. Its id is `children`."""
-    return parks.AwaitedWait(id="children", awaited=parks.Awaited(until=until, total=total))
+    return group(policy=policy, on_error=on_error, id="children")
 
 
 def message(name: str, key: str | None = None, *, id: str | None = None) -> parks.MessageWait:

@@ -22,7 +22,7 @@ from loom.kernel.events import NewEvent
 from loom.kernel.heads import Status
 from loom.kernel.kinds import kind_of
 from loom.kernel.limits import TOGETHER_MAX, Limits
-from loom.kernel.parks import MessageWait, TimerWait, Wait, children_of, why_unsatisfiable
+from loom.kernel.parks import MessageWait, TimerWait, Wait, children_of, is_unnamed, why_unsatisfiable
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.values import has_references
 from loom.tracing import current, current_length
@@ -292,7 +292,7 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
 
 def _is_parkable(waits: tuple[Wait, ...]) -> bool:
     """Return True if the function can park on these waits. Waits for an operator are rare, so the kernel does those."""
-    known = bool(waits) and all(type(wait).__name__ in _WAIT_KINDS for wait in waits)
+    known = bool(waits) and all(type(wait).__name__ in _WAIT_KINDS and not is_unnamed(wait) for wait in waits)
     distinct = len({wait.id for wait in waits}) == len(waits)
     return known and distinct and all(why_unsatisfiable(wait) is None for wait in waits)
 

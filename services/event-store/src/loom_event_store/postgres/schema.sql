@@ -62,7 +62,7 @@ CREATE TABLE event_store.heads (
 ) WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.02);
 
 -- Don't index columns that every append or renewal changes: this would prevent heap-only updates (see fillfactor).
--- list_executions, count_executions. `head > 0` is always true: it keeps these indexes out of the plans of statements
+-- list_executions, count_executions. `head > 0` is always true: it keeps the index out of the plans of statements
 -- that look for one execution, which may have been made when the table was empty (H56)
 CREATE INDEX heads_by_status ON event_store.heads (namespace, status, (-head), execution_id) WHERE head > 0;
 CREATE INDEX heads_by_workflow ON event_store.heads (namespace, workflow, status, (-head)) WHERE head > 0;
@@ -86,7 +86,6 @@ CREATE INDEX heads_granted ON event_store.heads (grant_hash) WHERE grant_hash IS
 CREATE INDEX heads_overdue ON event_store.heads (wake_at, head) WHERE status = 'parked' AND wake_at IS NOT NULL;
 CREATE INDEX heads_awaiting_children ON event_store.heads (head)
     WHERE status = 'parked' AND waits @? '$[*] ? (exists(@.child) || exists(@.group))';
-CREATE INDEX heads_awaiting_many ON event_store.heads (head) WHERE status = 'parked' AND waits @? '$[*].awaited';
 CREATE INDEX heads_cancels ON event_store.heads (cancel_deadline, head)
     WHERE status IN ('pending', 'running', 'parked') AND cancel_deadline IS NOT NULL;
 CREATE INDEX heads_deadlines ON event_store.heads (deadline_at, head)
@@ -147,7 +146,7 @@ CREATE TABLE event_store.edges (
     judged             boolean NOT NULL DEFAULT false, -- a sweep saw that the child ended and its parent waits for more
     orphaned           boolean NOT NULL DEFAULT false, -- the parent ended first, and the child must be ended too
     types              text, -- of the outcome
-    awaited            boolean, -- the child counts for a wait that names no children
+    awaited            boolean, -- the child counts for a group that names no members
     UNIQUE (parent_head, parent_incarnation, child_key),
     CHECK (status IN ('open', 'completed', 'failed', 'cancelled', 'removed'))
 );

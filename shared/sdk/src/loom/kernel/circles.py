@@ -5,7 +5,7 @@ from __future__ import annotations
 from loom.ids import Chain
 from loom.kernel.awaited import ENDED, OPEN
 from loom.kernel.heads import Head
-from loom.kernel.parks import AwaitedWait, ChildWait, Edge, GroupWait
+from loom.kernel.parks import ChildWait, Edge, GroupWait
 from loom.kernel.view import View
 
 LOOKED_MAX = 40
@@ -32,9 +32,9 @@ def _held_by(view: View, head: Head) -> list[Edge]:
     """Return the open edges of a park that can only be answered when all of them have ended. Otherwise return none."""
     edges = view.awaited_edges([head])[head.incarnation]
     match head.waits:
-        case (AwaitedWait(awaited=awaited),):
-            marked = view.marked_edges(head.ref, OPEN + ENDED if awaited.until == "any" else OPEN, LOOKED_MAX)
-            return [edge for edge in marked if not edge.ended and (awaited.until != "any" or len(marked) == 1)]
+        case (GroupWait(group=group),) if not group.members:
+            marked = view.marked_edges(head.ref, OPEN if group.policy == "all" else OPEN + ENDED, LOOKED_MAX)
+            return [edge for edge in marked if not edge.ended and (group.policy == "all" or len(marked) == 1)]
         case (ChildWait(),):
             return [edge for edge in edges.values() if not edge.ended]
         case (GroupWait(group=group),) if group.policy == "all" or len(group.members) == 1:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import field
-from typing import Any, Literal
+from typing import Any, Literal, TypeGuard
 
 from loom.ids import ExecutionRef, Instant, Sequence, lenient_dataclass, strict_dataclass
 from loom.kernel.events import Event
@@ -34,6 +34,9 @@ class Group:
     `on_error` is for the policy `all`. With `raise` the wait is over as soon as one child fails or is cancelled, with
     `collect` it lasts until all have ended.
 
+    `members`: the keys. If there are none, the group consists of the children that parks have marked as awaited, and
+    whose outcome isn't in the log. With `any` it is then over when one has ended in any way. This needs `replay-5`.
+
     `keep`: the parent still needs the outcomes of the other children after the wait.
     """
 
@@ -41,20 +44,6 @@ class Group:
     policy: Literal["all", "any"] | int = "all"
     on_error: Literal["raise", "collect"] = "raise"
     keep: bool = False
-
-
-@strict_dataclass
-class Awaited:
-    """The children that this park and earlier ones have marked as awaited, without those whose outcome is in the log.
-
-    `until`: the wait is over when `any` or `all` of them have ended. With `all_or_failure` it is also over when one
-    has ended without completing.
-
-    `total`: their number together with those that have ended before, which is only shown to people.
-    """
-
-    until: Literal["any", "all", "all_or_failure"] = "any"
-    total: int = 0
 
 
 @strict_dataclass
@@ -97,17 +86,6 @@ class GroupWait:
 
 
 @strict_dataclass
-class AwaitedWait:
-    """A wait for any number of children that doesn't name them. It needs the feature `replay-5`.
-
-    `awaited`: the rule by which they end the wait.
-    """
-
-    id: str
-    awaited: Awaited
-
-
-@strict_dataclass
 class MessageWait:
     id: str
     message: Message
@@ -129,7 +107,7 @@ class UnreadableWait(OperatorWait):
     source: RawJson = field(metadata={"hidden": True})
 
 
-Wait = TimerWait | ChildWait | GroupWait | AwaitedWait | MessageWait | OperatorWait
+Wait = TimerWait | ChildWait | GroupWait | MessageWait | OperatorWait
 
 SHOWN_MAX = 200
 """How many characters of an unreadable wait are shown to people."""
@@ -162,7 +140,7 @@ class Edge:
     input_digest: str | None = None
     # A sweep has checked the ended child and found that its parent can't continue yet. A park on this edge clears it.
     judged: bool = field(default=False, metadata={"hidden": True})
-    awaited: bool = field(default=False, metadata={"hidden": True})  # the child counts for an AwaitedWait
+    awaited: bool = field(default=False, metadata={"hidden": True})  # the child is a member of a group that names none
 
     @property
     def ended(self) -> bool:
@@ -194,8 +172,6 @@ def _known_wait_from(form: Any) -> Wait | None:
             return ChildWait(id=id, child=Child(**child))
         case {"id": str(id), "group": group}:
             return GroupWait(id=id, group=Group(**{**group, "members": tuple(group["members"])}))
-        case {"id": str(id), "awaited": awaited}:
-            return AwaitedWait(id=id, awaited=Awaited(**awaited))
         case {"id": str(id), "message": message}:
             return MessageWait(id=id, message=Message(**message))
         case {"id": str(id), "operator": operator}:
@@ -212,8 +188,6 @@ def _is_sound(wait: Wait) -> bool:
             return True
         case GroupWait(group=Group(members=members, policy="all" | "any" | int(), on_error="raise" | "collect")):
             return all(isinstance(member, str) for member in members)
-        case AwaitedWait(awaited=Awaited(until="any" | "all" | "all_or_failure", total=int())):
-            return True
         case OperatorWait(operator=Operator(reason=str())):
             return True
     return False
@@ -251,7 +225,12 @@ def locate_park(events: Iterable[Event]) -> Event | None:
 
 def is_for_children(wait: Wait) -> bool:
     """Return whether children that end can answer this wait."""
-    return isinstance(wait, ChildWait | GroupWait | AwaitedWait)
+    return isinstance(wait, ChildWait | GroupWait)
+
+
+def is_unnamed(wait: Wait) -> TypeGuard[GroupWait]:
+    """Return whether this is a group that names no members, and so stands for the children marked as awaited."""
+    return isinstance(wait, GroupWait) and not wait.group.members
 
 
 def children_of(wait: Wait) -> tuple[str, ...]:
@@ -275,8 +254,6 @@ def why_unsatisfiable(wait: Wait) -> str | None:
 
 
 def _why_group_unsatisfiable(group: Group) -> str | None:
-    if not group.members:
-        return "a group needs members"
     if len(set(group.members)) < len(group.members):
         return "a group's members must be distinct"
     if isinstance(group.policy, int) and not 1 <= group.policy <= len(group.members):
@@ -287,10 +264,10 @@ def _why_group_unsatisfiable(group: Group) -> str | None:
 def answer_from_children(wait: Wait, edges: Mapping[str, Edge]) -> Answer | None:
     """Return the answer to a child or group wait, with the keys of all ended children. None: not enough have ended.
 
-    `edges` maps child keys to edges. Consumed outcomes count too, but are not among the keys. For an AwaitedWait,
-    pass only awaited edges, with an open one if there is any (`loom.kernel.awaited`).
+    `edges` maps child keys to edges. Consumed outcomes count too, but are not among the keys. For a group that
+    names no members, pass only awaited edges, with an open one if there is any (`loom.kernel.awaited`).
     """
-    if isinstance(wait, AwaitedWait):
+    if is_unnamed(wait):
         return _answer_awaited(wait, edges)
     keys = children_of(wait)
     if not keys:
@@ -300,10 +277,10 @@ def answer_from_children(wait: Wait, edges: Mapping[str, Edge]) -> Answer | None
     return Answer(wait=wait.id, keys=tuple(key for key in ended if edges[key].consumed_at_seq is None)) if met else None
 
 
-def _answer_awaited(wait: AwaitedWait, edges: Mapping[str, Edge]) -> Answer | None:
+def _answer_awaited(wait: GroupWait, edges: Mapping[str, Edge]) -> Answer | None:
     ended = tuple(key for key, edge in edges.items() if edge.ended)
-    fails = wait.awaited.until == "all_or_failure" and any(edges[key].status != "completed" for key in ended)
-    met = wait.awaited.until == "any" or len(ended) == len(edges) or fails
+    fails = wait.group.on_error == "raise" and any(edges[key].status != "completed" for key in ended)
+    met = wait.group.policy == "any" or len(ended) == len(edges) or fails
     return Answer(wait=wait.id, keys=ended) if ended and met else None
 
 

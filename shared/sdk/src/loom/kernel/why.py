@@ -12,7 +12,6 @@ from loom.kernel.calls import Cause, Reason
 from loom.kernel.heads import LIVE, Head, Pin, Status
 from loom.kernel.limits import Limits, filling_of
 from loom.kernel.parks import (
-    AwaitedWait,
     ChildWait,
     Edge,
     GroupWait,
@@ -61,7 +60,7 @@ _BESIDE_A_STEP = ("message", "timer", "children", "child")
 class Diagnostics:
     """Everything besides the head that explains why an execution does not progress.
 
-    `edges`: those that decide its waits, and all open ones that it awaits.
+    `edges`: those to the children that it waits for.
 
     `circle`: the ids of executions that wait for each other, from this one to the
     one that waits for it. `outbox`: how many of its hints are not published yet.
@@ -139,7 +138,7 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
             yield Reason(code="message", since=head.status_at, message=message.name, key=message.key)
         case OperatorWait(operator=operator):
             yield Reason(code="blocked", since=head.status_at, detail=format_block(operator))
-        case ChildWait() | GroupWait() | AwaitedWait():
+        case ChildWait() | GroupWait():
             yield from _why_waiting_for_children(wait, diagnostics)
 
 
@@ -148,11 +147,10 @@ def _why_waiting_for_children(wait: Wait, diagnostics: Diagnostics) -> Iterator[
         yield Reason(code="satisfied")
         return
     keys = children_of(wait) or tuple(diagnostics.edges)
-    total = max(wait.awaited.total, len(keys)) if isinstance(wait, AwaitedWait) else len(keys)
     open_edges = [
         diagnostics.edges[key] for key in keys if key in diagnostics.edges and not diagnostics.edges[key].ended
     ]
-    yield Reason(code="children", count=len(open_edges), total=total)
+    yield Reason(code="children", count=len(open_edges), total=len(keys))
     for edge in open_edges[:CHILDREN_SHOWN]:
         yield Reason(code="child", key=edge.child_key, execution=edge.child)
 

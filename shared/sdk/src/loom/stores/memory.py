@@ -64,7 +64,7 @@ from loom.kernel.hints import Envelope
 from loom.kernel.kinds import TERMINAL_KINDS, kind_of
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
-from loom.kernel.parks import AwaitedWait, ChildWait, Edge, GroupWait, MessageWait, OperatorWait, Wait, children_of
+from loom.kernel.parks import ChildWait, Edge, GroupWait, MessageWait, OperatorWait, Wait, children_of
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.values import list_digests
@@ -430,7 +430,7 @@ class Rows(AuditRows):
 
     def count_in_progress(self, now: Instant, limit: int) -> tuple[int, int, int]:
         sleeping = [head for head in self.heads.values() if head.status is Status.PARKED and (head.wake_at or 0) > now]
-        parents = list(self._parked_on(ChildWait, GroupWait, AwaitedWait))
+        parents = list(self._parked_on(ChildWait, GroupWait))
         return min(len(self._list_queued()), limit), min(len(sleeping), limit), min(len(parents), limit)
 
     def list_for_polls(self) -> Iterable[Head]:

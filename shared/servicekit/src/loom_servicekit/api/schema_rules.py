@@ -97,7 +97,7 @@ def _park_rule(limits: Limits) -> Rule:
 
 
 def _group_rule(limits: Limits) -> Rule:
-    return {"properties": {"members": {"minItems": 1, "uniqueItems": True}}}
+    return {"properties": {"members": {"uniqueItems": True}}}
 
 
 def _timer_rule(limits: Limits) -> Rule:

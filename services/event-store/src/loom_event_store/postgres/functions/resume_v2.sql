@@ -87,21 +87,22 @@ DECLARE
     copied text[] := p_keys;
     copied_for text[] := array_fill(wait->>'id', ARRAY[cardinality(p_keys)]); -- the wait of each
 BEGIN
-    IF wait IS NULL OR NOT wait ?| '{child,group,awaited}' THEN
+    IF wait IS NULL OR NOT wait ?| '{child,group}' THEN
         outcomes := CASE WHEN cardinality(p_keys) = 0 THEN 0 END;
         bytes := outcomes;
         RETURN;
     END IF;
-    members := coalesce(members_of(wait), p_keys);
+    members := members_of(wait);
     PERFORM edge FROM edges
      WHERE edge = ANY (ARRAY(
         SELECT edge
-          FROM unnest(members || ARRAY(SELECT w->'child'->>'key' FROM jsonb_array_elements(h.waits) AS w)) AS k (key),
+          FROM unnest(CASE WHEN members = '{}' THEN p_keys ELSE members END
+                      || ARRAY(SELECT w->'child'->>'key' FROM jsonb_array_elements(h.waits) AS w)) AS k (key),
                edge_named(h.head, h.incarnation, k.key)
      ))
      ORDER BY edge
        FOR UPDATE;
-    IF NOT (CASE WHEN wait ? 'awaited' THEN is_awaited_met(h, wait->'awaited'->>'until', p_keys)
+    IF NOT (CASE WHEN members = '{}' THEN is_awaited_met(h, wait->'group', p_keys)
                  ELSE is_met(h, wait, members, p_keys) END) THEN
         RETURN;
     END IF;
@@ -140,7 +141,7 @@ BEGIN
     SELECT count(*), coalesce(sum(size), 0) INTO outcomes, bytes FROM logged;
     UPDATE edges SET consumed_at_seq = h.last_seq + array_position(copied, child_key)
      WHERE edge = ANY (ARRAY(SELECT edge FROM unnest(copied) AS k (key), edge_named(h.head, h.incarnation, k.key)));
-    IF wait ? 'group' AND NOT (wait->'group'->>'keep')::boolean THEN
+    IF wait ? 'group' AND members <> '{}' AND NOT (wait->'group'->>'keep')::boolean THEN
         UPDATE edges SET ignored = true
          WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key = ANY (members)
            AND consumed_at_seq IS NULL AND NOT ignored;
@@ -148,9 +149,9 @@ BEGIN
 END
 $$;
 
--- Return true if the children in p_keys are marked as awaited, have ended, weren't consumed before, and satisfy an
--- `awaited` wait. Call it with their edges locked. The others may end meanwhile, which can't make it false.
-CREATE OR REPLACE FUNCTION event_store.is_awaited_met(h event_store.heads, p_until text, p_keys text[]) RETURNS boolean
+-- Return true if the children in p_keys are marked as awaited, have ended, weren't consumed before, and satisfy a
+-- group without members. Call it with their edges locked. Other children may end meanwhile: it stays true.
+CREATE OR REPLACE FUNCTION event_store.is_awaited_met(h event_store.heads, p_group jsonb, p_keys text[]) RETURNS boolean
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 DECLARE
     fit integer;
@@ -160,7 +161,7 @@ BEGIN
       FROM unnest(p_keys) AS k (key), edge_named(h.head, h.incarnation, k.key)
      WHERE awaited AND status <> 'open' AND consumed_at_seq IS NULL;
     RETURN fit > 0 AND fit = cardinality(p_keys) AND (
-        p_until = 'any' OR p_until = 'all_or_failure' AND fails
+        p_group->>'policy' = 'any' OR p_group->>'on_error' = 'raise' AND fails
         OR NOT EXISTS (SELECT 1 FROM marked_edges(h.head, h.incarnation, 'open', 1))
     );
 END

@@ -1,4 +1,4 @@
--- The mark of the children that count for a wait which names none. No row is rewritten.
+-- The mark of the children that count for a group which names no members. No row is rewritten.
 
 LOCK TABLE edges IN SHARE UPDATE EXCLUSIVE MODE; -- interrupts an autovacuum, and delays no call
 

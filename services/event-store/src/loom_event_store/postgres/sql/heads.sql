@@ -123,6 +123,4 @@ SELECT (SELECT count(*) FROM (
             SELECT 1 FROM own.heads WHERE status = 'parked' AND wake_at > :now LIMIT :limit) AS asleep),
        (SELECT count(*) FROM (
             SELECT 1 FROM own.heads
-             WHERE status = 'parked' AND waits @? '$[*] ? (exists(@.child) || exists(@.group))'
-             UNION ALL
-            SELECT 1 FROM own.heads WHERE status = 'parked' AND waits @? '$[*].awaited' LIMIT :limit) AS parents);
+             WHERE status = 'parked' AND waits @? '$[*] ? (exists(@.child) || exists(@.group))' LIMIT :limit) AS parents);

@@ -116,9 +116,6 @@ SELECT (SELECT count(*) FROM (
        (SELECT count(*) FROM (
             SELECT 1 FROM heads INDEXED BY heads_awaiting_children
              WHERE status = 'parked' AND (instr(waits, '"child":') OR instr(waits, '"group":')) AND head > 0
-             UNION ALL
-            SELECT 1 FROM heads INDEXED BY heads_awaiting_many
-             WHERE status = 'parked' AND instr(waits, '"awaited":') AND head > 0
              LIMIT :limit));
 
 -- name: head_named

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from loom.ids import ExecutionId, Incarnation
-from loom.kernel.awaited import read_with_open_edges
+from loom.kernel.awaited import read_all_awaited
 from loom.kernel.heads import Head, Status
 from loom.kernel.parks import Edge, EdgeStatus, answer_from_children, is_for_children
 from loom.kernel.view import View
@@ -45,7 +45,7 @@ def _read_waiting(view: View, heads: list[Head]) -> _Waiting:
     for _ in range(LENGTH_MAX):
         if not heads:
             break
-        edges = read_with_open_edges(view, heads)
+        edges = read_all_awaited(view, heads)
         found |= {head.incarnation: (head, edges[head.incarnation]) for head in heads}
         below = {edge.child.incarnation for each in edges.values() for edge in each.values() if not edge.ended}
         children = view.heads_of(sorted(below - found.keys())[:LOOKED_MAX])

@@ -45,8 +45,8 @@ class Park(Call[Parked]):
     `take_outcomes`: if children that have already ended satisfy a wait, answer the park with their outcomes at once.
     Otherwise the supervisor does that a little later.
 
-    `begun`: keys of children to mark as awaited, for this and later `awaited` waits. A mark lasts until the outcome is
-    in the log, or the execution continues as new.
+    `begun`: keys of children to mark as awaited, for groups without `members`. A mark lasts until the outcome is in
+    the log, or the execution continues as new.
 
     `ceased`: keys of children whose mark to remove.
     """

@@ -140,7 +140,7 @@ class OpenPark:
     unknown_tail: bool
     waits: tuple[Wait, ...]
     wake_at: Instant | None
-    edges: tuple[Edge, ...]  # of the children that the waits name; for an `awaited` wait, those that decide it
+    edges: tuple[Edge, ...]  # of the children that the waits name; for a group without members, those that decide it
 
 
 @strict_dataclass

@@ -6,23 +6,23 @@ from dataclasses import replace
 
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel import calls as c
-from loom.kernel.awaited import ENDED, OPEN, locate_awaited
+from loom.kernel.awaited import ENDED, OPEN, locate_unnamed
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.features import REPLAY_5
-from loom.kernel.parks import AwaitedWait, Edge, EdgeStatus, answer_from_children, is_for_children
+from loom.kernel.parks import Edge, EdgeStatus, GroupWait, answer_from_children, is_for_children
 
 
 def mark_awaited(changes: ChangeBuilder, call: c.Park) -> dict[str, tuple[str, ...]]:
     """Mark the edges that the park begins and ceases to await. Return these keys as members of its event.
 
-    Raises Invalid if the keys don't fit the waits. Raises IllegalTransition while the gate is off, for a key without a
-    child, and if no child is awaited afterwards.
+    Raises Invalid if the keys don't fit the waits, while the gate is off, and if no child is awaited afterwards. Raises
+    IllegalTransition for a key without a child.
     """
     _check_keys(call)
-    if locate_awaited(call.waits) is None:
+    if locate_unnamed(call.waits) is None:
         return {}
     if REPLAY_5 not in changes.tx.features:
-        raise IllegalTransition(f"an `awaited` wait needs the feature {REPLAY_5}: turn it on, or name the children")
+        raise Invalid(f"a group needs members while the feature {REPLAY_5} is off")
     changes.raise_replay(5)
     for key in call.ceased:
         changes.write_edge(replace(_require_edge(changes, key), awaited=False))
@@ -34,11 +34,11 @@ def mark_awaited(changes: ChangeBuilder, call: c.Park) -> dict[str, tuple[str, .
 
 def _check_keys(call: c.Park) -> None:
     keys = call.begun + call.ceased
-    if locate_awaited(call.waits) is None:
+    if locate_unnamed(call.waits) is None:
         if keys:
-            raise Invalid("`begun` and `ceased` need an `awaited` wait")
+            raise Invalid("`begun` and `ceased` need a group without members")
     elif sum(map(is_for_children, call.waits)) > 1:
-        raise Invalid("an `awaited` wait must be the only wait of its park that is for children")
+        raise Invalid("a group without members must be the only wait of its park that is for children")
     elif len(set(keys)) < len(keys):
         raise Invalid("the keys in `begun` and `ceased` must be distinct")
 
@@ -65,7 +65,7 @@ def _check_still_awaited(changes: ChangeBuilder, call: c.Park) -> None:
     if ended is not None and (ended.judged or ended.ignored):
         _await(changes, ended.child_key)
     if ended is None and not call.begun and _locate_kept(changes, call, OPEN + ENDED) is None:
-        raise IllegalTransition(f"{changes.head.execution_id} awaits no child: name some in `begun`")
+        raise Invalid("a group needs members, or children that are marked as awaited: name some in `begun`")
 
 
 def _locate_kept(changes: ChangeBuilder, call: c.Park, statuses: tuple[EdgeStatus, ...]) -> Edge | None:
@@ -75,7 +75,7 @@ def _locate_kept(changes: ChangeBuilder, call: c.Park, statuses: tuple[EdgeStatu
     return next((edge for edge in marked if edge.child_key not in ceased), None)
 
 
-def find_awaited_edges(changes: ChangeBuilder, wait: AwaitedWait, keys: tuple[str, ...]) -> tuple[Edge, ...]:
+def find_awaited_edges(changes: ChangeBuilder, wait: GroupWait, keys: tuple[str, ...]) -> tuple[Edge, ...]:
     """Return the edges of `keys`. Raises IllegalTransition unless they are awaited, have ended and answer the wait."""
     edges = {key: _require_edge(changes, key) for key in keys}
     if len(edges) < len(keys) or not all(edge.awaited and edge.ended for edge in edges.values()):

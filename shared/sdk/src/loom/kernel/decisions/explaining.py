@@ -8,7 +8,7 @@ from dataclasses import replace
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel import open_waits, progress
-from loom.kernel.awaited import read_with_open_edges
+from loom.kernel.awaited import read_all_awaited
 from loom.kernel.circles import locate_way
 from loom.kernel.decisions.reading import read_ownership
 from loom.kernel.guards import require_found
@@ -75,7 +75,7 @@ def _cause(
     noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token) if is_owned else ()
     diagnostics = Diagnostics(
         noted=noted,
-        edges=read_with_open_edges(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
+        edges=read_all_awaited(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
         circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
         outbox=view.hints(head.row_id),
         pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),

@@ -22,7 +22,6 @@ from loom.kernel.heads import Head, InboxMessage, Status
 from loom.kernel.kinds import EventKind
 from loom.kernel.legality import check_legal
 from loom.kernel.parks import (
-    AwaitedWait,
     ChildWait,
     Edge,
     GroupWait,
@@ -191,7 +190,6 @@ _KIND_OF: dict[type, str] = {
     TimerWait: "timer",
     ChildWait: "child",
     GroupWait: "group",
-    AwaitedWait: "group",
     MessageWait: "message",
     OperatorWait: "operator",
 }

@@ -17,7 +17,6 @@ from loom.kernel.heads import Head, InboxMessage, Status
 from loom.kernel.kinds import EventKind
 from loom.kernel.legality import Writer, check_legal
 from loom.kernel.parks import (
-    AwaitedWait,
     ChildWait,
     Edge,
     GroupWait,
@@ -27,6 +26,7 @@ from loom.kernel.parks import (
     Wait,
     children_of,
     is_group_met,
+    is_unnamed,
 )
 from loom.kernel.raw_json import encode
 from loom.kernel.view import View
@@ -138,7 +138,7 @@ def _find_answering_edges(changes: ChangeBuilder, wait: Wait, keys: tuple[str, .
 
     Raises IllegalTransition unless all are ended, unconsumed members of the wait, and enough for its rule.
     """
-    if isinstance(wait, AwaitedWait):
+    if is_unnamed(wait):
         return find_awaited_edges(changes, wait, keys)
     members = children_of(wait)
     found = {key: edge for key in members if (edge := changes.edge(key)) is not None}

@@ -212,12 +212,12 @@ def format_wait(wait: p.Wait) -> str:
             return f"timer of {show_duration(timer.delay_ms or 0)}"
         case p.ChildWait(child=child):
             return f"child {child.key}"
+        case p.GroupWait(group=group) if not group.members:
+            return f"{group.policy} of its awaited children"
         case p.GroupWait(group=group):
             return f"{_format_policy(group)} ({', '.join(group.members[:3])}{', …' if len(group.members) > 3 else ''})"
         case p.MessageWait(message=message) if message.name == DECISION:
             return f"approval {message.key}"
-        case p.AwaitedWait(awaited=awaited):
-            return f"{'the next' if awaited.until == 'any' else 'all'} of {awaited.total} children"
         case p.MessageWait(message=message):
             return f"message {message.name}" + (f" with key {message.key}" if message.key is not None else "")
         case p.OperatorWait(operator=operator):

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from functools import partial
 
-from loom.kernel.parks import Awaited, AwaitedWait
+from loom.kernel.parks import Group, GroupWait
 from loom.worker.effects.commands import AwaitGroup, Command
 from loom.worker.event_loop import groups
 
@@ -45,7 +45,6 @@ class ChildWaits:
         self._ranks: dict[str, int] = {}  # by key: the order in which they were first awaited
         self._tallies: dict[str, _Tally] = {}  # by command id
         self._awaited: Counter[str] = Counter()  # by key: its open waits
-        self._total = 0  # the awaited children, and those that have ended since there were none
         self._marked: set[str] = set()
         self._changed: set[str] = set()  # keys whose mark may be wrong
 
@@ -62,10 +61,8 @@ class ChildWaits:
             command.future.add_done_callback(partial(self._cease, command))
 
     def _begin(self, keys: Iterable[str]) -> None:
-        self._total = self._total if self._awaited else 0
         for key in keys:
             if key not in self._awaited:
-                self._total += 1
                 self._changed.add(key)
             self._awaited[key] += 1
 
@@ -74,7 +71,6 @@ class ChildWaits:
             self._awaited[key] -= 1
             if not self._awaited[key]:
                 del self._awaited[key]
-                self._total -= 1
                 self._changed.add(key)
 
     def end(self, key: str, *, failed: bool) -> list[Command]:
@@ -121,13 +117,12 @@ class ChildWaits:
             isinstance(request, AwaitGroup) and len(request.keys) > NAMED_MAX for request in requests
         )
 
-    def make_wait(self) -> AwaitedWait:
+    def make_wait(self) -> GroupWait:
         """Return one wait in place of all. Unless they are a single gather of all members, any child ends it."""
         only = next(iter(self.started.values())).request if len(self.started) == 1 else None
-        if not isinstance(only, AwaitGroup) or only.policy != "all":
-            return AwaitedWait(id=WAIT_ID, awaited=Awaited(until="any", total=self._total))
-        awaited = Awaited(until="all" if only.on_error == "collect" else "all_or_failure", total=len(only.keys))
-        return AwaitedWait(id=WAIT_ID, awaited=awaited)
+        if isinstance(only, AwaitGroup) and only.policy == "all":
+            return GroupWait(id=WAIT_ID, group=Group(members=(), on_error=only.on_error))
+        return GroupWait(id=WAIT_ID, group=Group(members=(), policy="any"))
 
     def list_changes(self) -> Marks:
         """Return the keys that the function has begun and ceased to await since the marks in its log."""

@@ -390,9 +390,9 @@ class WorkflowInstance:
         self._parked = True
         self._left_over.clear()
         for wait in payload["waits"]:
-            if "awaited" in wait:
+            if wait["id"] == WAIT_ID:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
-            if "operator" in wait or "awaited" in wait:
+            if "operator" in wait or wait["id"] == WAIT_ID:
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
             if not command.waits or _form_of(command.waits[0]) not in wait:
