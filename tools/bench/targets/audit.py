@@ -9,6 +9,7 @@ import time
 from loom.client.audits import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom_supervisor.audit import EVERY_MS
+from tools.bench.cpu_time import read_cpu_s
 from tools.bench.document import describe_run, write_sections
 from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
@@ -49,14 +50,25 @@ def measure_workflows(bench: Bench, loom: Installation, *, audits: bool) -> None
         bench.add("CPU ms/s of the workflows", (loom.read_cpu_s()[1] - before) / (time.monotonic() - began) * 1000)
 
 
-def measure_idle_ms(loom: Installation, seconds: float, *, audits: bool) -> float:
-    """Return the CPU time of all processes in each second in which no workflow runs."""
+def measure_added_ms(loom: Installation) -> float:
+    """Return the CPU time that the continuous audit adds in each second, while no workflow runs."""
+    loom.query(PAUSE)
+    loom.query("VACUUM ANALYZE")  # or an autovacuum would count as the audit's time
+    loom.query("CHECKPOINT")
+    time.sleep(ROUND_S)  # the services catch up
+    audited = loom.query(AUDITS)
+    before, during, after = (_measure_idle_ms(loom, audits=audits) for audits in (False, True, False))
+    assert loom.query(AUDITS) > audited, "the continuous audit had no new executions to read"
+    return during - (before + after) / 2
+
+
+def _measure_idle_ms(loom: Installation, *, audits: bool) -> float:
+    """Return the CPU time in each second of the processes that take part in the audit."""
     loom.query(CONTINUE if audits else PAUSE)
-    audited, before = loom.query(AUDITS), loom.read_cpu_s()[1]
+    pids = [*loom.turn.groups["Postgres"], loom.stack["event-store-1"].pid, loom.stack["supervisor-1"].pid]
+    before, seconds = sum(map(read_cpu_s, pids)), (4 if audits else 2) * ROUND_S
     time.sleep(seconds)
-    after = loom.read_cpu_s()[1]
-    assert not audits or loom.query(AUDITS) > audited, "the continuous audit had no new executions to read"
-    return (after - before) / seconds * 1000
+    return (sum(map(read_cpu_s, pids)) - before) / seconds * 1000
 
 
 async def measure_audit(url: str, *, full: bool) -> float:
@@ -78,8 +90,7 @@ def main(*, rounds: int, seconds: float, writes: bool) -> None:
             print(f"audit: round {number + 1} of {rounds}", file=sys.stderr)
             for audits in (False, True) if number % 2 == 0 else (True, False):  # a growing store slows both alike
                 measure_workflows(bench, loom, audits=audits)
-        loom.query("VACUUM ANALYZE")  # or an autovacuum would count as the audit's time
-        added_ms = measure_idle_ms(loom, 3 * ROUND_S, audits=True) - measure_idle_ms(loom, 3 * ROUND_S, audits=False)
+        added_ms = measure_added_ms(loom)
         rates = [asyncio.run(measure_audit(loom.stack["event-store-1"].url, full=full)) for full in (True, False)]
     for _ in range(rounds):
         bench.add("CPU ms/s of the continuous audit", added_ms)

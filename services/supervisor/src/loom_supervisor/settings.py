@@ -15,7 +15,7 @@ from loom_servicekit.observing.span_export import TracingSettings
 from loom_servicekit.replicas.sweeps import EVERY_MS
 from loom_servicekit.settings import Milliseconds, Port, ServiceUrl
 
-AUDIT_EVENTS_PER_S = 500
+AUDIT_EVENTS_PER_S = 300
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
