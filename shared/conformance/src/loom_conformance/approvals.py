@@ -290,7 +290,7 @@ async def a_malformed_request_is_refused(harness: Harness) -> None:
 
 @SUITE.case
 async def an_approval_keeps_older_workers_away(harness: Harness) -> None:
-    """I56: the first such event raises the replay number, and the log keeps its rules."""
+    """I56: the first such event raises the replay number, and the log keeps its rules. The next link has neither."""
     execution = await harness.start_owned()
     before = await execution.head()
 
@@ -298,3 +298,5 @@ async def an_approval_keeps_older_workers_away(harness: Harness) -> None:
 
     after = await execution.head()
     check_equal((after.replay, after.replay_rules), (5, before.replay_rules))
+    following = await (await execution.continue_as_new()).head()
+    check_equal((following.replay, following.rules), (before.replay, None))

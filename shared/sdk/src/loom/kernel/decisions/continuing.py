@@ -95,6 +95,7 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
         created_at=tx.now,
         status_at=tx.now,
         replay=replay_of(tx.features),
+        rules=None,
         cancel_seq=None if request is None else Sequence(1),
     )
     changes = ChangeBuilder(view, tx, following)
