@@ -290,6 +290,17 @@ async def write_succeeds_although_its_claim_fails(scene):
     assert not isinstance(started, Exception)
 
 
+async def write_succeeds_although_its_claim_cannot_be_read(scene):
+    """It is committed by then. The poll asks for itself."""
+    await scene.poll()
+    scene.patch(hand_overs, "claimed_from", lambda call, row: int("damaged"))
+
+    (started,) = await asyncio.gather(scene.start(), return_exceptions=True)
+
+    assert not isinstance(started, Exception)
+    assert await scene.list_claimed() == [[started.ref.execution_id]]
+
+
 async def write_that_waits_for_a_lock_gives_its_polls_back(scene):
     """Otherwise one stuck transaction would keep all workers of the namespace idle."""
     parent = await scene.start_owned()
@@ -357,6 +368,7 @@ MUTANTS = {
     poll_is_lent_to_one_write_at_a_time: in_python(Offer, "__init__", init_never_lent),
     poll_gets_its_claim_although_the_response_of_the_database_is_lost: in_python(Offer, "doubt", lambda self: None),
     write_succeeds_although_its_claim_fails: in_python(hand_overs, "is_lost", lambda error: True),
+    write_succeeds_although_its_claim_cannot_be_read: in_python(hand_overs, "_serve_or_doubt", hand_overs._serve),
     write_that_waits_for_a_lock_gives_its_polls_back: in_sql("'100ms'", "'60s'"),
 }
 

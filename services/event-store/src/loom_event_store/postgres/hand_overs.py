@@ -34,12 +34,11 @@ async def make_and_hand_over(at: Statements, statement: str, calls: _Calls, offe
             try:
                 made = await at.make(statement, given, offer=_describe(namespace, list(work), lent))
             except BaseException as error:
-                for offer in lent:
-                    offer.doubt()
+                _doubt(lent)
                 if not isinstance(error, asyncpg.PostgresError) or is_lost(error):
                     raise
             else:
-                claimed = _serve(lent, made)
+                claimed = _serve_or_doubt(lent, made)
                 done = (call for call in awaited if all(id in claimed for id, _ in call.work))
                 offers.settled = {(namespace, call.parameters["execution_id"]) for call in done}
                 return made
@@ -62,6 +61,19 @@ def _describe(namespace: str, ids: list[str], lent: Sequence[Offer]) -> Paramete
 def _describe_poll(call: c.ClaimRunnable) -> Parameters:
     names = ("queue", "workflows", "max", "owner", "ttl_ms", "replay", "tails_from")
     return {name: getattr(call, name) for name in names} | {"grant_hash": grant_hash(call.grant_secret)}
+
+
+def _doubt(lent: Sequence[Offer]) -> None:
+    for offer in lent:
+        offer.doubt()
+
+
+def _serve_or_doubt(lent: Sequence[Offer], made: list[Row | None]) -> set[str]:
+    try:
+        return _serve(lent, made)
+    except Exception:  # the write is committed. If a claimed row is damaged, its poll gets the error when it asks
+        _doubt(lent)
+        return set()
 
 
 def _serve(lent: Sequence[Offer], made: list[Row | None]) -> set[str]:

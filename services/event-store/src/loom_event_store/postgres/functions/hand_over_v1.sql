@@ -49,7 +49,8 @@ BEGIN
             chosen.ttl_ms, chosen.replay
         ) LOOP
             log := CASE WHEN chosen.replay IS NULL THEN NULL WHEN claimed.last_seq >= chosen.tails_from THEN (
-                SELECT json_agg(e) FROM tails_v1(ARRAY[claimed.head], ARRAY[claimed.token], p_offer.tail_events, room) AS e
+                SELECT json_agg(e ORDER BY seq)
+                  FROM tails_v1(ARRAY[claimed.head], ARRAY[claimed.token], p_offer.tail_events, room) AS e
             ) WHEN claimed.last_seq <= p_offer.log_events AND claimed.log_bytes <= room THEN (
                 SELECT json_agg(e ORDER BY seq) FROM events AS e WHERE head = claimed.head
             ) END;
