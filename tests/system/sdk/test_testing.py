@@ -97,7 +97,7 @@ def test_every_python_block_of_the_page_runs(tmp_path: Path):
         tmp_path, "-ppytest_asyncio.plugin", "--asyncio-mode=auto", *(path.name for path in tmp_path.glob("[tw]*.py"))
     )
 
-    assert (code, "4 passed" in output) == (0, True), output
+    assert (code, "5 passed" in output) == (0, True), output
     assert PAGE.read_text("utf-8").count("```python") == len(list(tmp_path.glob("*.py")))
 
 

@@ -1,7 +1,8 @@
 """Tests of workflows: a complete Loom in the test's process, on virtual time."""
 
+from loom.testing.explorer import explore
 from loom.testing.histories import replay
 from loom.testing.local_loom import Loom
 from loom.testing.virtual_time import Deadlock, run_virtually
 
-__all__ = ["Deadlock", "Loom", "replay", "run_virtually"]
+__all__ = ["Deadlock", "Loom", "explore", "replay", "run_virtually"]
