@@ -34,8 +34,7 @@ Numbers 1 to 4 are sets of rules. A log keeps the set it began with. Otherwise n
    the order of a replay, so the worker may apply an event before it is written. `ctx.gather` and `ctx.wait` take
    members one by one as they end.
 4: values come back with their types (`loom.client.payloads`), and defaults from factories are recorded. Arguments are
-   compared field by field. Messages arrive in order. A codec covers more than values. The attempt that blocks an
-   execution is recorded as STEP_RETRIED.
+   compared field by field. Messages arrive in order. A codec covers more than values.
 5: adds kinds of events and changes no rule. A log only gets this number with its first such event, under any rules.
 """
 

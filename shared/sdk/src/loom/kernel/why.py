@@ -87,6 +87,7 @@ class Diagnostics:
     now: Instant
     approvals: tuple[Approval, ...] = ()
     noted: tuple[Wait, ...] = ()
+    blocked_steps: tuple[Reason, ...] = ()
 
 
 def why(head: Head, diagnostics: Diagnostics) -> tuple[Reason, ...]:
@@ -217,6 +218,7 @@ def _why_quarantined(head: Head, diagnostics: Diagnostics) -> Reason:
 
 def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
     yield from diagnostics.maps
+    yield from diagnostics.blocked_steps
     if head.status in LIVE and (percent := filling_of(head.last_seq, diagnostics.limits)):
         total = diagnostics.limits.log_events
         filled = f"{head.last_seq} of {total} events, over {percent} percent"

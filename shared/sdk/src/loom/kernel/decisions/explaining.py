@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from loom.ids import Instant
+from loom.kernel import blocked_steps, open_waits, progress
 from loom.kernel import calls as c
-from loom.kernel import open_waits, progress
 from loom.kernel.awaited import read_all_awaited
 from loom.kernel.circles import locate_way
 from loom.kernel.decisions.reading import read_ownership
@@ -19,7 +19,7 @@ from loom.kernel.prose.reasons import format_next, format_why
 from loom.kernel.records import Meta
 from loom.kernel.token_records import list_token_records
 from loom.kernel.view import View
-from loom.kernel.why import Diagnostics, locate_culprit, why
+from loom.kernel.why import CHILDREN_SHOWN, Diagnostics, locate_culprit, why
 
 POLL_SEEN_MS = 60_000  # a worker that polled this recently counts as polling
 DEPTH_MAX = 8
@@ -76,6 +76,7 @@ def _cause(
     diagnostics = Diagnostics(
         noted=noted,
         edges=read_all_awaited(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
+        blocked_steps=_read_blocked_steps(view, head, CHILDREN_SHOWN if depth else blocked_steps.STEPS_MAX),
         circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
         outbox=view.hints(head.row_id),
         pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),
@@ -98,6 +99,11 @@ def count_outdated(view: View, head: Head, now: Instant) -> int:
     if head.status not in (Status.PENDING, Status.RUNNING) or view.pollers(head, since):
         return 0
     return view.pollers(replace(head, replay=1), since)
+
+
+def _read_blocked_steps(view: View, head: Head, limit: int) -> tuple[c.Reason, ...]:
+    note = view.transcript_bytes(head.row_id, blocked_steps.REF) if head.status in LIVE else None
+    return blocked_steps.read_reasons(note, head, limit)
 
 
 def _read_running_steps(view: View, head: Head) -> tuple[str, ...]:

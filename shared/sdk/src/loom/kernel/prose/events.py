@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from loom.ids import Token, WorkflowKey
+from loom.kernel import blocked_steps, progress
 from loom.kernel import parks as p
-from loom.kernel import progress
 from loom.kernel.approvals import DECISION
 from loom.kernel.events import Event
 from loom.kernel.kinds import EventKind as K
@@ -159,7 +159,8 @@ def _format_step_failed(form: Mapping[str, Any]) -> str:
 
 
 def _format_step_retried(form: Mapping[str, Any]) -> str:
-    return f"{form['command']}, attempt {form['attempt']}: {_format_failed(form['failure'])}"
+    blocks = ", waits for a resume" if form.get(blocked_steps.MEMBER) else ""
+    return f"{form['command']}, attempt {form['attempt']}{blocks}: {_format_failed(form['failure'])}"
 
 
 def _by(form: Mapping[str, Any]) -> str:

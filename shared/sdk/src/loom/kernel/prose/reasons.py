@@ -40,6 +40,12 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"waits for its child {reason.key}"
         case "map":
             return f"has finished {reason.count} of {reason.total} items of its map of {reason.detail}"
+        case "will-block":
+            steps = "its step" if reason.count == 1 else f"{reason.count} steps have no attempt left. The first is"
+            failed = f"{reason.key} has no attempt left" if reason.count == 1 else reason.key
+            return f"will block when nothing else is left to run, because {steps} {failed}: {reason.detail}"
+        case "blocked-step":
+            return f"has no attempt left for the step {reason.key}: {reason.detail}"
         case "unknown-tail":
             return "has an event from a newer server that this one doesn't know"
         case "circle":
@@ -186,8 +192,10 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """
     keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
     through = f"waits for its child {keys}, which " if keys else ""
-    maps = "".join(f" {way[0].head.execution_id} {each.text}." for each in way[0].reasons if each.code == "map")
-    return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{maps}"
+    beside = [(way[0], each) for each in way[0].reasons if each.code == "map"]
+    beside += [(cause, each) for cause in way for each in cause.reasons if each.code == "will-block"]
+    more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
+    return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"
 
 
 def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> str:

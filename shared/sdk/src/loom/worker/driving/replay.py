@@ -16,6 +16,7 @@ from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import RawJson
 from loom.worker.context import ChildHandle, Context
 from loom.worker.driving import child_waits, defaults
+from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.driving.child_waits import WAIT_ID, ChildWaits
 from loom.worker.effects.commands import (
     AttachChild,
@@ -62,6 +63,7 @@ class WorkflowInstance:
         )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
         self.child_waits = ChildWaits()
         self._payload_bytes = 0
+        self.blocked_steps = BlockedSteps()
         self._workflow = workflow
         self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
         self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
@@ -196,6 +198,7 @@ class WorkflowInstance:
     def count_lost_owners(self, own: Token) -> int:
         """Return how many owners before `own` in a row were lost while the same step was running."""
         steps = (command for command in self.commands.by_id.values() if isinstance(command.request, RunStep))
+        steps = (step for step in steps if step not in self.blocked_steps)
         tried_by = (step.tried_by for step in steps if step.open and step.tried_by is not None)
         return max((own.counter - max(owner, self._counted_from).counter for owner in tried_by), default=0)
 
@@ -224,6 +227,7 @@ class WorkflowInstance:
         self.loop.detach()
         self.commands.by_id.clear()
         self._taken.clear()
+        self.blocked_steps.release()
         self.commands.new.clear()
         self.context.forget_children()
         self.commands.context = self.loop.context = None
@@ -262,6 +266,7 @@ class WorkflowInstance:
         command.attempts = payload["attempt"]
         command.first_failed_at = command.first_failed_at or Instant(payload["at"])
         command.retry_at = Instant(payload["retry_at"])
+        self.blocked_steps.apply_retry(command, payload)
 
     def _end_command(self, event: Event, payload: Any) -> None:
         command = self._locate(payload["command"], payload["type"], event)
@@ -388,6 +393,7 @@ class WorkflowInstance:
 
     def _compare_park(self, event: Event, payload: Any) -> None:
         self._parked = True
+        self.blocked_steps.apply_park(payload)
         self._left_over.clear()
         for wait in payload["waits"]:
             if wait["id"] == WAIT_ID:
@@ -411,6 +417,7 @@ class WorkflowInstance:
 
     def _deliver_resume(self, event: Event, payload: Any) -> None:
         self._parked = False
+        self.blocked_steps.apply_resume(payload)
         self._reset_lost_owners(event)
         for group in self._settle_groups():
             if payload["wait"] == WAIT_ID:

@@ -9,7 +9,7 @@ from loom.client.failures import describe, describe_exception
 from loom.client.payloads.converter import Packed
 from loom.errors import StepFailed
 from loom.ids import Instant, Sequence
-from loom.kernel import progress
+from loom.kernel import blocked_steps, progress
 from loom.kernel.events import NewEvent
 from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import encode
@@ -77,6 +77,12 @@ def step_retried(command: Command, attempt: int, error: BaseException, at: Insta
     """Build the event for a failed attempt, number `attempt`, after which another follows at `retry_at`."""
     failure = describe_exception(error)
     return _event(EventKind.STEP_RETRIED, command, attempt=attempt, failure=failure, at=at, retry_at=retry_at)
+
+
+def step_blocked(command: Command, attempt: int, error: BaseException, at: Instant) -> NewEvent:
+    """Build the event for a failed attempt after which an operator must decide."""
+    members = {"attempt": attempt, "failure": describe_exception(error), blocked_steps.MEMBER: True}
+    return _event(EventKind.STEP_RETRIED, command, **members, at=at, retry_at=at)
 
 
 def cancel_heard(request: Sequence, at: Instant) -> NewEvent:

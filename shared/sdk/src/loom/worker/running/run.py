@@ -17,7 +17,7 @@ from random import Random
 from typing import Any
 
 from loom import metrics
-from loom.client.failures import RAISED_BY_USERS, describe_exception, outline_exception, read_failure
+from loom.client.failures import RAISED_BY_USERS, outline_exception
 from loom.client.payloads.converter import Packed
 from loom.client.values import Codec
 from loom.errors import (
@@ -68,6 +68,7 @@ from loom.worker.retry import Retry, choose_retry
 from loom.worker.running import event_factory
 from loom.worker.running.announcing import Announcer
 from loom.worker.running.batches import split_children, split_into_batches
+from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.gates import Gates
 from loom.worker.running.inbox import Inbox
@@ -135,7 +136,6 @@ class Run:
         self._own = claimed.credential
         self._blocks_on_bug = workflow.on_bug == "block"
         self._queue = claimed.head.queue
-        self._records_last_attempt = claimed.head.replay_rules > 3  # of a step that blocks the execution
         self._head = claimed.head
         self._workflow = workflow
         warm = runtime.cache.take(workflow, claimed.head)
@@ -160,6 +160,8 @@ class Run:
         self._attempts = Attempts(claimed.credential, runtime.threads, self._log.wake, seat, self._log, retry)
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
+        self._blocked = self._instance.blocked_steps
+        self._blocked_note = BlockedNote(self._log, self._blocked)
         self._announcer = Announcer(self._log, runtime.gates, claimed.head.replay)
         self._children = self._instance.child_waits
         self._ended_children = EndedChildren(self._log, self._children)
@@ -213,7 +215,7 @@ class Run:
                 return await self._check_crash_loop() or await self._advance()
             except (NonDeterminism, NotReplaySafe) as error:
                 return await self._block(error)
-            except (StepFailed, UnsupportedValue) as error:
+            except UnsupportedValue as error:
                 return await self._block_for(error)
         except EventRejected as error:
             return await self._fail(error.__cause__ or error)
@@ -351,6 +353,8 @@ class Run:
 
     async def _begin(self, command: Command) -> None:
         match command.request:
+            case RunStep() if command in self._blocked:
+                pass
             case RunStep() if command.retry_at is not None and command.retry_at > self._now():
                 self._pauses.add(command.retry_at, command)
             case RunStep():
@@ -465,7 +469,7 @@ class Run:
             return
         if event.kind != EventKind.STEP_RETRIED and self._has_traces(running):
             self._log.forget_step(running.command.id, running.view.checkpoint.ref)
-        if running.command.open:
+        if running.command.open and running.command not in self._blocked:
             assert running.command.retry_at is not None, "only a step with another attempt is still open"
             self._pauses.add(running.command.retry_at, running.command)
 
@@ -495,7 +499,7 @@ class Run:
     async def _event_for(self, running: RunningAttempt) -> NewEvent | None:
         """Return the event that records the end of an attempt.
 
-        Return None if the next owner must run the step again. Raises StepFailed if an operator must decide about it.
+        Return None if the next owner must run the step again.
         """
         command, now = running.command, self._now()
         error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
@@ -506,11 +510,10 @@ class Run:
             return None
         if running.task.cancelled():
             return event_factory.step_cancelled(command, running.view.ending or "by itself", now)
-        step, number = running.request.step, running.view.attempt
+        number = running.view.attempt
         if self._is_needed(command) and running.blocks(error, now):
-            if self._records_last_attempt:
-                await self._log.record(event_factory.step_retried(command, number, error, now, now))
-            raise StepFailed(step.name, *read_failure(describe_exception(error)))
+            logger.warning("%s: step %s waits for a resume after %s", self._own, command.id, outline_error(error))
+            return event_factory.step_blocked(command, number, error, now)
         if not self._is_needed(command) or running.is_last(error, now):
             return event_factory.step_failed(command, error, now)
         retry_at = running.plan_next(error, now, self._runtime.rng)
@@ -633,8 +636,8 @@ class Run:
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()
         await self._log.write_status()
-        if (note_s := await self._open_waits.note(self._iterate_waits())) is not None:
-            seconds = note_s if seconds is None else min(seconds, note_s)
+        notes_s = await self._open_waits.note(self._iterate_waits()), await self._blocked_note.write_if_due()
+        seconds = min((each for each in (seconds, *notes_s) if each is not None), default=None)
         alarm = None if seconds is None else asyncio.get_running_loop().call_later(seconds, self._log.wake.set)
         await self._log.wake.wait()
         if alarm is not None:
@@ -646,6 +649,10 @@ class Run:
     # End the run.
 
     async def _park(self) -> RunResult:
+        await self._blocked_note.write()
+        if self._blocked and not self._pauses and not self._children.started:
+            reason, outline = self._blocked.explain()
+            return await self._ask_operator(Operator(reason=_sanitize(reason)), outline, self._instance.seen_cancel_seq)
         if not self._has_waits and not self._pauses:
             return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
         cache = self._runtime.cache
@@ -702,10 +709,10 @@ class Run:
         self._attempts.end_all("detached")
         details = {name: _sanitize(text) for name, text in members.items()}
         operator = Operator(reason=_sanitize(reason), **details)
-        return await self._ask_operator(operator, format_block(operator))
+        return await self._ask_operator(operator, format_block(operator), self._log.cancel_seq)
 
-    async def _ask_operator(self, operator: Operator, outline: str) -> RunResult:
-        await self._log.park((OperatorWait(id="blocked", operator=operator),), self._log.cancel_seq)
+    async def _ask_operator(self, operator: Operator, outline: str, seen_cancel_seq: Sequence | None) -> RunResult:
+        await self._log.park((OperatorWait(id="blocked", operator=operator),), seen_cancel_seq)
         logger.error("%s is blocked: %s", self._own, outline)
         return RunResult.BLOCKED
 
@@ -715,7 +722,8 @@ class Run:
         self._attempts.drop_waiting()
         await self._finish_steps("detached")
         advice = f". {REPEATED}" if self._instance.repeats(error) else ""
-        return await self._ask_operator(Operator(reason=_sanitize(explain_error(error) + advice)), outline_error(error))
+        operator = Operator(reason=_sanitize(explain_error(error) + advice))
+        return await self._ask_operator(operator, outline_error(error), self._log.cancel_seq)
 
     async def _settle(self) -> RunResult:
         """End the execution after its workflow function has returned or raised.
