@@ -175,7 +175,7 @@ test-versions: $(STAMP) ## Run Loom with the oldest and newest Python and librar
 	@$(BIN)/python -m tools.drills.versions $(ARGS)
 
 laws: $(STAMP) ## Check 500 random workflows and 5,000 random values; ARGS="-k crash" checks one of the laws
-	LOOM_TEST_PROGRAMS=500 LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/unit/sdk/test_values_law.py) -p no:logging --timeout 7200
+	LOOM_TEST_PROGRAMS=500 LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/test_values_law.py) -p no:logging --timeout 7200
 
 agents: $(STAMP) ## Run agents of all frameworks in workflows, and replay them under ten hash seeds
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-agents.txt

@@ -30,6 +30,7 @@ NAMED = {
     "loom.worker.warm": ("Warm",),
     "loom.stores.event_store": ("EventStore",),
     "loom.stores.memory": ("MemoryEventStore",),
+    "loom.reruns": ("DryReplay",),
     "loom.subjects": ("KeyedCodec",),
     "loom.testing.fixtures": ("local_loom",),
     "loom_conformance.pytest_plugin": ("assert_passes", "each_case"),

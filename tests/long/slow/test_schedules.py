@@ -41,6 +41,7 @@ HERE = (
     "start",
     "start_children",
     "repair",
+    "rerun",
 )
 PAIRS = tuple(combinations_with_replacement([call.name for call in calls_of_port() if call.name in HERE], 2))
 

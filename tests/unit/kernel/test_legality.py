@@ -42,6 +42,7 @@ MESSAGE_REPLIED             r      -       -         pr             -        -  
 MESSAGE_REJECTED            r      -       -         pr             -        -      -
 APPROVAL_REQUESTED          r      -       -         pr             -        -      -
 APPROVAL_CLOSED             r      -       -         pr             -        prk    -
+RERUN                       -      -       -         -              -        -      -
 (any-other)                 r      k       -         prk            -        -      -
 """
 """Statuses: p pending, r running, k parked, e ended. Store: events written by start, park, resume, send, cancel, claim.

@@ -60,6 +60,7 @@ CALLS = (
     c.Cancel(**AT, chain="*", reason="why", deadline_ms=1, batch_id="k"),
     c.Terminate(**SEEN, reason="why", cancel_seq=Sequence(1), batch_id="k"),
     c.Fail(**SEEN, batch_id="k"),
+    c.Rerun(**SEEN, start_at="ship", new_id="fork", results=(c.NewResult(step="ship", payload=NULL),), batch_id="k"),
     c.Delete(**SEEN, credential=HELD),
     c.Send(**AT, chain="*", message_id="m", name="paid", key="k", sender=HELD),
     c.WithdrawMessage(**AT, message_id="m"),

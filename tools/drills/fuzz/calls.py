@@ -20,6 +20,7 @@ from loom_conformance.approvals import decide_call, start_asking
 from loom_conformance.expiring import read_logs, select_completed
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
 from loom_conformance.requests import ID, start_asked, start_replied
+from loom_conformance.reruns import start_failed
 from loom_conformance.waits import message
 
 Make = Callable[[Harness], Awaitable[Any]]
@@ -203,6 +204,11 @@ async def _terminate(harness: Harness) -> c.Terminate:
 @makes(c.Fail)
 async def _fail(harness: Harness) -> c.Fail:
     return c.Fail(**(await harness.start()).seen, failure=RawJson('"why"'))
+
+
+@makes(c.Rerun)
+async def _rerun(harness: Harness) -> c.Rerun:
+    return c.Rerun(**(await start_failed(harness)).seen, dry_run=True)
 
 
 @makes(c.Delete)

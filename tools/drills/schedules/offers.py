@@ -314,6 +314,14 @@ def fail(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
+def rerun(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        seen = driver.seen | {"last_seq": driver.head.last_seq, "start_at": str(driver.head.last_seq)}
+        yield c.Rerun(**seen, batch_id=scenario.name())
+        yield c.Rerun(**seen, batch_id=scenario.name(), new_id=ExecutionId("new"))
+
+
+@_offer
 def delete(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         yield c.Delete(**driver.seen)

@@ -274,6 +274,9 @@ BROKE = (
     (scenarios.two_running_executions, ("attach", 0), ("continue_as_new", 1)),
     (scenarios.two_running_executions, ("attach", 0), ("append", 3)),
     (scenarios.running_and_completed, ("attach", 0), ("delete", 1)),
+    (scenarios.blocked_parent, ("rerun", 0), ("append", 3)),  # a child ends while its parent gets a new edge to it
+    (scenarios.blocked_parent, ("rerun", 1), ("append", 3)),  # or a fork does
+    (scenarios.failed_parent_and_child, ("rerun", 0), ("rerun", 2)),
 )
 """Races in which a store once failed. They are run whether their order matters or not."""
 

@@ -13,7 +13,7 @@ from loom.kernel.limits import Limits
 from loom.kernel.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import FOR_DECISION, requested
-from loom_conformance.waits import awaited
+from loom_conformance.waits import awaited, operator
 from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, event, group, message, timer
 from tools.drills.schedules.tables import Numbers
 
@@ -340,9 +340,38 @@ DAMAGED = (missed_park, stranded_park, stranded_child, edge_without_outcome, wro
 """Scenarios for the races of a repair. In the others it has nothing to do."""
 
 
+def blocked_parent(scenario: Scenario) -> None:
+    """Block a parent with a running child, an open approval and an unread message. Its owner's lease is still live."""
+    it = _start_owned(scenario)
+    kid = it.start_child("k").claim(**LONG)
+    it.append(requested())
+    it.send(message_id="m")
+    scenario.put(it=it.park(operator()), child=kid)
+
+
+def failed_child(scenario: Scenario) -> None:
+    """Park a parent on a child that has failed."""
+    parked_on_child(scenario)
+    scenario.put(ended=scenario.executions.pop("child"))
+    scenario.executions["ended"].append("EXECUTION_FAILED")
+
+
+def failed_parent_and_child(scenario: Scenario) -> None:
+    """Fail a parent whose child has failed."""
+    it = _start_owned(scenario)
+    kid = it.start_child("k").claim(**LONG)
+    kid.append("EXECUTION_FAILED")
+    it.append("EXECUTION_FAILED")
+    scenario.put(it=it, ended=kid)
+
+
+STOPPED = (blocked_parent, failed_child, failed_parent_and_child)
+"""Scenarios for the races of a rerun, which come before the others."""
+
+
 def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
     """Return the scenarios in which the calls with these names race."""
-    return (*DAMAGED, *SCENARIOS) if "repair" in calls else SCENARIOS
+    return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *SCENARIOS)
 
 
 def build_scenario(setting: Callable[[Scenario], None], name: str) -> Scenario:

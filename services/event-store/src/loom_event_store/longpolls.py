@@ -26,7 +26,7 @@ _Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews | c.ReadReply
 _Found = c.Claims | c.Log | c.News | c.Reply
 _Watcher = Callable[[str], None]  # gets the id of the execution
 _kind = attrgetter("kind")
-_ENDING = (c.Cancel, c.ContinueAsNew, c.Delete, c.Fail, c.Terminate)
+_ENDING = (c.Cancel, c.ContinueAsNew, c.Delete, c.Fail, c.Rerun, c.Terminate)
 
 
 class _PollQueue:

@@ -75,6 +75,7 @@ head_from = _make_reader(
     unknown_tail=bool,
     waits=waits_in,
     parent_incarnation=Incarnation,
+    rerun_as=Incarnation,
     final_status=Status,
 )
 """Read a row of `heads`."""

@@ -52,6 +52,9 @@ class SqlView(SqlAuditView):
     def head_named(self, namespace: Namespace, execution_id: ExecutionId) -> Head | None:
         return self._first("head_named", rows.head_from, namespace=namespace, execution_id=execution_id)
 
+    def heads_named(self, namespace: Namespace, ids: Iterable[ExecutionId]) -> dict[ExecutionId, Head | None]:
+        return {id: self.head_named(namespace, id) for id in ids}
+
     def head_of(self, incarnation: Incarnation) -> Head | None:
         if incarnation > GREATEST:  # no column holds such a number, so no head has it
             return None
@@ -189,6 +192,9 @@ class SqlView(SqlAuditView):
 
     def message(self, head: int, message_id: str) -> InboxMessage | None:
         return self._first("message", rows.message_from, head=head, message_id=message_id)
+
+    def messages(self, head: int) -> tuple[InboxMessage, ...]:
+        return self._all("messages", rows.message_from, head=head)
 
     def oldest_message(self, head: int, name: str, key: str | None) -> InboxMessage | None:
         return self._first("oldest_message", rows.message_from, head=head, name=name, key=key)

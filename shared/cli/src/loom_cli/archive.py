@@ -112,8 +112,11 @@ async def _list_links(store: EventStore, last: Head, output: Output) -> AsyncIte
         yield manifest
         if run.incarnation == last.incarnation:
             return
-        events = (await ArchivedExecution.read(store, manifest)).events
-        end = next(event for event in reversed(events) if event.kind == EventKind.EXECUTION_CONTINUED)
+        archived = await ArchivedExecution.read(store, manifest)
+        if archived.head.rerun_as is not None:
+            run = replace(run, incarnation=archived.head.rerun_as)
+            continue
+        end = next(event for event in reversed(archived.events) if event.kind == EventKind.EXECUTION_CONTINUED)
         run = replace(run, incarnation=Incarnation.parse(end.payload.parse()["next"]["incarnation"]))
 
 

@@ -11,6 +11,7 @@ from typing import Any
 from loom import ids
 from loom.client.status import read_status
 from loom.kernel import calls as c
+from loom.kernel.digests import chain_id
 from loom.kernel.heads import Head, Status
 from loom.kernel.parks import Edge
 from loom.kernel.prose.events import format_wait
@@ -98,7 +99,7 @@ def heads_table(heads: Iterable[Head], metas: Iterable[Meta | None] = ()) -> Tab
     rows = tuple(
         (
             head.execution_id,
-            head.display_status,
+            head.display_status + (", rerun" if head.rerun_as else ""),
             head.workflow_key,
             str(head.last_seq),
             show_second(head.created_at),
@@ -158,6 +159,8 @@ def format_head(head: Head, meta: Meta | None = None) -> FieldsBlock:
         ("execution", f"{head.namespace}/{head.execution_id}"),
         ("incarnation", str(int(head.incarnation))),
         ("status", head.display_status),
+        ("rerun as", head.rerun_as and f"{chain_id(head.ref)}, incarnation {int(head.rerun_as)}"),
+        ("rerun of", head.rerun_of),
         ("own status", meta and meta.meta and str(encode(read_status(meta.meta)))),
         ("tags", meta and ", ".join(meta.tags)),
         ("note", head.note),

@@ -26,7 +26,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--workflow", help="with --blocked: only executions of this workflow")
     parser.add_argument("--dry-run", action="store_true", help="with --blocked: only list them, with their reasons")
     parser.add_argument(
-        "--rate", type=_rate, default=10.0, metavar="N", help="with --blocked: executions per second (default: 10)"
+        "--rate", type=read_rate, default=10.0, metavar="N", help="with --blocked: executions per second (default: 10)"
     )
     parser.add_argument("--park", type=int, metavar="SEQ", help="only if it is parked at this event")
     parser.add_argument(
@@ -36,7 +36,8 @@ def _declare(parser: ArgumentParser) -> None:
     declare_server(parser)
 
 
-def _rate(text: str) -> float:
+def read_rate(text: str) -> float:
+    """Read an argument that is a number of executions per second."""
     rate = float(text)
     if not 0 < rate < float("inf"):
         raise ArgumentTypeError("the rate must be greater than 0")

@@ -113,6 +113,12 @@ class ExecutionRef:
     execution_id: ExecutionId
     incarnation: Incarnation
 
+    @classmethod
+    def decode(cls, form: dict[str, str]) -> ExecutionRef:
+        """Return the reference in the parsed payload of an event."""
+        namespace, execution_id = Namespace(form["namespace"]), ExecutionId(form["execution_id"])
+        return cls(namespace=namespace, execution_id=execution_id, incarnation=Incarnation.parse(form["incarnation"]))
+
 
 @strict_dataclass
 class ChainRef:

@@ -121,6 +121,8 @@ def locks_of(call: Any) -> Locks:
         case c.StartChildren() | c.StartChild(credential=Credential()):
             names = {(call.namespace, call.execution_id)} | {(call.namespace, id) for id in _ids_of_children(call)}
             return Locks(frozenset(names), call=call)
+        case c.Rerun(new_id=str(new_id)):
+            return Locks(frozenset({(call.namespace, call.execution_id), (call.namespace, ExecutionId(new_id))}))
         case c.Attach():
             names = {(call.namespace, call.execution_id), (call.namespace, call.child_id)}
             return Locks(frozenset(names), call=call)
@@ -231,7 +233,7 @@ async def _decide(
         except Unnumbered:
             await contexts.read_new_heads(statements)
         except Unlocked as missing:
-            raise RetryWithLocks(replace(locks, names=locks.names | {missing.name})) from None
+            raise RetryWithLocks(replace(locks, names=locks.names | missing.names)) from None
 
 
 def _check_locked(writes: tuple[Write, ...], locks: Locks, view: LockedView, contexts: ContextSource) -> None:

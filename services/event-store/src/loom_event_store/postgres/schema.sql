@@ -56,6 +56,8 @@ CREATE TABLE event_store.heads (
     subject             text,
     postponed_until     bigint,
     deletion            text,
+    rerun_of            text,
+    rerun_as            bigint,
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)

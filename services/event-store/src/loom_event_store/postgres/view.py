@@ -155,9 +155,9 @@ class PostgresView(SqlView):
 
 @dataclass(frozen=True, slots=True)
 class Unlocked(Exception):
-    """Raised if the decision reads a head that the call hasn't locked."""
+    """Raised if the decision reads heads that the call hasn't locked."""
 
-    name: Name
+    names: frozenset[Name]
 
 
 class LockedView(PostgresView):
@@ -174,8 +174,14 @@ class LockedView(PostgresView):
     def head_named(self, namespace: Namespace, execution_id: ExecutionId) -> Head | None:
         name = (namespace, execution_id)
         if name not in self.heads:
-            raise Unlocked(name)
+            raise Unlocked(frozenset({name}))
         return self.heads[name]
+
+    def heads_named(self, namespace: Namespace, ids: Iterable[ExecutionId]) -> dict[ExecutionId, Head | None]:
+        names = frozenset((namespace, id) for id in ids)
+        if not names <= self.heads.keys():
+            raise Unlocked(names)
+        return {name[1]: self.heads[name] for name in names}
 
     def head_of(self, incarnation: Incarnation) -> Head | None:
         for head in self.heads.values():

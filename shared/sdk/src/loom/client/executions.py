@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 import secrets
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
@@ -19,6 +19,7 @@ from loom.client.following import Follower, StepUpdate
 from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
+from loom.client.reruns import Code, Planner, Wish, apply_plan
 from loom.client.runs import Place, Runs
 from loom.client.status import read_status
 from loom.client.values import Codec, Values
@@ -323,6 +324,46 @@ class Client:
             batch_id=secrets.token_hex(16),
         )
         return await self.store.ask(call)
+
+    async def rerun(
+        self,
+        execution_id: str,
+        *,
+        start_at: str | None = None,
+        results: Mapping[str, Any] | None = None,
+        new_id: str | None = None,
+        new_keys: bool = False,
+        code: Code | None = None,
+        with_children: bool = False,
+        with_parent: bool = False,
+        dry_run: bool = False,
+    ) -> c.RerunResult:
+        """Run a failed, cancelled, blocked or completed execution again: `await client.rerun("order-17")`.
+
+        The new run keeps the results before the failed step, or before `start_at`. The result's `preview` lists what is
+        kept and what runs again. With `dry_run` you only get that.
+
+        - `results`: values in place of the recorded results, by the names or ids of their steps
+        - `new_id`: fork the execution under this id, and leave the original as it is
+        - `new_keys`: give new idempotency keys to the steps that run again
+        - `code`: a `loom.reruns.DryReplay` of your workflows, to keep later results that don't depend on the failure
+        - `with_children`: rerun failed children too, instead of starting them anew
+        - `with_parent`: rerun the parents of this child too. You get the result for the topmost one
+
+        Raises IllegalTransition if the execution is still in progress, and Invalid if its log has no such step.
+        """
+        packed = {step: self._converter.pack(value, f"the result of {step}") for step, value in (results or {}).items()}
+        planner = Planner(
+            store=self.store,
+            namespace=self.namespace,
+            values=self._values,
+            code=code,
+            new_keys=new_keys,
+            with_children=with_children,
+            with_parent=with_parent,
+        )
+        plan = await planner.plan(execution_id, Wish(start_at=start_at, results=packed, new_id=new_id))
+        return plan[-1].result if dry_run else await apply_plan(self.store, plan)
 
     @overload
     async def result(

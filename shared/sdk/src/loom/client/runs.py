@@ -35,7 +35,7 @@ class Place:
     @classmethod
     def before_chain(cls, head: Head) -> Place:
         """Return the place before the first run of the chain. An ended run, named by its own id, stands alone."""
-        if head.status is Status.CONTINUED:
+        if head.status is Status.CONTINUED or head.rerun_as is not None:
             return cls.before(head)
         return cls(chain=head.chain, run=1, incarnation=Incarnation(head.chain))
 
@@ -167,7 +167,7 @@ class Runs:
     async def _list_ended_runs(self) -> AsyncIterator[Head]:
         """Yield the ended runs whose ids begin with this one. Some may belong to children or to earlier chains."""
         call = c.ListExecutions(
-            namespace=self._namespace, statuses=(Status.CONTINUED,), id_prefix=f"{self._id}~", limit=PAGE
+            namespace=self._namespace, statuses=tuple(sorted(ENDED)), id_prefix=f"{self._id}~", limit=PAGE
         )
         while True:
             page = await self._store.ask(call)

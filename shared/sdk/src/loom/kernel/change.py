@@ -98,7 +98,7 @@ class WriteMessage:
 
 @dataclass(frozen=True, slots=True)
 class WriteApproval:
-    """Insert an open approval under the next number, or close the one with the same chain and key.
+    """Insert an open approval under the next number in place of any with the same chain and key, or close that one.
 
     The end of a run needs no such writes: a store that writes an ended head closes its open approvals as `ended`.
     """

@@ -70,6 +70,11 @@ def ended_link_id(link: ExecutionRef) -> ExecutionId:
     return ExecutionId(f"{link.execution_id}~{int(link.incarnation)}")
 
 
+def chain_id(link: ExecutionRef) -> ExecutionId:
+    """Return the id of the newest link, from any link of its chain."""
+    return ExecutionId(link.execution_id.removesuffix(f"~{int(link.incarnation)}"))
+
+
 def child_id(parent: ExecutionRef, child_key: str) -> ExecutionId:
     """Return the id of a child, `<parent, cut to 190 characters>~c<26 characters>`.
 

@@ -100,7 +100,7 @@ _PROSE = TextForm(rule=f"must be 1 to {_PROSE_MAX} characters without NUL and lo
 
 
 def _text_form(cls: Any, member: str) -> TextForm:
-    if cls is c.Start and member == "execution_id":
+    if (cls, member) in ((c.Start, "execution_id"), (c.Rerun, "new_id")):
         return NEW_ID
     if cls in (c.SetMeta, NewMeta) and member in ("name", "state"):
         return _CLEARABLE

@@ -54,6 +54,7 @@ class Head:
     it waits for an operator. `subject`: whose data the execution holds.
 
     `deletion`: what deleted the execution, such as a rule of retention or a request.
+    `rerun_of`: the id of the run whose log this one begins with. `rerun_as`: the run that has replaced this one.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -102,6 +103,8 @@ class Head:
     rules: int | None = None  # < replay; the rules that the log began with, if `replay` was raised since
     subject: str | None = None
     deletion: str | None = None
+    rerun_of: str | None = None
+    rerun_as: Incarnation | None = None
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease
@@ -127,6 +130,11 @@ class Head:
     @property
     def ended(self) -> bool:
         return self.status in ENDED
+
+    @property
+    def is_rerunnable(self) -> bool:
+        """Whether it is the newest run of its chain, and workers would claim a rerun."""
+        return self.rerun_as is None and self.queue is not None and not self.unfenced
 
     @property
     def display_status(self) -> str:

@@ -36,6 +36,7 @@ _CONSUMING = {**_OWN, Writer.STORE: _PARKED}
 LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     None: _WORK,  # application events, and unknown kinds without a stamp
     EventKind.EXECUTION_STARTED: {},  # sequence 1 of start only
+    EventKind.EXECUTION_RERUN: {},  # after the copied events of a rerun only
     EventKind.EXECUTION_SUSPENDED: {**_OWN, Writer.STORE: _STARTED},
     EventKind.EXECUTION_RESUMED: {Writer.ACQUIRER: _PARKED, Writer.STORE: _PARKED},
     EventKind.EXECUTION_COMPLETED: _OWN,
@@ -70,6 +71,7 @@ CALL_OF: dict[EventKind, str] = {
     EventKind.EXECUTION_SUSPENDED: "park",
     EventKind.EXECUTION_RESUMED: "resume",
     EventKind.EXECUTION_CONTINUED: "continue_as_new",
+    EventKind.EXECUTION_RERUN: "rerun",
     EventKind.EXECUTION_CANCEL_REQUESTED: "cancel",
     EventKind.CHILD_STARTED: "start_child` or `attach",
     **dict.fromkeys(sorted(AUDIT_KINDS), "append_if_unchanged"),

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64encode
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import fields, is_dataclass
 from typing import Any
@@ -49,8 +50,19 @@ def _int_or_text(digits: str) -> int | str:
 NULL = RawJson("null")
 
 _LONE = re.compile("[\ud800-\udfff]")
+_NAME = re.compile(r'\s*[{,]\s*("(?:[^"\\]|\\.)*")\s*:\s*')
+_skip_value = json.JSONDecoder(parse_int=str, parse_float=str).raw_decode
 _quote = json.encoder.encode_basestring
 _dump = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), allow_nan=False).encode
+
+
+def split_members(value: RawJson) -> defaultdict[str, RawJson]:
+    """Return the text of each member of a JSON object. Missing ones are null, as are all of any other value."""
+    members, end = defaultdict[str, RawJson](lambda: NULL), 0
+    while name := _NAME.match(value, end):
+        _, end = _skip_value(value, name.end())
+        members[json.loads(name[1])] = RawJson(value[name.end() : end])
+    return members
 
 
 def encode(value: Any) -> RawJson:

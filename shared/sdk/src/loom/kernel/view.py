@@ -54,6 +54,9 @@ class View(AuditView, Protocol):
 
     def head_named(self, namespace: Namespace, execution_id: ExecutionId) -> Head | None: ...
 
+    def heads_named(self, namespace: Namespace, ids: Iterable[ExecutionId]) -> dict[ExecutionId, Head | None]:
+        """Return `head_named` for each id. Only for calls that write, which lock them all at once."""
+
     def head_of(self, incarnation: Incarnation) -> Head | None:
         """Return the head of this incarnation, which may have ended, been renamed by a next link, or be a tombstone."""
 
@@ -88,6 +91,9 @@ class View(AuditView, Protocol):
         """Return the edges to the children of this execution, oldest first."""
 
     def message(self, head: int, message_id: str) -> InboxMessage | None: ...
+
+    def messages(self, head: int) -> tuple[InboxMessage, ...]:
+        """Return all messages in the inbox, oldest first, also the consumed ones."""
 
     def oldest_message(self, head: int, name: str, key: str | None) -> InboxMessage | None:
         """Return the oldest unread message with this name, or None. Without a `key` any key will do."""

@@ -117,6 +117,9 @@ class Rows(AuditRows):
         head = self.ids.get((namespace, execution_id))
         return None if head is None else self.heads[head]
 
+    def heads_named(self, namespace: Namespace, ids: Iterable[ExecutionId]) -> dict[ExecutionId, Head | None]:
+        return {id: self.head_named(namespace, id) for id in ids}
+
     def head_of(self, incarnation: Incarnation) -> Head | None:
         head = self.incarnations.get(incarnation)
         return None if head is None else self.heads[head]
@@ -161,6 +164,9 @@ class Rows(AuditRows):
 
     def message(self, head: int, message_id: str) -> InboxMessage | None:
         return self.inboxes[head].get(message_id)
+
+    def messages(self, head: int) -> tuple[InboxMessage, ...]:
+        return tuple(sorted(self.inboxes[head].values(), key=lambda message: message.inbox_seq))
 
     def waiting(self, head: int) -> list[InboxMessage]:
         waiting = (message for message in self.inboxes[head].values() if message.consumed_at_seq is None)
@@ -466,6 +472,8 @@ class Rows(AuditRows):
             case WriteMessage(head, message):
                 self.inboxes[head][message.message_id] = message
             case WriteApproval(approval):
+                if approval.status == "open":  # in place of one from before a rerun
+                    self.approval_rows.pop((approval.chain, approval.key), None)
                 self.last_approval += approval.status == "open"
                 first = self.approval(approval.chain, approval.key)
                 number = self.last_approval if first is None else first.number
@@ -735,6 +743,7 @@ def _matches(head: Head, call: c.ListExecutions) -> bool:
         and (call.statuses is None or head.status in call.statuses)
         and call.workflow in (None, head.workflow)
         and (call.id_prefix is None or head.execution_id.startswith(call.id_prefix))
+        and (head.rerun_as is None or call.statuses is None or call.id_prefix is not None)
         and (
             call.ended_before is None
             or (head.status in ENDED and head.ended_at is not None and head.ended_at < call.ended_before)

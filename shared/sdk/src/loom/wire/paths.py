@@ -109,6 +109,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.Cancel, START | OPERATE | SERVE, "POST", _E + "/cancel", "Request cancellation"),
     Path(c.Terminate, OPERATE | SERVE, "POST", _E + "/terminate", "End an execution immediately"),
     Path(c.Fail, OPERATE, "POST", _E + "/fail", "End an execution as failed"),
+    Path(c.Rerun, OPERATE, "POST", _E + "/rerun", "Run an execution again from a step, or preview that"),
     Path(c.SetPin, OPERATE, "PUT", _E + "/pins/{owner}", "Pin an execution, so that it isn't deleted"),
     Path(c.RemovePin, OPERATE, "DELETE", _E + "/pins/{owner}", "Remove a pin"),
     Path(c.ReadPins, READ, "GET", _E + "/pins", "List pins"),

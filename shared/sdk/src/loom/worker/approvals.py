@@ -51,8 +51,12 @@ class Approvals:
 
     def __init__(self, commands: Commands, run: int) -> None:
         self._commands = commands
-        self._suffix = f"@{run}" if run > 1 else ""
         self._counts: Counter[str] = Counter()
+        self.set_run(run)
+
+    def set_run(self, run: int) -> None:
+        """Give further approvals the keys of this run."""
+        self._suffix = f"@{run}" if run > 1 else ""
 
     async def ask(self, name: str, show: Any, type: Any, by: Iterable[str] | None, timeout_ms: int | None) -> Any:
         """Return the decision. If one passes the store's check, but not a validator of its type, ask again."""

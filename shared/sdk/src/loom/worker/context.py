@@ -78,6 +78,7 @@ class Context:
         self.maps = Maps()
         self._now = Instant(0)
         self._generators: dict[str, Random] = {}
+        self._seed = execution.incarnation
 
     @property
     def execution_id(self) -> str:
@@ -547,7 +548,7 @@ class Context:
         """
         branch = self._commands.branch()
         if branch not in self._generators:
-            self._generators[branch] = Random(f"{int(self.execution.incarnation)}/{branch}")
+            self._generators[branch] = Random(f"{int(self._seed)}/{branch}")
         return self._generators[branch]
 
     def uuid(self) -> uuid.UUID:
@@ -559,6 +560,18 @@ class Context:
     def advance_time(self, at: Instant) -> None:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""
         self._now = max(self._now, at)
+
+    def take_origin(self, execution: ExecutionRef, run: int) -> None:
+        """Act as the run that began a copied log, so that random values and keys are those that the log has."""
+        self.take_over(execution, run, is_fork=True)
+        self._run = self._run and run
+
+    def take_over(self, execution: ExecutionRef, run: int, *, is_fork: bool) -> None:
+        """Act as the rerun from here on. A fork draws other random values, which the workflow may use as keys."""
+        self.execution = execution
+        self._approvals.set_run(run)
+        if is_fork:
+            self._seed, self._generators = execution.incarnation, {}
 
     def forget_children(self) -> None:
         """Drop the handles of all children, which refer to this context. For the worker, when the run has ended."""

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import json
 import re
-from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -15,13 +13,11 @@ from loom.kernel.events import Event
 from loom.kernel.heads import ENDED
 from loom.kernel.kinds import EventKind, kind_of
 from loom.kernel.pages import size_of_event, size_of_report
-from loom.kernel.raw_json import NULL, RawJson, encode
+from loom.kernel.raw_json import encode, split_members
 from loom.kernel.records import StepReport
 from loom_event_store.clients.updates import messages as m
 
-_NAME = re.compile(r'\s*[{,]\s*("(?:[^"\\]|\\.)*")\s*:\s*')
 _COMMAND = re.compile(r"[^/]*/(.+)/[0-9]+")
-_skip_value = json.JSONDecoder(parse_int=str, parse_float=str).raw_decode
 
 
 def trim_page(page: Page) -> Page:
@@ -89,12 +85,3 @@ def _describe_report(report: StepReport, run: int) -> m.ReportMessage:
 def _name_of(command: str) -> str:
     """Return the name in the id of a command, which the SDK writes as `branch/name/index`."""
     return found[1] if (found := _COMMAND.fullmatch(command)) else command
-
-
-def split_members(value: RawJson) -> defaultdict[str, RawJson]:
-    """Return the text of each member of a JSON object. Missing ones are null, as are all of any other value."""
-    members, end = defaultdict[str, RawJson](lambda: NULL), 0
-    while name := _NAME.match(value, end):
-        _, end = _skip_value(value, name.end())
-        members[json.loads(name[1])] = RawJson(value[name.end() : end])
-    return members

@@ -15,12 +15,12 @@ from loom.kernel.events import Event
 from loom.kernel.guards import of_chain
 from loom.kernel.heads import Head, Status
 from loom.kernel.pages import PAGE_BYTES
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.raw_json import NULL, RawJson, split_members
 from loom.kernel.values import read_reference
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.capacity import Share
 from loom_event_store.clients.updates import messages as m
-from loom_event_store.clients.updates.pages import size_of_page, split_members, trim_page
+from loom_event_store.clients.updates.pages import size_of_page, trim_page
 from loom_event_store.clients.values import KeptCoded
 
 PAGE_EVENTS = 200

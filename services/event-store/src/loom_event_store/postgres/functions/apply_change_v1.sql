@@ -17,7 +17,7 @@ BEGIN
                             'postponed_until', postponed_until,
                             'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
                             'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
-                            'rules', rules, 'subject', subject
+                            'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -28,7 +28,7 @@ BEGIN
                 status, last_seq, last_position, park_seq, waits, wake_at, unknown_tail, workflow, code_version, queue,
                 not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at,
                 cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
-                final_status, result_digest, postponed_until, deletion,
+                final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
                 traceparent, replay, note, failures, failure, quarantined_at,
                 lease_ms, delay_ms, rules, subject
             ) = (
@@ -40,7 +40,7 @@ BEGIN
                 excluded.parent_key, excluded.root, excluded.cancel_requested_at, excluded.cancel_seq,
                 excluded.cancel_deadline, excluded.claims_without_progress, excluded.archived_seq, excluded.log_bytes,
                 excluded.created_at, excluded.status_at, excluded.ended_at, excluded.final_status, excluded.result_digest,
-                excluded.postponed_until, excluded.deletion,
+                excluded.postponed_until, excluded.deletion, excluded.rerun_of, excluded.rerun_as,
                 excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
                 excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject
             );

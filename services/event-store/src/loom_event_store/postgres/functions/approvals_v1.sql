@@ -5,6 +5,7 @@ CREATE OR REPLACE FUNCTION event_store.write_approval(new_row jsonb) RETURNS voi
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
     IF new_row->>'status' = 'open' THEN
+        DELETE FROM approvals WHERE chain = (new_row->>'chain')::bigint AND key = new_row->>'key'; -- from before a rerun
         INSERT INTO approvals (
             head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
             requested_at, expires_at

@@ -79,6 +79,7 @@ SELECT found.* FROM unnest(coalesce(:statuses::text[], ARRAY[
      WHERE namespace = :namespace AND status = wanted.status AND head > 0 AND -head > -:before::bigint
        AND (:after::bigint IS NULL OR -head < -:after)
        AND (:workflow::text IS NULL OR workflow = :workflow)
+       AND (rerun_as IS NULL OR :statuses::text[] IS NULL OR :id_prefix::text IS NOT NULL)
        AND (:id_prefix::text IS NULL OR execution_id >= :id_prefix AND execution_id < :id_prefix || chr(127))
        AND (:ended_before::bigint IS NULL
             OR ended_at < :ended_before AND status IN ('completed', 'failed', 'cancelled', 'continued'))
@@ -104,6 +105,7 @@ SELECT heads.* FROM own.metas JOIN own.heads USING (head)
    AND (:states::text[] IS NULL OR state = ANY (:states))
    AND (:statuses::text[] IS NULL OR status = ANY (:statuses))
    AND (:workflow::text IS NULL OR workflow = :workflow)
+   AND (rerun_as IS NULL OR :statuses::text[] IS NULL OR :id_prefix::text IS NOT NULL)
    AND (:id_prefix::text IS NULL OR starts_with(execution_id, :id_prefix))
    AND (:ended_before::bigint IS NULL
         OR ended_at < :ended_before AND status IN ('completed', 'failed', 'cancelled', 'continued'))

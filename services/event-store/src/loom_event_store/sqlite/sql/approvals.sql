@@ -1,5 +1,6 @@
 -- name: open_approval
-INSERT INTO approvals (
+-- in place of one from before a rerun
+INSERT OR REPLACE INTO approvals (
     head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
     requested_at, expires_at
 ) VALUES (

@@ -26,6 +26,7 @@ SELECT * FROM heads
  WHERE namespace = :namespace AND head < :before
    AND (:statuses IS NULL OR status IN (SELECT value FROM json_each(:statuses)))
    AND (:workflow IS NULL OR workflow = :workflow)
+   AND (rerun_as IS NULL OR :statuses IS NULL OR :id_prefix IS NOT NULL)
    AND (:id_prefix IS NULL OR substr(execution_id, 1, length(:id_prefix)) = :id_prefix)
    AND (:ended_before IS NULL
         OR ended_at < :ended_before AND status IN ('completed', 'failed', 'cancelled', 'continued'))
@@ -54,7 +55,7 @@ UPDATE heads SET
    AND parent_key IS :parent_key AND root IS :root AND cancel_requested_at IS :cancel_requested_at
    AND cancel_seq IS :cancel_seq AND cancel_deadline IS :cancel_deadline AND created_at IS :created_at
    AND status_at IS :status_at AND ended_at IS :ended_at AND final_status IS :final_status AND result_digest IS :result_digest
-   AND postponed_until IS :postponed_until AND deletion IS :deletion
+   AND postponed_until IS :postponed_until AND deletion IS :deletion AND rerun_of IS :rerun_of AND rerun_as IS :rerun_as
    AND traceparent IS :traceparent AND replay IS :replay AND note IS :note
    AND not_before IS :not_before AND quarantined_at IS :quarantined_at;
 
@@ -63,7 +64,7 @@ INSERT INTO heads (
     head, namespace, execution_id, incarnation, chain, link, unfenced, token, grant_hash, owner, lease_until,
     status, last_seq, last_position, park_seq, waits, wake_at, unknown_tail, workflow, code_version, queue,
     not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at, cancel_seq,
-    cancel_deadline, claims_without_progress, postponed_until, deletion,
+    cancel_deadline, claims_without_progress, postponed_until, deletion, rerun_of, rerun_as,
     archived_seq, log_bytes, created_at, status_at, ended_at, final_status,
     result_digest, traceparent, replay, note, failures, failure, quarantined_at, lease_ms,
     delay_ms, rules, subject
@@ -72,6 +73,7 @@ INSERT INTO heads (
     :lease_until, :status, :last_seq, :last_position, :park_seq, :waits, :wake_at, :unknown_tail, :workflow,
     :code_version, :queue, :not_before, :deadline_at, :parent_head, :parent_incarnation, :parent_key, :root,
     :cancel_requested_at, :cancel_seq, :cancel_deadline, :claims_without_progress, :postponed_until, :deletion,
+    :rerun_of, :rerun_as,
     :archived_seq, :log_bytes, :created_at,
     :status_at, :ended_at, :final_status, :result_digest, :traceparent, :replay, :note, :failures, :failure, :quarantined_at,
     :lease_ms, :delay_ms, :rules, :subject
@@ -91,6 +93,7 @@ ON CONFLICT (head) DO UPDATE SET
     log_bytes = excluded.log_bytes, created_at = excluded.created_at, status_at = excluded.status_at,
     ended_at = excluded.ended_at, final_status = excluded.final_status, result_digest = excluded.result_digest,
     postponed_until = excluded.postponed_until, deletion = excluded.deletion,
+    rerun_of = excluded.rerun_of, rerun_as = excluded.rerun_as,
     traceparent = excluded.traceparent, replay = excluded.replay, note = excluded.note,
     failures = excluded.failures, failure = excluded.failure, quarantined_at = excluded.quarantined_at,
     lease_ms = excluded.lease_ms, delay_ms = excluded.delay_ms, rules = excluded.rules, subject = excluded.subject;

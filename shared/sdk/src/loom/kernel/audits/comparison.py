@@ -154,7 +154,7 @@ def _compare_parents(facts: Facts) -> Iterator[Difference]:
 def _why_contradicted(facts: Facts) -> str | None:
     """Return why other executions have relied on something that the log doesn't say, or None."""
     head, has_continued = facts.head, facts.progress.fold.status is Status.CONTINUED
-    if head.execution_id.endswith(f"~{int(head.incarnation)}") != has_continued:
+    if head.execution_id.endswith(f"~{int(head.incarnation)}") != (has_continued or head.rerun_as is not None):
         return (
             "the log has continued as new, but the head still has the id of the next run"
             if has_continued
@@ -177,7 +177,7 @@ def _find_suspects(facts: Facts) -> Iterator[str]:
     subject, progress = facts.subject, facts.progress
     yield from _compare_consumed("outcomes of children", "edges", progress.outcomes, subject.outcomes)
     if progress.fold.status is not Status.CONTINUED:
-        is_first = facts.head.link == 1
+        is_first = facts.head.link == 1 and facts.head.rerun_of is None
         if subject.children < progress.children:
             yield f"children that its log has started have no edge: {progress.children - subject.children}"
         elif subject.children > progress.children and is_first:

@@ -23,6 +23,8 @@ class Executions:
 class ListExecutions(Query[Executions]):
     """List executions, newest first. Without `statuses` you get all of them.
 
+    With `statuses` and without `id_prefix`, runs that a rerun has replaced are left out.
+
     `name`, `tags` and `states` filter by the texts of their owners' metas: the same name, all of these tags, one of
     these states. `with_meta`: list only executions that have a meta. `include_meta`: return the values of the
     metas, too. A page then ends early if they are large.

@@ -137,8 +137,9 @@ def _deliver(changes: ChangeBuilder, approval: Approval) -> None:
 
 def request(changes: ChangeBuilder, event: NewEvent) -> None:
     """Record an owner's APPROVAL_REQUESTED and open the approval. Raises IllegalTransition if its key was used."""
-    approval = _read_request(changes, event)
-    if changes.approval(approval.key) is not None:
+    approval = read_request(changes, event)
+    earlier = changes.approval(approval.key)
+    if earlier is not None and (earlier.head == approval.head or changes.head.rerun_of is None):  # a rerun asks again
         raise IllegalTransition(
             f"{approval.execution_id} has asked for the approval {approval.key} before: choose another key",
             execution_id=approval.execution_id,
@@ -147,7 +148,8 @@ def request(changes: ChangeBuilder, event: NewEvent) -> None:
     changes.write_approval(approval)
 
 
-def _read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:
+def read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:
+    """Return the open approval that an APPROVAL_REQUESTED asks for. Raises Invalid or TooLarge."""
     head, now, limits = changes.head, changes.tx.now, changes.tx.limits
     if size_of(event.payload) > limits.meta_bytes:
         raise TooLarge(f"an approval of {size_of(event.payload)} bytes, at most {limits.meta_bytes}: show less")

@@ -108,6 +108,12 @@ class ChangeBuilder:
         )
         return seq
 
+    def copy(self, events: list[Event]) -> None:
+        """Begin an empty log with these events, which have their sequences and times already."""
+        self._events += events
+        size = sum(size_of(event.payload, event.types) for event in events)
+        self.update_head(last_seq=events[-1].seq, log_bytes=size)
+
     def _check_room(self, kind: str, reserved: bool) -> None:
         limits = self.tx.limits
         room = limits.log_events if reserved else limits.log_events - limits.log_reserved

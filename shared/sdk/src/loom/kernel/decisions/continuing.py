@@ -92,6 +92,7 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
         code_version=_version_of_next_link(view, call, head, tx.now),
         not_before=None,
         archived_seq=None,
+        rerun_of=None,
         created_at=tx.now,
         status_at=tx.now,
         replay=replay_of(tx.features),

@@ -14,7 +14,7 @@ from loom.kernel.decisions.reading import read_ownership
 from loom.kernel.guards import require_found
 from loom.kernel.heads import LIVE, Head, Status
 from loom.kernel.limits import Limits
-from loom.kernel.prose.events import list_running_steps
+from loom.kernel.prose.events import format_event, list_running_steps, shorten
 from loom.kernel.prose.reasons import format_next, format_why
 from loom.kernel.records import Meta
 from loom.kernel.token_records import list_token_records
@@ -25,6 +25,7 @@ POLL_SEEN_MS = 60_000  # a worker that polled this recently counts as polling
 DEPTH_MAX = 8
 CAUSES_MAX = 40
 CHILDREN_MAX = 100
+ERROR_CHARS = 300
 EVENTS_READ = 200  # to find the running steps of a cancelled execution
 
 
@@ -85,12 +86,18 @@ def _cause(
         known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
         running_steps=_read_running_steps(view, head),
         maps=maps,
+        error=_read_error(view, head),
         pins=view.pins(head.row_id),
         approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
         limits=limits,
         now=now,
     )
     return c.Cause(depth=depth, head=head, reasons=why(head, diagnostics))
+
+
+def _read_error(view: View, head: Head) -> str | None:
+    end = view.terminal_event(head.row_id) if head.status is Status.FAILED else None
+    return None if end is None else shorten(" ".join(format_event(end).split()), ERROR_CHARS) or None
 
 
 def count_outdated(view: View, head: Head, now: Instant) -> int:

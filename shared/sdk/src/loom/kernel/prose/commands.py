@@ -47,6 +47,8 @@ class Commands:
                 return commands.format("audit", execution.execution_id, repair=is_sound)
             case "blocked":
                 return commands.format("resume", execution.execution_id)
+            case "failed" if isinstance(execution, Head) and execution.is_rerunnable:
+                return commands.format("rerun", execution.execution_id, with_parent=execution.parent_key is not None)
             case "approval":
                 return commands.format("decide", execution.execution_id, reason.key or "", "DECISION")
             case "message":

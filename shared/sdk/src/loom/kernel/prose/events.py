@@ -97,6 +97,11 @@ _RESUMED_BY = {
 }
 
 
+def _format_rerun(form: Mapping[str, Any]) -> str:
+    start = f", to start at {form['start_at']}" if form["start_at"] else ""
+    return f"{'fork' if form['fork'] else 'rerun'} of {form['of']['execution_id']}, cut at event {form['cut']}{start}"
+
+
 def _format_cancel_heard(form: Mapping[str, Any]) -> str:
     return f"the request of event {form['request']}"
 
@@ -151,7 +156,8 @@ def _format_step_started(form: Mapping[str, Any]) -> str:
 def _format_step_completed(form: Mapping[str, Any]) -> str:
     if form.get("type") == progress.TYPE:
         return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
-    return str(form["command"]) + (f": {_value(form['result'])}" if "result" in form else "")
+    replaced = " (replaced in a rerun)" if "replaced" in form else ""
+    return str(form["command"]) + (f": {_value(form['result'])}" if "result" in form else "") + replaced
 
 
 def _format_step_failed(form: Mapping[str, Any]) -> str:
@@ -182,6 +188,7 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.EXECUTION_STARTED: _format_started,
     K.EXECUTION_SUSPENDED: _format_suspended,
     K.EXECUTION_RESUMED: _format_resumed,
+    K.EXECUTION_RERUN: _format_rerun,
     K.EXECUTION_CANCEL_REQUESTED: _by,
     K.EXECUTION_CANCELLED: _format_cancelled,
     K.EXECUTION_FAILED: _format_failed,

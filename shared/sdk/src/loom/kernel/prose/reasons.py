@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Reason
+from loom.kernel.digests import chain_id
 from loom.kernel.heads import Head, Status
 from loom.kernel.prose.times import show_duration, show_second
 
@@ -90,7 +91,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             by = f", by {head.deletion}" if head.deletion else ""
             return f"was deleted after it {_format_end(reason.detail or '')}{by}"
         case ended:
-            return f"{_format_end(ended)} {past} ago"
+            rerun = "" if head.rerun_as is None else f", and was rerun as {chain_id(head.ref)}"
+            return f"{_format_end(ended)} {past} ago{rerun}" + (f": {reason.detail}" if reason.detail else "")
 
 
 def _format_pollers(workers: int) -> str:
@@ -124,7 +126,7 @@ def _format_end(status: str) -> str:
 
 
 def format_next(head: Head, reason: Reason, now: Instant) -> str:
-    """Describe how the execution continues, or what you have to do. Empty if it has ended."""
+    """Describe how the execution continues, or what you have to do. Empty if nothing is left to do."""
     match reason.code:
         case "blocked" if head.cancel_seq is not None:
             return "It was cancelled, but can't clean up while it is blocked. Resume, fail or terminate it."
@@ -157,6 +159,8 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return "Loom won't repair it, and keeps it until you correct it or accept the finding."
         case "finding":
             return "Repair it from its event log. Until then it isn't deleted."
+        case "failed" if head.is_rerunnable:
+            return "You can run it again from the step that failed. The command shows a preview first."
         case "unknown-tail":
             return "Upgrade this server."
         case "circle":

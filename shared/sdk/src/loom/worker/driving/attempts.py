@@ -134,7 +134,7 @@ class Attempts:
             name=request.step.name,
             execution_id=own.execution_id,
             attempt=command.attempts + 1,
-            idempotency_key=f"{own.execution_id}@{int(own.incarnation)}/{command.started_seq}",
+            idempotency_key=command.key or f"{own.execution_id}@{int(own.incarnation)}/{command.started_seq}",
             fence=own.token,
             checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side),
             _reporter=Reporter(command.id, self._side.report),

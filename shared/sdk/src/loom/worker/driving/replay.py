@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from loom.client.failures import RAISED_BY_USERS, read_failure
 from loom.client.payloads.converter import choose_converter, split_input
 from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
-from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
+from loom.ids import ExecutionRef, Instant, Sequence, Token
 from loom.kernel import progress
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
@@ -77,6 +77,7 @@ class WorkflowInstance:
         self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
         self.unfit_requests: dict[Sequence, str] = {}  # by MESSAGE_CONSUMED: the ids of requests among them
         self._parked = False  # the log is inside a park: groups are evaluated at its end, with all outcomes
+        self._copied = 0  # how many events a rerun has copied to the beginning of the log
         self._changed_groups: dict[str, Command] = {}  # groups that got an outcome and aren't evaluated yet
 
     @property
@@ -135,6 +136,8 @@ class WorkflowInstance:
                 self._compare_park(event, payload)
             case EventKind.EXECUTION_RESUMED:
                 self._deliver_resume(event, payload)
+            case EventKind.EXECUTION_RERUN:
+                self._begin_rerun(event, payload)
             case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
                 self._reset_lost_owners(event)
             case EventKind.CANCEL_HEARD if self._uses_cancel_heard:
@@ -242,6 +245,9 @@ class WorkflowInstance:
 
     def _begin(self, event: Event, payload: Any) -> None:
         self.context.advance_time(event.recorded_at)
+        if origin := payload.get("rerun"):
+            self._copied = origin["copied"]
+            self.context.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])
         self._task = self.loop.start(self._main(payload["input"], event.types))
         if payload["cancel"] and not self._uses_cancel_heard:
             self.run()  # inherited from the previous run: raised at the first await, not before the function starts
@@ -252,10 +258,23 @@ class WorkflowInstance:
         self._fill_defaults(kwargs or args, form if kwargs else split_input(form)[0], types, "input")
         return await self._workflow.function(self.context, *args, **kwargs)
 
+    def _begin_rerun(self, event: Event, payload: Any) -> None:
+        """Go on as the new run. Only commands that are open here take over their old keys and deadlines."""
+        self.context.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
+        if event.seq <= self._copied:  # of an earlier rerun
+            return
+        for id, (digest, key) in payload["keys"].items():
+            if (command := self.commands.by_id.get(id)) and command.digest == digest:
+                command.key = key
+        for id, wake_at in payload["wakes"].items():
+            if command := self.commands.by_id.get(id):
+                command.wake_at = Instant(wake_at)
+
     def _mark_started(self, event: Event, payload: Any) -> None:
         command = self._locate(payload["command"], payload["type"], event)
         _compare_arguments(command, payload, event)
         command.started_seq = event.seq
+        command.key = payload.get("key")
         command.tried_by = event.fence
         if isinstance(command.request, Sleep):
             command.wake_at = Instant(payload["wake_at"])
@@ -344,11 +363,7 @@ class WorkflowInstance:
         self._fulfil_child(command, request, payload["child"])
 
     def _fulfil_child(self, command: Command, request: ChildRequest, child: Any) -> None:
-        ref = ExecutionRef(
-            namespace=Namespace(child["namespace"]),
-            execution_id=ExecutionId(child["execution_id"]),
-            incarnation=Incarnation.parse(child["incarnation"]),
-        )
+        ref = ExecutionRef.decode(child)
         self._children.add(request.key)
         self._fulfil(command, ChildHandle(self.context, request.key, request.workflow, ref))
 
@@ -395,6 +410,8 @@ class WorkflowInstance:
         self._parked = True
         self.blocked_steps.apply_park(payload)
         self._left_over.clear()
+        if event.seq <= self._copied:  # its timers and marks were those of another run
+            return
         for wait in payload["waits"]:
             if wait["id"] == WAIT_ID:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
@@ -497,6 +514,7 @@ _PARSED = frozenset(
         EventKind.CHILD_OUTCOME,
         EventKind.EXECUTION_SUSPENDED,
         EventKind.EXECUTION_RESUMED,
+        EventKind.EXECUTION_RERUN,
     }
 )
 """Kinds whose payload is parsed. The worker or the store wrote it. Payloads of the application's events never are."""

@@ -295,6 +295,7 @@ class Command:
     future: WorkflowFuture
     fingerprint: Fingerprint | None = None  # from replay rules 4 on, the source of `digest`
     started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
+    key: str | None = None  # the idempotency key instead, if it is from before a rerun
     wake_at: Instant | None = None  # deadline of a sleep, once it is in the log
     tried_by: Token | None = None  # the owner that started it or recorded its last failed attempt
     attempts: int = 0  # number of failed attempts in the log

@@ -21,9 +21,8 @@ from loom.worker.effects.commands import FIRST_BRANCH, Command, Emit, RunStep
 def step_started(command: Command, **more: Any) -> NewEvent:
     """Build the event that precedes the command's side effects."""
     label = command.request.step.label if isinstance(command.request, RunStep) else None
-    return _event(
-        EventKind.STEP_STARTED, command, **_describe_arguments(command), **({"label": label} if label else {}), **more
-    )
+    given = {name: text for name, text in (("label", label), ("key", command.key)) if text}
+    return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **more)
 
 
 def sleep_started(command: Command, wake_at: Instant) -> NewEvent:

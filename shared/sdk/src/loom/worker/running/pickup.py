@@ -10,7 +10,7 @@ from loom.kernel import calls as c
 from loom.kernel.events import Event
 from loom.kernel.kinds import EventKind
 
-_TRIGGERS = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED})
+_TRIGGERS = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED, EventKind.EXECUTION_RERUN})
 
 
 class Pickup:

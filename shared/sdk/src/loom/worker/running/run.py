@@ -454,6 +454,8 @@ class Run:
 
     def _effect_key(self, command: Command) -> str:
         """Return an idempotency key: the same for every attempt at this command, and different for all others."""
+        if command.key is not None:
+            return command.key.partition("@")[2]
         return f"{int(self._own.incarnation)}/{command.started_seq}"
 
     async def _append(self, *events: NewEvent) -> None:

@@ -21,7 +21,7 @@ SPANS_PER_EVENT = 3
 START_EVENTS = 2
 """The events that an execution writes after it has started another one: the end of the step, and its own end."""
 
-_TRIGGERS = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED})
+_TRIGGERS = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED, EventKind.EXECUTION_RERUN})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

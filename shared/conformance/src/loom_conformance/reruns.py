@@ -1,0 +1,376 @@
+"""Reruns and forks: a new run with a copy of an old log up to a cut (I67)."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import replace
+from typing import Any
+
+from loom.errors import (
+    AlreadyExists,
+    FleetBehind,
+    Gone,
+    IllegalTransition,
+    Invalid,
+    LoomError,
+    Stale,
+    UnchangedMismatch,
+)
+from loom.kernel import calls as c
+from loom.kernel.events import NewEvent
+from loom.kernel.features import REPLAY_5
+from loom.kernel.heads import Status
+from loom.kernel.raw_json import RawJson
+from loom_conformance.approvals import FOR_DECISION, decide_call, requested
+from loom_conformance.case import Suite
+from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
+from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
+from loom_conformance.subject import NotReachable
+from loom_conformance.waits import child, message, operator
+
+SUITE = Suite("reruns")
+FAILURE = {"type": "ConnectionError", "message": "the carrier is down"}
+FAILED, RERUN = "EXECUTION_FAILED", "EXECUTION_RERUN"
+
+
+def started(name: str) -> NewEvent:
+    """Return the event with which the SDK starts a step."""
+    return event("STEP_STARTED", {"command": f"0/{name}/0", "type": "step", "digest": name})
+
+
+def completed(name: str, result: Any = 1, **members: Any) -> NewEvent:
+    """Return the event with which the SDK completes a step."""
+    return event("STEP_COMPLETED", {"command": f"0/{name}/0", "type": "step", "result": result, "at": 1}, **members)
+
+
+def failed(name: str) -> NewEvent:
+    """Return the event with which the SDK fails a step."""
+    return event("STEP_FAILED", {"command": f"0/{name}/0", "type": "step", "failure": FAILURE, "at": 1})
+
+
+async def start_failed(harness: Harness, **members: Any) -> Execution:
+    """Return an execution whose step `charge` completed, and `ship` failed. It has then refunded, and failed."""
+    execution = await harness.start_owned(**members)
+    steps = (started("charge"), completed("charge", types=RawJson('"note"')), started("ship"), failed("ship"))
+    await execution.append(*steps, started("refund"), completed("refund"), event(FAILED, FAILURE))
+    return execution
+
+
+def rerun_call(execution: Execution, **members: Any) -> c.Rerun:
+    """Build a rerun of this incarnation."""
+    return c.Rerun(**(execution.seen | {"batch_id": mint()} | members))
+
+
+async def _rerun(execution: Execution, **members: Any) -> Execution:
+    """Return the new run. Check that both runs audit clean."""
+    result = await execution.store.ask(rerun_call(execution, **members))
+    assert result.execution is not None
+    for run in (result.of, result.execution):
+        audited = await execution.store.ask(c.ReadAudit(namespace=run.namespace, execution_id=run.execution_id))
+        check_equal(audited.findings, (), f"the findings of {run.execution_id}")
+    return await execution.read_execution(result.execution)
+
+
+async def _preview(execution: Execution, **members: Any) -> c.RerunPreview:
+    preview = (await execution.store.ask(rerun_call(execution, dry_run=True, **members))).preview
+    assert preview is not None
+    return preview
+
+
+async def _read_keys(execution: Execution) -> list[str]:
+    log = [(each.kind, each.payload.parse()) for each in await execution.log()]
+    kept = [form["key"] for kind, form in log if kind == "STEP_STARTED" and "key" in form]
+    return kept + [key for _, key in log[-1][1]["keys"].values()]
+
+
+@SUITE.case
+async def the_new_run_gets_the_id_and_the_log_before_the_failure(harness: Harness) -> None:
+    """I67: with its types, times and subject. The old log stays as it is, and both heads name each other."""
+    old = await start_failed(harness, subject="ada", timeout_ms=60_000)
+    before, head = await old.log(), await old.head()
+
+    new = await _rerun(old)
+
+    log, now, then = await new.log(), await new.head(), await old.ended_link.head()
+    check_equal(await new.kinds(), ["EXECUTION_STARTED", "STEP_STARTED", "STEP_COMPLETED", RERUN])
+    check_equal(replace(log[2], fence=before[2].fence, traceparent=before[2].traceparent), before[2], "the result")
+    check_equal(await old.ended_link.log(), before, "the old log")
+    check_equal((now.display_status, now.chain, now.link, now.subject), ("runnable", head.chain, 2, "ada"))
+    check_equal((now.rerun_of, now.deadline_at), (then.execution_id, None))
+    check_equal((then.status, then.rerun_as), (Status.FAILED, now.incarnation))
+    check(now.token > head.token, "the token continues")
+
+
+@SUITE.case
+async def a_preview_sorts_the_effects_and_changes_nothing(harness: Harness) -> None:
+    """It shows the refund that lies behind the cut."""
+    old = await start_failed(harness)
+
+    async with harness.check_unchanged(old):
+        preview = await _preview(old)
+
+    check_equal(preview.kept, (c.PastEffect(id="0/charge/0", type="step", status="completed"),))
+    check_equal(preview.again, (c.PastEffect(id="0/ship/0", type="step", status="failed", keeps_key=True),))
+    check_equal(preview.behind, (c.PastEffect(id="0/refund/0", type="step", status="completed"),))
+
+
+@SUITE.case
+async def two_reruns_of_one_preview_have_one_winner(harness: Harness) -> None:
+    """I67, I3: the winner's retry gets its first result, also after the new run was rerun itself."""
+    old = await start_failed(harness)
+    calls = [rerun_call(old), rerun_call(old)]
+
+    answers = await run_concurrently(harness.store.ask(call) for call in calls)
+
+    check_equal(sorted(type(answer).__name__ for answer in answers), ["Gone", "RerunResult"])
+    call, won = next(pair for pair in zip(calls, answers, strict=True) if isinstance(pair[1], c.RerunResult))
+    new = await old.read_execution((await old.head()).ref)
+    await new.fail()
+    await _rerun(new)
+    check_equal(await harness.store.ask(call), won, "the retry")
+
+
+@SUITE.case
+async def a_rerun_is_refused_if_the_preview_is_outdated(harness: Harness) -> None:
+    """Law 4: it is a compare-and-set on the incarnation, the length of the log and the cut."""
+    old = await start_failed(harness)
+    seen = await harness.store.ask(rerun_call(old, dry_run=True))
+    await old.note()
+
+    async with harness.check_unchanged(old):
+        await check_refused(UnchangedMismatch, harness.store.ask(rerun_call(old, last_seq=seen.last_seq)))
+        await check_refused(UnchangedMismatch, harness.store.ask(rerun_call(old, cut=seen.cut - 1)))
+        await check_refused(
+            Gone, harness.store.ask(rerun_call(old, incarnation=harness.unknown_execution().ref.incarnation))
+        )
+
+
+@SUITE.case
+async def only_the_newest_run_that_has_stopped_is_rerun(harness: Harness) -> None:
+    """Also only a log of the SDK, on a queue, at a place that it has."""
+    replaced, foreign, unfenced = (
+        await start_failed(harness),
+        await harness.start_owned(),
+        await harness.start_unfenced(),
+    )
+    await _rerun(replaced)
+    await foreign.append("STEP_STARTED", FAILED)
+    await unfenced.append(FAILED)
+    in_progress = (await harness.start(), await harness.start_owned(), await harness.start_parked())
+
+    for execution in (*in_progress, replaced.ended_link, foreign, unfenced):
+        await check_refused(IllegalTransition, harness.store.ask(rerun_call(execution)))
+    old = await start_failed(harness)
+    wrong: list[dict[str, Any]] = [
+        {"start_at": "pack"},
+        {"keep": (2,)},
+        {"keep": (8,)},
+        {"keep": (6, 6)},
+        {"new_id": "a~1"},
+    ]
+    for members in wrong:
+        await check_refused(Invalid, harness.store.ask(rerun_call(old, **members)))
+
+
+@SUITE.case
+async def no_credential_of_a_blocked_run_can_write(harness: Harness) -> None:
+    """I67: the grant that parked it could still append. The run ends, and its parent waits for the new one."""
+    parent = await harness.start_owned()
+    old = await parent.start_child("k")
+    await old.claim()
+    await old.park(operator())
+
+    new = await _rerun(old)
+
+    await check_refused(Stale, old.append("order.placed"))
+    renamed = old.ended_link
+    renamed.credential = replace(old.held_credential, execution_id=renamed.ref.execution_id)
+    await check_refused(Stale, renamed.append("order.placed"))
+    check_equal((await renamed.head()).status, Status.CANCELLED)
+    check_equal([(edge.child, edge.status) for edge in (await parent.edges()).values()], [(new.ref, "open")])
+
+
+@SUITE.case
+async def open_steps_keep_their_keys_except_in_a_fork(harness: Harness) -> None:
+    """I67: so do kept steps, for a later rerun. A fork leaves the original as it is, and is no child."""
+    old, renewed = await start_failed(harness), await start_failed(harness)
+    key, fork_id = f"{old.ref.execution_id}@{int(old.ref.incarnation)}", harness.mint_id()
+
+    new = await _rerun(old)
+    await new.fail()
+    async with harness.check_unchanged(new):
+        fork = await _rerun(new, new_id=fork_id)
+
+    check_equal(await _read_keys(await _rerun(new)), [f"{key}/2", f"{key}/4"])
+    check_equal(await _read_keys(fork), [])
+    check_equal(len(await _read_keys(await _rerun(renewed, new_keys=True))), 1)
+    check_equal(((await fork.head()).link, fork.chain.chain), (1, int(fork.ref.incarnation)))
+    await check_refused(AlreadyExists, harness.store.ask(rerun_call(old.ended_link, new_id=fork_id)))
+
+
+@SUITE.case
+async def later_events_are_kept_and_results_replaced(harness: Harness) -> None:
+    """Kept events get new sequences. A new result keeps its text."""
+    old, result = await start_failed(harness), c.NewResult(step="ship", payload=RawJson("1.50"))
+
+    new = await _rerun(old, keep=(6, 7), results=(result,))
+
+    ends = [(each.seq, each.payload) for each in await new.log() if each.kind == "STEP_COMPLETED"]
+    check_equal([seq for seq, _ in ends], [3, 5, 7])
+    check('"result":1.50' in ends[1][1], "the result is replaced")
+
+
+@SUITE.case
+async def messages_behind_the_cut_are_unread_again(harness: Harness) -> None:
+    """I16: in their order, and without their replies. The cut never lies inside a park, and drops a cancel request."""
+    old = await harness.start_owned()
+    await old.append(started("charge"))
+    await old.send(message_id="early")
+    await old.append(event("MESSAGE_CONSUMED", message_id="early"), completed("charge"))
+    await old.park(message("mail", id="0/mail/0"))
+    await old.send(message_id="late")
+    await old.send(message_id="unread")
+    await old.claim()
+    await old.append(event("EXECUTION_MESSAGE_REPLIED", 1, message_id="late"))
+    await old.end("EXECUTION_CANCELLED")
+
+    new = await _rerun(old, start_at="mail")
+
+    await new.send(message_id="early")
+    check_equal(await new.inbox(), ["late", "unread"])
+    check_equal((await harness.store.ask(c.ReadReply(**new.at, message_id="late"))).status, "waiting")
+    check_equal((await new.kinds())[-2:], ["STEP_COMPLETED", RERUN])
+    check_equal((await (await _rerun(old.ended_link, new_id=harness.mint_id())).head()).cancel_seq, None)
+
+
+@SUITE.case
+async def approvals_behind_the_cut_are_asked_again(harness: Harness) -> None:
+    """I65: the old decision doesn't reach the new run, whether the request is kept or made anew."""
+    old = await harness.start_owned()
+    await old.append(requested())
+    await old.park(FOR_DECISION)
+    await harness.store.ask(decide_call(old))
+    await old.end(FAILED)
+
+    new = await _rerun(old, start_at="3")
+    check_equal(await new.inbox(), [])
+    await harness.store.ask(decide_call(new, False))
+    await new.fail()
+    last = await _rerun(new, start_at="2")
+    await last.claim()
+    await last.append(requested())
+
+    listed = await harness.store.ask(c.ListApprovals(**last.at))
+    check_equal([approval.incarnation for approval in listed.items], [last.ref.incarnation])
+    await check_refused(IllegalTransition, last.append(requested()))
+
+
+async def _start_failed_parent(harness: Harness) -> tuple[Execution, dict[str, Execution]]:
+    """Return a parent that has failed with its child `bad`, after `good` completed. `slow` still runs."""
+    parent = await harness.start_owned()
+    children = {key: await parent.start_child(key) for key in ("good", "slow", "bad")}
+    await children["good"].end(value=7)
+    await children["bad"].end(FAILED, FAILURE)
+    await parent.append(event("CHILD_OUTCOME", child_key="bad"), event("CHILD_OUTCOME", child_key="good"))
+    await parent.end(FAILED, FAILURE)
+    return parent, children
+
+
+@SUITE.case
+async def children_that_run_or_have_completed_are_kept(harness: Harness) -> None:
+    """I41: the cut moves before a failed child. The end of the old run no longer cancels a kept one."""
+    old, children = await _start_failed_parent(harness)
+
+    new = await _rerun(old)
+
+    edges = [(key, edge.status, edge.consumed_at_seq) for key, edge in (await new.edges()).items()]
+    check_equal(edges, [("good", "completed", None), ("slow", "open", None)])
+    check_equal(await children["slow"].due("closes"), [])
+    await new.claim()
+    await new.park(child("slow"))
+    await children["slow"].end()
+    check_equal([due.keys for due in await new.due("satisfied")], [("slow",)])
+
+
+@SUITE.case
+async def a_fork_ends_no_child_of_the_original(harness: Harness) -> None:
+    """It only waits for them."""
+    old, _ = await _start_failed_parent(harness)
+
+    fork = await _rerun(old, new_id=harness.mint_id())
+
+    check_equal({edge.on_parent_close for edge in (await fork.edges()).values()}, {"abandon"})
+
+
+@SUITE.case
+async def a_parent_follows_the_rerun_of_its_child(harness: Harness) -> None:
+    """I41: an edge whose outcome a parent in progress hasn't taken opens again. Others stay until it is rerun too."""
+    old, children = await _start_failed_parent(harness)
+    waiting = await harness.start_owned()
+    await waiting.attach("k", children["bad"])
+    check_equal((await _preview(old, keep_children=True)).children, (children["bad"].ref.execution_id,))
+
+    again = await _rerun(children["bad"])
+
+    check_equal([(edge.child, edge.status) for edge in (await waiting.edges()).values()], [(again.ref, "open")])
+    stayed = (await old.edges())["bad"]
+    check_equal((stayed.child, stayed.status), (children["bad"].ended_link.ref, "failed"))
+    await again.end(value=8)
+    taken = (await (await _rerun(old)).edges())["bad"]
+    check_equal((taken.child, taken.outcome, taken.consumed_at_seq), (again.ref, "8", None))
+
+
+@SUITE.case
+async def a_replaced_run_leaves_the_list_and_can_be_deleted(harness: Harness) -> None:
+    """I67: the new run keeps the large values of its copied events."""
+    workflow, data = mint("workflow"), mint("value").encode()
+    digest = hashlib.sha256(data).hexdigest()
+    stored = await harness.store.ask(c.PutValue(namespace=harness.namespace, digest=digest, data=data))
+    old = await start_failed(harness, workflow=workflow, input=stored.payload)
+    listing = c.ListExecutions(namespace=harness.namespace, workflow=workflow)
+
+    await _rerun(old)
+
+    check_equal((await harness.store.ask(replace(listing, statuses=(Status.FAILED,)))).items, ())
+    check_equal(len((await harness.store.ask(listing)).items), 2)
+    await old.ended_link.delete()
+    if harness.subject.clock is not None:
+        await harness.pass_days(30)
+        await harness.store.ask(c.Purge())
+    read = await attempt(harness.store.ask(c.ReadValue(namespace=harness.namespace, digest=digest)))
+    check(not isinstance(read, LoomError), "the value is kept")
+
+
+@SUITE.case
+async def older_workers_do_not_claim_a_rerun(harness: Harness) -> None:
+    """I56: the log keeps its replay rules."""
+    old = await start_failed(harness)
+    rules = (await old.head()).replay_rules
+    new = await _rerun(old)
+
+    for replay, wanted in ((4, []), (5, [(new.ref, rules)])):
+        poll = c.ClaimRunnable(
+            namespace=harness.namespace,
+            queue=harness.queue,
+            workflows=(f"{WORKFLOW}@0",),
+            grant_secret=mint_grant_secret(),
+            owner="worker",
+            max=1,
+            ttl_ms=60_000,
+            replay=replay,
+        )
+        claims = await harness.store.ask(poll)
+        check_equal([(item.head.ref, item.head.replay_rules) for item in claims.items], wanted)
+
+
+@SUITE.case
+async def a_rerun_needs_its_feature_gate(harness: Harness) -> None:
+    """I56: an older event store would take its event for the answer to a park."""
+    if harness.subject.hook is None:
+        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
+    old = await start_failed(harness)
+    await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=False))
+    try:
+        await check_refused(FleetBehind, harness.store.ask(rerun_call(old)))
+    finally:
+        await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=True))

@@ -1,0 +1,162 @@
+"""Plans of reruns: the calls for an execution and its relatives, each with its preview and valid only for that."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Protocol
+
+from loom import ids
+from loom.client.event_logs import read_between
+from loom.client.payloads.converter import Packed
+from loom.client.values import Values
+from loom.errors import Invalid
+from loom.ids import ExecutionId, Namespace, lenient_dataclass
+from loom.kernel import calls as c
+from loom.kernel.digests import chain_id
+from loom.kernel.events import Event
+from loom.kernel.heads import Head, Status
+from loom.kernel.parks import Edge
+from loom.stores.event_store import EventStore
+
+
+class Code(Protocol):
+    """The workflow functions for a dry replay. `loom.reruns.DryReplay` has them."""
+
+    def locate_version(self, head: Head) -> str | None:
+        """Return the version that can rerun this execution, or None if its workflow is unknown."""
+
+    async def list_kept(
+        self, head: Head, events: Sequence[Event], planned: Planned, values: Values, anew: Collection[str]
+    ) -> tuple[ids.Sequence, ...]:
+        """Return the events behind the cut that don't depend on it. `anew`: the keys of children that are rerun."""
+
+
+@lenient_dataclass
+class Planned:
+    """A rerun with the result of its dry run. The call fails if the execution has changed, and can be repeated."""
+
+    call: c.Rerun
+    result: c.RerunResult
+
+    @property
+    def preview(self) -> c.RerunPreview:
+        assert self.result.preview is not None, "a dry run has a preview"
+        return self.result.preview
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Wish:
+    """The options of a rerun that concern only the named execution."""
+
+    start_at: str | None = None
+    results: Mapping[str, Packed] = field(default_factory=dict)
+    new_id: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Planner:
+    """Makes plans, and changes no execution. A plan has the reruns of children before those of their parents."""
+
+    store: EventStore
+    namespace: Namespace
+    values: Values
+    code: Code | None = None
+    new_keys: bool = False
+    with_children: bool = False
+    with_parent: bool = False
+
+    async def plan(self, execution_id: str, wish: Wish) -> list[Planned]:
+        """Return the plan for this execution. Raises the errors of `Rerun`, and Invalid if `code` doesn't fit."""
+        head = await self._read_head(execution_id)
+        if self.code is not None and self.code.locate_version(head) is None:
+            raise Invalid(f"the code has no workflow {head.workflow_key}, nor a single other version of it")
+        plan = await self._plan_below(head, wish)
+        while self.with_parent and (found := await self._locate_parent(head)):
+            head, edge = found
+            plan += await self._plan_parent(head, edge)
+        return plan
+
+    async def _plan_below(self, head: Head, wish: Wish, rerun: Edge | None = None) -> list[Planned]:
+        """Plan this rerun, after those of its children. `rerun`: the edge to a child that is planned already."""
+        planned = await self._plan_one(head, wish, () if rerun is None else (rerun.child_key,))
+        plan = []
+        for child in planned.preview.children if planned.call.keep_children else ():
+            if rerun is None or child != chain_id(rerun.child):
+                plan += await self._plan_below(await self._read_head(child), Wish())
+        return [*plan, planned]
+
+    async def _plan_one(self, head: Head, wish: Wish, anew: Collection[str]) -> Planned:
+        values = self.values.for_subject(head.subject)
+        version = None if self.code is None else self.code.locate_version(head)
+        results = {step: await values.write_packed(result) for step, result in wish.results.items()}
+        planned = await self._preview(
+            replace(
+                self._make_call(head),
+                start_at=wish.start_at,
+                results=tuple(
+                    c.NewResult(step=step, payload=each.json, types=each.types) for step, each in results.items()
+                ),
+                new_id=None if wish.new_id is None else ExecutionId(wish.new_id),
+                code_version=version,
+            )
+        )
+        if self.code is None or version is None:
+            return planned
+        events = [event async for event in read_between(self.store, head.ref, 1, head.last_seq)]
+        keep = await self.code.list_kept(head, events, planned, values, anew)
+        return await self._preview(replace(planned.call, keep=keep)) if keep else planned
+
+    def _make_call(self, head: Head) -> c.Rerun:
+        return c.Rerun(
+            namespace=head.namespace,
+            execution_id=head.execution_id,
+            incarnation=head.incarnation,
+            last_seq=head.last_seq,
+            new_keys=self.new_keys,
+            keep_children=self.with_children or self.with_parent,
+        )
+
+    async def _preview(self, call: c.Rerun) -> Planned:
+        result = await self.store.ask(replace(call, dry_run=True, batch_id=None))
+        return Planned(call=replace(call, cut=result.cut, batch_id=secrets.token_hex(16)), result=result)
+
+    async def _plan_parent(self, parent: Head, edge: Edge) -> list[Planned]:
+        """Start the parent at its failure, or where it took the child's outcome if that is earlier."""
+        taken, has_failed = edge.consumed_at_seq, parent.status is not Status.COMPLETED
+        if taken is not None and has_failed and (await self._preview(self._make_call(parent))).result.cut <= taken:
+            taken = None
+        plan = await self._plan_below(parent, Wish(start_at=None if taken is None else str(taken)), edge)
+        if any(each.id == edge.child_key for each in (*plan[-1].preview.again, *plan[-1].preview.behind)):
+            raise Invalid(
+                f"{parent.execution_id} started {edge.child.execution_id} after its own failure, and would start it "
+                "anew: rerun the parent alone, or pass its code"
+            )
+        return plan
+
+    async def _locate_parent(self, child: Head) -> tuple[Head, Edge] | None:
+        """Return the parent with its edge. None if there is none, or if it still waits and gets the new outcome."""
+        if child.parent_incarnation is None:
+            return None
+        started = [event async for event in read_between(self.store, child.ref, 1, 1)]
+        named = started[0].payload.parse()["parent"]  # a later run of the child lacks it
+        parent = await self._read_head(named["execution_id"] if named else child.execution_id.rpartition("~c")[0])
+        call = c.ReadChildren(
+            namespace=self.namespace, execution_id=parent.execution_id, incarnation=parent.incarnation
+        )
+        while edges := (await self.store.ask(call)).items:
+            for edge in edges:
+                if chain_id(edge.child) == child.execution_id:
+                    return None if edge.consumed_at_seq is None and not parent.ended else (parent, edge)
+            call = replace(call, after=edges[-1].child_key)
+        raise Invalid(f"{parent.execution_id} no longer has the child {child.execution_id}: rerun one of them alone")
+
+    async def _read_head(self, execution_id: str) -> Head:
+        return await self.store.ask(c.ReadHead(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
+
+
+async def apply_plan(store: EventStore, plan: Sequence[Planned]) -> c.RerunResult:
+    """Make the calls in their order, and return the result of the last one with its preview."""
+    results = [await store.ask(planned.call) for planned in plan]
+    return replace(results[-1], preview=plan[-1].preview)

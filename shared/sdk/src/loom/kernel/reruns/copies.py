@@ -1,0 +1,156 @@
+"""The events that a rerun copies, and their form in the new log.
+
+The start of a step without a kept end isn't copied. So the step gets all its attempts again, and fixed code may pass
+other arguments. EXECUTION_RERUN carries its idempotency key instead.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from loom import ids
+from loom.errors import Invalid
+from loom.kernel.approvals import DECISION
+from loom.kernel.calls import NewResult
+from loom.kernel.events import Event
+from loom.kernel.heads import Head
+from loom.kernel.kinds import EventKind as K
+from loom.kernel.raw_json import RawJson, encode, split_members
+from loom.kernel.reruns.entries import KEYED, SLEEP, Entry, name_in
+
+
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """`copied`: the entries of the new log, in its order. `reopened`: the starts of steps that are open at the cut."""
+
+    copied: list[Entry]
+    reopened: list[Entry]
+
+    def list_kind(self, *kinds: str) -> Iterator[Entry]:
+        return (entry for entry in self.copied if entry.kind in kinds)
+
+
+def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping[str, NewResult]) -> Selection:
+    """Return the events before the cut, the new results, and the later events in `keep`.
+
+    Raises Invalid if `keep` has an event that can't be kept.
+    """
+    before = [entry for entry in log[: cut - 1] if entry.kind != K.EXECUTION_CANCEL_REQUESTED]
+    chosen = [*before, *_list_results(before, results)]
+    closings = {entry.form["key"]: entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
+    kept = set(keep)
+    for entry in _find_kept(log, cut, keep):
+        if entry.has_companion and entry.seq > cut and entry.seq - 1 not in kept:
+            chosen.append(log[entry.seq - 2])
+        if entry.kind == K.MESSAGE_CONSUMED and entry.form["name"] == DECISION and entry.form["key"] in closings:
+            chosen.append(closings[entry.form["key"]])
+        if not (entry.is_end and entry.command in results):
+            chosen += (as_later(entry), *_list_results([entry], results))
+
+    ended = {entry.command for entry in chosen if entry.is_end}
+    unended = {entry for entry in chosen if entry.type in (*KEYED, SLEEP) and entry.command not in ended}
+    reopened = [entry for entry in chosen if entry in unended and entry.kind == K.STEP_STARTED and entry.type != SLEEP]
+    return Selection([entry for entry in chosen if entry not in unended], reopened)
+
+
+def _find_kept(log: Sequence[Entry], cut: int, keep: Sequence[int]) -> Iterator[Entry]:
+    if len(set(keep)) < len(keep):
+        raise Invalid("the events in `keep` must be distinct")
+    for seq in keep:
+        entry = log[seq - 1] if cut <= seq <= len(log) else None
+        if entry is None or not (entry.command or entry.child or entry.kind == K.EXECUTION_RERUN):
+            raise Invalid(f"event {seq} can't be kept: name events of steps, messages or children from {cut} on")
+        yield entry
+
+
+def as_later(entry: Entry) -> Entry:
+    """Return an entry as it is copied from behind the cut. No park is, so a sleep ends as in a running execution."""
+    return _complete(entry) if entry.kind == K.EXECUTION_RESUMED else entry
+
+
+def _list_results(entries: Iterable[Entry], results: Mapping[str, NewResult]) -> Iterator[Entry]:
+    for entry in entries:
+        if entry.kind == K.STEP_STARTED and entry.command in results:
+            yield replace_result(entry, results[entry.form["command"]])
+
+
+def replace_result(start: Entry, result: NewResult) -> Entry:
+    """Return the entry that ends a step with this result."""
+    return _complete(start, result.types, result=result.payload, replaced=True)
+
+
+def _complete(entry: Entry, types: RawJson | None = None, **members: Any) -> Entry:
+    form = {"command": entry.command, "type": entry.type, **members, "at": entry.event.recorded_at}
+    event = replace(entry.event, kind=K.STEP_COMPLETED, payload=encode(form), types=types, answers_park=None)
+    return Entry(event, form, entry.command, entry.type)
+
+
+def rewrite(old: Head, new: Head, copied: Sequence[Entry]) -> list[Event]:
+    """Return the events with their new sequences, under the new head's token, and without keys for retries."""
+    numbers: dict[int, ids.Sequence] = {}
+    events = []
+    for seq, entry in enumerate(copied, 1):
+        event = entry.event
+        numbers.setdefault(event.seq, ids.Sequence(seq))
+        if event.kind == K.EXECUTION_STARTED:
+            payload = rewrite_start(event, old, new.code_version, len(copied), is_fork=new.chain != old.chain)
+        elif event.kind == K.STEP_STARTED and entry.type in KEYED:
+            form = {name: value for name, value in entry.form.items() if name != "key"}
+            payload = encode(form | ({"key": read_key(old, entry)} if new.chain == old.chain else {}))
+        elif event.kind == K.MESSAGE_SET_ASIDE:
+            payload = encode(entry.form | {"event": numbers.get(entry.form["event"])})
+        else:
+            payload = event.payload
+        events.append(
+            Event(
+                seq=ids.Sequence(seq),
+                kind=event.kind,
+                payload=payload,
+                types=event.types,
+                fence=new.token,
+                kernel=event.kernel,
+                recorded_at=event.recorded_at,
+                actor=event.actor,
+                answers_park=event.answers_park and numbers[event.answers_park],
+            )
+        )
+    return events
+
+
+def rewrite_start(event: Event, old: Head, code_version: str, copied: int, *, is_fork: bool = False) -> RawJson:
+    """Return the first event's payload. Its `rerun` names the run that began the log, and counts the copied events."""
+    members: dict[str, Any] = split_members(event.payload)
+    origin = members["rerun"].parse() or {"execution": old.ref, "run": old.link}
+    members |= {"code_version": code_version, "cancel": False, "rerun": origin | {"copied": copied}}
+    return encode(dict(members | ({"parent": None} if is_fork else {})))
+
+
+def read_key(head: Head, start: Entry) -> str:
+    """Return the idempotency key of a step in the log of this run. A key from an earlier run is in the event."""
+    return str(start.form.get("key") or f"{head.execution_id}@{int(head.incarnation)}/{start.seq}")
+
+
+def list_keys(old: Head, log: Sequence[Entry], selection: Selection) -> dict[str, Any]:
+    """Return the digest and key of each step that is open at the cut, or hasn't started since an earlier rerun."""
+    keys = {entry.form["command"]: [entry.form.get("digest"), read_key(old, entry)] for entry in selection.reopened}
+    last = next((entry for entry in reversed(log) if entry.kind == K.EXECUTION_RERUN), None)
+    if last is None or last not in selection.copied:
+        return keys
+    started = {entry.command for entry in selection.copied}
+    return {command: key for command, key in last.form["keys"].items() if command not in started} | keys
+
+
+def list_wakes(log: Sequence[Entry], selection: Selection, start_at: str | None) -> dict[str, Any]:
+    """Return when the sleeps without a kept end are over. Timeouts begin anew, or they would fire at once."""
+    wakes: dict[str, Any] = {}
+    for entry in log:
+        if entry.kind == K.EXECUTION_RERUN:
+            wakes |= entry.form["wakes"]
+        elif entry.kind == K.STEP_STARTED and entry.type == SLEEP:
+            wakes[entry.form["command"]] = entry.form.get("wake_at")
+        elif entry.kind == K.EXECUTION_SUSPENDED:
+            wakes |= {wait["id"]: wait["timer"]["wake_at"] for wait in entry.form["waits"] if "timer" in wait}
+    ended = {start_at, *(entry.command for entry in selection.copied if entry.is_end)}
+    return {command: at for command, at in wakes.items() if name_in(command) == SLEEP and command not in ended}

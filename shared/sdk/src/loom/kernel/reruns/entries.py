@@ -1,0 +1,126 @@
+"""The events of an SDK's log, each with the command or child that it belongs to."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from loom.errors import IllegalTransition
+from loom.kernel.events import Event
+from loom.kernel.kinds import EventKind as K
+
+SLEEP = "sleep"
+KEYED = ("step", "send")
+"""The types of commands that have an idempotency key."""
+
+_OF_STEPS = (K.STEP_STARTED, K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED)
+_MEMBERS: dict[str, dict[str, Any]] = {
+    K.STEP_STARTED: {"command": str, "type": str},
+    K.STEP_RETRIED: {"command": str, "type": str},
+    K.STEP_COMPLETED: {"command": str, "type": str},
+    K.STEP_FAILED: {"command": str, "type": str, "failure": dict},
+    K.MESSAGE_CONSUMED: {},
+    K.MESSAGE_SET_ASIDE: {"event": int},
+    K.CHILD_STARTED: {},
+    K.CHILD_OUTCOME: {},
+    K.EXECUTION_SUSPENDED: {},
+    K.EXECUTION_RESUMED: {},
+    K.EXECUTION_RERUN: {},
+    K.EXECUTION_MESSAGE_REPLIED: {},
+    K.EXECUTION_MESSAGE_REJECTED: {},
+    K.EXECUTION_APPROVAL_REQUESTED: {},
+    K.EXECUTION_APPROVAL_CLOSED: {},
+}
+"""The kinds that are parsed, with the members that owners write and the store hasn't checked."""
+
+
+@dataclass(slots=True, eq=False)
+class Entry:
+    """An event with its parsed payload. `child` is a child's key, and `type` that of the command."""
+
+    event: Event
+    form: dict[str, Any]
+    command: str | None = None
+    type: str | None = None
+    child: str | None = None
+
+    @property
+    def seq(self) -> int:
+        return self.event.seq
+
+    @property
+    def kind(self) -> str:
+        return self.event.kind
+
+    @property
+    def name(self) -> str:
+        return name_in(self.command or self.child or "")
+
+    @property
+    def is_end(self) -> bool:
+        """Whether it gives its command a result or a failure."""
+        return self.command is not None and self.kind not in (K.STEP_STARTED, K.STEP_RETRIED)
+
+    @property
+    def is_timeout(self) -> bool:
+        return self.type == SLEEP and self.name != SLEEP
+
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether it ends a step that was cancelled while it ran."""
+        return self.kind == K.STEP_FAILED and self.form["failure"].get("type") == "Cancelled"
+
+    @property
+    def is_failure(self) -> bool:
+        """Whether a step has failed by itself, or a child hasn't completed."""
+        is_of_step = self.kind == K.STEP_FAILED and not self.is_cancelled
+        return is_of_step or (self.kind == K.CHILD_OUTCOME and self.form["status"] != "completed")
+
+    @property
+    def has_companion(self) -> bool:
+        """Whether the event before it was written in the same append, and is all that its command does."""
+        return self.kind == K.STEP_COMPLETED and self.type in ("emit", "announce")
+
+
+def read_entries(events: Iterable[Event]) -> list[Entry]:
+    """Return an entry for each event. Raises IllegalTransition if another engine than the SDK has written them."""
+    entries, steps = [], set()
+    for event in events:
+        entry = Entry(event, _parse(event))
+        form = entry.form
+        if event.kind in _OF_STEPS:
+            entry.command, entry.type = form["command"], form["type"]
+            steps.add(entry.command if entry.type != SLEEP else None)
+        elif event.kind == K.MESSAGE_CONSUMED and form["wait"] is not None:
+            place, slash, index = form["wait"].rpartition("/")
+            entry.command, entry.type = place + slash + index.partition("#")[0], "message"
+        elif event.kind in (K.CHILD_STARTED, K.CHILD_OUTCOME):
+            entry.child = form["key"]
+        elif event.kind == K.EXECUTION_RESUMED and _is_timer(form) and form["wait"] not in steps:  # else a retry
+            entry.command, entry.type = form["wait"], SLEEP
+        entries.append(entry)
+    return entries
+
+
+def name_in(command: str) -> str:
+    """Return the name in the id of a command. Return any other text as it is."""
+    return command.partition("/")[2].rpartition("/")[0] or command
+
+
+def _is_timer(resumed: dict[str, Any]) -> bool:
+    name = name_in(resumed["wait"] or "")
+    return resumed["by"] == "resume" and (name in (SLEEP, "timeout") or name.endswith("~timeout"))
+
+
+def _parse(event: Event) -> dict[str, Any]:
+    members = _MEMBERS.get(event.kind)
+    if members is None:
+        return {}
+    try:
+        form = event.payload.parse()
+    except (ValueError, RecursionError):
+        form = None
+    if not isinstance(form, dict) or not all(isinstance(form.get(name), cls) for name, cls in members.items()):
+        raise IllegalTransition(f"event {event.seq} wasn't written by Loom's SDK, whose logs alone can be rerun")
+    return form

@@ -1,0 +1,77 @@
+"""The edges of a rerun: to the children that it keeps, and from the parents that still wait for it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import Any
+
+from loom.kernel.digests import chain_id
+from loom.kernel.heads import EDGE_STATUS, LIVE, Head, Status
+from loom.kernel.parks import Edge
+from loom.kernel.view import View
+
+
+@dataclass(frozen=True, slots=True)
+class Child:
+    """A child of the old run. `now`: its `edge`, as it would be to the child's newest run."""
+
+    edge: Edge
+    now: Edge
+    is_cancelling: bool
+
+    @property
+    def status(self) -> Any:
+        """The status for a preview. A child that has a cancel request counts as cancelled."""
+        if self.now.status == "removed" or self.is_cancelling:
+            return "cancelled"
+        return self.now.status if self.now.ended else "unfinished"
+
+    @property
+    def is_sound(self) -> bool:
+        """Whether it has completed, or still may."""
+        return self.status in ("completed", "unfinished")
+
+
+@dataclass(frozen=True, slots=True)
+class Relatives:
+    """`children` by key. `waiting`: the edges from parents that get the new run's outcome. `served`: the others."""
+
+    children: dict[str, Child]
+    waiting: tuple[Edge, ...]
+    served: tuple[Edge, ...]
+
+
+def read_relatives(view: View, head: Head) -> Relatives:
+    """Read the edges, and lock the heads at their other ends. Otherwise a child's end could miss a new edge to it."""
+    below, above = view.edges_of_parent(head.ref), view.edges_of_child(head.ref)
+    names = [chain_id(edge.child) for edge in below] + [edge.parent.execution_id for edge in above]
+    heads = view.heads_named(head.namespace, names)
+    earlier = view.heads_of(edge.child.incarnation for edge in below if chain_id(edge.child) != edge.child.execution_id)
+    children = {
+        edge.child_key: _follow(view, edge, heads[chain_id(edge.child)], earlier.get(edge.child.incarnation))
+        for edge in below
+    }
+    waiting = tuple(edge for edge in above if _is_waiting(edge, heads[edge.parent.execution_id]))
+    return Relatives(children, waiting, tuple(edge for edge in above if edge not in waiting))
+
+
+def _follow(view: View, edge: Edge, newest: Head | None, earlier: Head | None) -> Child:
+    """`earlier`: the run that the edge leads to, if the child was rerun since."""
+    if newest is None or newest.status is Status.DELETED:
+        return Child(edge, edge if edge.status == "completed" else replace(edge, status="removed", outcome=None), False)
+    now = edge
+    if earlier is not None and earlier.chain == newest.chain:
+        now = reopen_edge(edge, newest)
+        if newest.ended and (end := view.terminal_event(newest.row_id)):
+            now = replace(now, status=EDGE_STATUS[newest.status], outcome=end.payload, types=end.types)
+    return Child(edge, now, not now.ended and newest.cancel_seq is not None)
+
+
+def _is_waiting(edge: Edge, parent: Head | None) -> bool:
+    is_live = parent is not None and parent.incarnation == edge.parent.incarnation and parent.status in LIVE
+    return edge.consumed_at_seq is None and (is_live or not edge.ended)
+
+
+def reopen_edge(edge: Edge, child: Head) -> Edge:
+    """Return the edge to this run of its child, which hasn't ended."""
+    return replace(edge, child=child.ref, status="open", outcome=None, types=None, judged=False)

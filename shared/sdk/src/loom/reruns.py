@@ -1,0 +1,183 @@
+"""Dry replays, with which a rerun keeps the results that don't depend on its cut."""
+
+from __future__ import annotations
+
+import heapq
+from collections import defaultdict, deque
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from loom import ids
+from loom.client.reruns import Planned
+from loom.client.values import Values
+from loom.errors import Invalid, NonDeterminism, NotReplaySafe, UnsupportedValue
+from loom.kernel.approvals import DECISION
+from loom.kernel.events import Event
+from loom.kernel.heads import Head
+from loom.kernel.kinds import EventKind as K
+from loom.kernel.reruns import copies
+from loom.kernel.reruns.cuts import find_replaced
+from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
+from loom.worker.driving import defaults
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
+from loom.worker.registry import Workflow, register
+from loom.worker.running.owned_log import in_callback
+
+__all__ = ["DryReplay"]
+
+
+class DryReplay:
+    """Your workflows, for a rerun that keeps more results: `await client.rerun("batch-7", code=DryReplay(batch))`.
+
+    The workflow function is replayed in this process, and no step runs. A result behind the cut is kept if the function
+    asks for it again, with the same arguments, while it still waits for the step at the cut.
+    """
+
+    def __init__(self, *workflows: Workflow[..., Any]) -> None:
+        self._workflows = register(workflows)
+
+    def locate_version(self, head: Head) -> str | None:
+        """Return the execution's version if it is known, or else the only one of its workflow. For the client."""
+        workflow = self._locate(head)
+        return None if workflow is None else ids.WorkflowKey.parse(workflow.key).version
+
+    def _locate(self, head: Head) -> Workflow[..., Any] | None:
+        named = [each for each in self._workflows.values() if each.name == head.workflow]
+        return self._workflows.get(head.workflow_key) or (named[0] if len(named) == 1 else None)
+
+    async def list_kept(
+        self, head: Head, events: Sequence[Event], planned: Planned, values: Values, anew: Collection[str]
+    ) -> tuple[ids.Sequence, ...]:
+        """Return the events behind the cut to keep, for the client. Raises Invalid if earlier ones don't fit."""
+        workflow = self._locate(head)
+        assert workflow is not None, "the client has asked for its version"
+        instance = WorkflowInstance(workflow, head)
+        instance.loop.is_replaying = True
+        try:
+            return await _Search(instance, read_entries(events), planned, values).run(head, anew)
+        except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
+            advice = "start the rerun before that place"
+            raise Invalid(f"the code doesn't fit the event log of {head.execution_id} ({error}): {advice}") from None
+        finally:
+            await in_callback(instance.close)
+
+
+class _Search:
+    """One dry replay. Each command that the function makes gets its later events, the oldest of all first.
+
+    So the order may change: without one item, a map with a limit reaches the others later than it did.
+    """
+
+    def __init__(self, instance: WorkflowInstance, log: list[Entry], planned: Planned, values: Values) -> None:
+        self._instance, self._log, self._planned, self._values = instance, log, planned, values
+        self._results = find_replaced(log, planned.call.results)
+        self._later: dict[tuple[str, str], deque[Entry]] = defaultdict(deque)  # by command, or by kind and child
+        self._ready: list[tuple[int, deque[Entry], Command | None]] = []  # a heap, by the first of the entries
+        self._asked: set[str] = set()  # keys of the approvals that are kept
+        self._kept: list[Entry] = []
+
+    async def run(self, head: Head, anew: Collection[str]) -> tuple[ids.Sequence, ...]:
+        cut = self._planned.result.cut
+        before = copies.select(self._log, cut, (), self._results)
+        self._index([*before.reopened, *self._log[cut - 1 :]], anew)
+        recorded = [entry for entry in self._log if defaults.may_hold(entry.event)]
+        for entry in recorded:
+            self._instance.preview(await self._values.read_event(entry.event))
+
+        start = self._log[0].event
+        await self._apply(replace(start, payload=copies.rewrite_start(start, head, head.code_version, len(self._log))))
+        for entry in before.copied[1:]:
+            await self._take(entry)
+        while self._wake() and not self._instance.done:
+            await self._try_next()
+
+        needed = [entry for entry in recorded if await self._has_kept_defaults(entry)]
+        seqs = dict.fromkeys(entry.event.seq for entry in (*self._kept, *needed))
+        return tuple(seq for seq in seqs if seq >= cut)
+
+    def _index(self, entries: list[Entry], anew: Collection[str]) -> None:
+        """Sort the entries that may be kept by what must ask for them."""
+        call, result, preview = self._planned.call, self._planned.result, self._planned.preview
+        children = (each for each in (*preview.again, *preview.behind) if each.type == "child")
+        lost = {each.id for each in children if each.status in ("failed", "cancelled") and not call.keep_children}
+        lost |= {each.id for each in preview.again if each.type == "child"}
+        for entry in entries:
+            if entry.kind == K.EXECUTION_RERUN:
+                self._push(deque([entry]), None)
+            elif entry.kind == K.CHILD_STARTED and entry.child is not None and entry.child not in lost:
+                self._later[entry.kind, entry.child].append(entry)
+            elif entry.kind == K.CHILD_OUTCOME and entry.child is not None:
+                if not entry.is_failure and entry.child not in (result.start_at, *anew):
+                    self._later[entry.kind, entry.child].append(entry)
+            elif entry.command is not None and _may_keep(entry, result.start_at):
+                self._later["", entry.command].append(entry)
+
+    def _wake(self) -> bool:
+        """Make the entries ready that the function's new commands wait for. Return whether any is ready."""
+        for command in self._instance.take_new_commands():
+            entries, request = self._later.pop(("", command.id), deque()), command.request
+            if isinstance(request, ChildRequest):
+                entries += self._later.pop((K.CHILD_STARTED, request.key), ())
+            self._push(entries, command)
+            keys = (request.key,) if isinstance(request, AwaitChild) else ()
+            for key in request.keys if isinstance(request, AwaitGroup) else keys:
+                self._push(self._later.pop((K.CHILD_OUTCOME, key), deque()), None)
+        return bool(self._ready)
+
+    def _push(self, entries: deque[Entry], command: Command | None) -> None:
+        if entries:
+            heapq.heappush(self._ready, (entries[0].seq, entries, command))
+
+    async def _try_next(self) -> None:
+        """Keep the oldest entry that is ready, if it fits. Otherwise the rest of its command isn't kept either."""
+        _, entries, command = heapq.heappop(self._ready)
+        entry = entries.popleft()
+        if command is not None and not self._fits(entry, command):
+            return
+        try:
+            await self._take(copies.as_later(entry))
+        except NonDeterminism:  # the same id, but other arguments
+            return
+        self._kept.append(entry)
+        if entry.kind == K.STEP_STARTED and (result := self._results.get(entry.form["command"])):
+            await self._take(copies.replace_result(entry, result))
+        else:
+            self._push(entries, command)
+
+    def _fits(self, entry: Entry, command: Command) -> bool:
+        """Return whether the entry is for this command. The replay itself compares types and arguments."""
+        request = command.request
+        if entry.kind == K.STEP_FAILED:  # it runs again, unless the function has lost interest
+            return command.future.done() and not command.ended
+        if entry.kind == K.MESSAGE_CONSUMED:
+            name, key = entry.form["name"], entry.form["key"]
+            is_wanted = isinstance(request, AwaitMessage) and name in request.types and request.key in (None, key)
+            return command.open and is_wanted and (name != DECISION or key in self._asked)
+        if entry.kind == K.CHILD_STARTED:
+            return command.started_seq is not None  # so its input was compared
+        return command.open if isinstance(request, Sleep) else not command.ended
+
+    async def _take(self, entry: Entry) -> None:
+        await self._apply(entry.event)
+        if entry.has_companion and (asked := self._log[entry.seq - 2]).kind == K.EXECUTION_APPROVAL_REQUESTED:
+            self._asked.add(asked.form["key"])
+
+    async def _apply(self, event: Event) -> None:
+        await in_callback(partial(self._instance.apply, await self._values.read_event(event)))
+
+    async def _has_kept_defaults(self, entry: Entry) -> bool:
+        """Return whether the entry has defaults for a value that is kept. Their paths begin with its command's id."""
+        paths = (await self._values.read_event(entry.event)).payload.parse()["result"]
+        commands = self._instance.commands.by_id
+        origins = {path[:end] for path in paths for end, char in enumerate(path) if char == "."}
+        return "input" in origins or any(commands[id].ended for id in origins if id in commands)
+
+
+def _may_keep(entry: Entry, start_at: str | None) -> bool:
+    """Return False for failed attempts, deadlines, timeouts, and the end of the command to start at."""
+    if entry.is_end:
+        return not entry.is_timeout and entry.command != start_at
+    return entry.kind == K.STEP_STARTED and entry.type != SLEEP
