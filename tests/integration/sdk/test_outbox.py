@@ -257,6 +257,21 @@ async def test_a_rejected_row_stays_and_holds_back_nothing(shop, shell):
     assert (await shop.ids(), await shop.inbox("order")) == (["order"], [1])
 
 
+async def test_a_message_is_rejected_with_the_start_of_its_transaction(shop):
+    """It would reach another execution. That of a later transaction is delivered."""
+    await shop.client.start(echo.options(id="order"), "unrelated", Decimal(0))
+    async with shop.pool.acquire() as connection:
+        async with connection.transaction():
+            await shop.outbox.start(connection, ship.options(id="order"), 1)
+            await shop.outbox.send(connection, "order", "paid", 1)
+        await shop.outbox.send(connection, "order", "paid", 2)
+
+    await shop.drain()
+
+    assert await shop.inbox("order") == [2]
+    assert (await shop.rows())[1][1].endswith("was rejected: row 1")
+
+
 @pytest.mark.parametrize("error", [StoreUnavailable("down"), Forbidden("no scope"), NotFound(NO_ROUTE)])
 async def test_rows_wait_in_order_while_the_relay_is_at_fault(shop, error):
     """Even if the first call took effect before its error, it has no second one."""

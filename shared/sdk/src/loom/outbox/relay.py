@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
 from random import SystemRandom
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from loom import tracing
 from loom.errors import NO_ROUTE, PREFIXED_ROUTE, Forbidden, InboxFull, Invalid, Refused, Unauthenticated
@@ -33,9 +33,13 @@ _TAKE_TURN = """
 SELECT pg_try_advisory_xact_lock(hashtextextended('loom_outbox/' || $1, 0)),
        set_config('idle_in_transaction_session_timeout', '30s', true)
 """
-# There is no cursor, because rows don't commit in the order of their ids.
+# There is no cursor, because rows don't commit in the order of their ids. Those of a transaction have the same time.
 _READ_NEXT = """
-SELECT id, namespace, execution_id, kind, call, large_values, traceparent FROM (
+SELECT id, (
+    SELECT min(id) FROM loom_outbox AS earlier
+     WHERE (namespace, execution_id, created_at) = (counted.namespace, counted.execution_id, counted.created_at)
+       AND error IS NOT NULL AND kind = 'start' AND earlier.id < counted.id
+), namespace, execution_id, kind, call, large_values, traceparent FROM (
     SELECT *, sum(bytes) OVER (ORDER BY id) - bytes AS bytes_before FROM (
         SELECT *, octet_length(call) + octet_length(large_values) AS bytes FROM loom_outbox
          WHERE namespace = $1 AND error IS NULL AND execution_id <> ALL ($2::text[]) ORDER BY id LIMIT $3
@@ -52,6 +56,14 @@ class Pool(Protocol):
     """A pool of asyncpg."""
 
     def acquire(self) -> AbstractAsyncContextManager[Any]: ...
+
+
+class _Waiting(NamedTuple):
+    """A row to deliver. `rejected_start`: the row in its transaction that has failed to start its execution."""
+
+    id: int
+    rejected_start: int | None
+    row: Row
 
 
 @dataclass(slots=True)
@@ -94,7 +106,7 @@ class Relay:
             found = await connection.fetch(_READ_NEXT, self._namespace, self._list_full(), ROUND_ROWS, PAGE_BYTES)
             if not found:
                 return False
-            done = await self._deliver((id, Row(*columns)) for id, *columns in found)
+            done = await self._deliver(_Waiting(id, start, Row(*columns)) for id, start, *columns in found)
             await connection.execute(_DELETE, done.delivered)
             await connection.executemany(_REJECT, done.rejected.items())
         if done.failure and not (done.delivered or done.rejected):
@@ -106,10 +118,10 @@ class Relay:
         self._full = {execution_id: until for execution_id, until in self._full.items() if until > now}
         return list(self._full)
 
-    async def _deliver(self, rows: Iterable[tuple[int, Row]]) -> _Round:
-        by_execution: dict[str, list[tuple[int, Row]]] = defaultdict(list)
-        for id, row in rows:
-            by_execution[row.execution_id].append((id, row))
+    async def _deliver(self, rows: Iterable[_Waiting]) -> _Round:
+        by_execution: dict[str, list[_Waiting]] = defaultdict(list)
+        for waiting in rows:
+            by_execution[waiting.row.execution_id].append(waiting)
         done = _Round()
         try:
             async with asyncio.timeout(ROUND_S):
@@ -118,25 +130,25 @@ class Relay:
             done.failure = TimeoutError(f"Loom didn't respond within {ROUND_S} seconds")
         return done
 
-    async def _deliver_in_order(self, rows: list[tuple[int, Row]], done: _Round) -> None:
-        """Deliver the rows of one execution. Stop at one that may succeed later, so that none overtakes it."""
-        for id, row in rows:
-            try:
-                await self._make_calls(row)
-            except InboxFull as error:
-                logger.warning("outbox row %d waits: %s", id, error)
-                self._full[row.execution_id] = asyncio.get_running_loop().time() + FULL_INBOX_S
-                return
-            except Exception as error:
-                if not _is_rejection(error):
-                    done.failure = error
-                    return
+    async def _deliver_in_order(self, rows: list[_Waiting], done: _Round) -> None:
+        """Deliver the rows of one execution, up to the first that fails. The others depend on its fate."""
+        try:
+            for id, rejected_start, row in rows:
+                await self._make_calls(row, rejected_start)
+                done.delivered.append(id)
+        except InboxFull as error:
+            logger.warning("outbox row %d waits: %s", id, error)
+            self._full[row.execution_id] = asyncio.get_running_loop().time() + FULL_INBOX_S
+        except Exception as error:
+            if _is_rejection(error):
                 logger.error("outbox row %d was rejected, and stays in the table: %s", id, error)
                 done.rejected[id] = str(error)
             else:
-                done.delivered.append(id)
+                done.failure = error
 
-    async def _make_calls(self, row: Row) -> None:
+    async def _make_calls(self, row: Row, rejected_start: int | None) -> None:
+        if rejected_start is not None:  # the id may belong to another execution
+            raise Invalid(f"the start of {row.execution_id} in the same transaction was rejected: row {rejected_start}")
         with tracing.outbox_row(row.traceparent):
             for call in Entry.decode(row).list_calls():
                 await self._store.ask(call)

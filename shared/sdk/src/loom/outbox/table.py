@@ -29,6 +29,7 @@ CREATE TABLE IF NOT EXISTS loom_outbox (
     error        text
 );
 CREATE INDEX IF NOT EXISTS loom_outbox_waiting ON loom_outbox (namespace, id) WHERE error IS NULL;
+CREATE INDEX IF NOT EXISTS loom_outbox_rejected ON loom_outbox (execution_id, created_at) WHERE error IS NOT NULL;
 """
 
 _KINDS: dict[str, type[c.Start | c.Send]] = {"start": c.Start, "send": c.Send}
