@@ -3,6 +3,7 @@
 
 import asyncio
 import itertools
+import threading
 import time
 
 import pytest
@@ -192,3 +193,24 @@ def test_misuse_is_explained():
         explore(order, True, reset=payments.clear, at="after 3")
     with pytest.raises(RuntimeError, match="test with `def`"):
         run_virtually(inside)
+
+
+def test_parallel_steps_in_threads_end_before_their_effects_are_compared():
+    """The crash at the quick step's result can't stop the thread of the slow one."""
+    running, is_repeated = [], threading.Event()
+
+    @loom.step
+    def slow() -> None:
+        running.append(None)
+        if not is_repeated.is_set():
+            is_repeated.set()
+            time.sleep(0.1)
+        running.pop()
+
+    @loom.workflow
+    async def both(ctx: loom.Context) -> None:
+        await asyncio.gather(slow(), charge(True))
+
+    report = explore(both, reset=lambda: (payments.clear(), is_repeated.clear()), effects=lambda: len(running))
+
+    assert report.ran_twice.keys() == {"slow", "charge"}

@@ -9,7 +9,10 @@ import pytest
 import loom
 from loom.kernel.blocked_steps import read_reasons
 from loom.kernel.features import FEATURES, REPLAY_2, REPLAY_3, REPLAY_4
+from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
+from loom.worker.driving.blocked_steps import BlockedSteps
+from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.warm import Warm
 
 WARM_OR_NOT = pytest.mark.parametrize("warm", [Warm(age_ms=None, events_min=0), None], ids=["warm", "replayed"])
@@ -260,3 +263,48 @@ def test_a_damaged_note_is_ignored(note):
         return read_reasons(note, await env.until("w", "blocked"), 10)
 
     assert play(scenario, beside_children, 0) == ()
+
+
+def with_children():
+    test_children_that_end_give_the_step_no_attempt(FEATURES, None)
+
+
+MUTANTS = {
+    "each wake releases the steps": (BlockedSteps, "apply_resume", lambda self, _: self.release(), with_children),
+    "only a block can be resumed": (
+        BlockedSteps,
+        "apply_resume",
+        lambda self, _: self._is_at_operator and self.release(),
+        lambda: test_a_resume_while_children_run_gives_the_step_its_attempt(None),
+    ),
+    "cancelled steps count": (
+        BlockedSteps,
+        "__iter__",
+        lambda self: iter(self._errors.items()),
+        test_a_step_that_the_workflow_gives_up_blocks_nothing,
+    ),
+    "a park doesn't wait for the note": (BlockedNote, "write", lambda self: asyncio.sleep(0), with_children),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+def test_a_mutant_is_noticed(name, monkeypatch):
+    *change, test = MUTANTS[name]
+    monkeypatch.setattr(*change)
+
+    with pytest.raises(AssertionError):
+        test()
+
+
+@pytest.mark.parametrize("options", [{}, {"code": DryReplay(batch)}, {"start_at": "0/extract/20"}])
+def test_a_rerun_gives_blocked_steps_another_attempt(options):
+    bad.add(11)
+
+    async def scenario(env, execution):
+        await env.until("w", "blocked")
+        bad.clear()
+        await env.client.rerun("w", **options)
+        return await env.client.result("w")
+
+    assert play(scenario, batch, "map") == sum(range(DOCUMENTS))
+    assert "code" not in options or tries.total() == DOCUMENTS + 4
