@@ -43,6 +43,7 @@ MESSAGE_REJECTED            r      -       -         pr             -        -  
 APPROVAL_REQUESTED          r      -       -         pr             -        -      -
 APPROVAL_CLOSED             r      -       -         pr             -        prk    -
 RERUN                       -      -       -         -              -        -      -
+PATCHED                     r      -       -         pr             -        -      -
 (any-other)                 r      k       -         prk            -        -      -
 """
 """Statuses: p pending, r running, k parked, e ended. Store: events written by start, park, resume, send, cancel, claim.

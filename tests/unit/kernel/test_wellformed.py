@@ -57,6 +57,7 @@ CALLS = (
     c.Resume(**SEEN, park_seq=Sequence(2), wait="w", keys=("a",), credential=HELD, batch_id="k"),
     c.AcquireIfParked(**SEEN, park_seq=Sequence(2), **GRANT),
     c.AppendIfUnchanged(**SEEN, kind="ANNOTATED", token=Token(1), last_seq=Sequence(1), batch_id="k"),
+    c.Migrate(**SEEN, last_seq=Sequence(1), code_version="2", batch_id="k"),
     c.Cancel(**AT, chain="*", reason="why", deadline_ms=1, batch_id="k"),
     c.Terminate(**SEEN, reason="why", cancel_seq=Sequence(1), batch_id="k"),
     c.Fail(**SEEN, batch_id="k"),

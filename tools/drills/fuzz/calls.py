@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from loom.client import timers as t
-from loom.ids import Instant, Namespace
+from loom.ids import Instant, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES
 from loom.kernel.raw_json import RawJson
@@ -272,6 +272,11 @@ async def _remove_pin(harness: Harness) -> c.RemovePin:
     return c.RemovePin(
         namespace=pin.namespace, execution_id=pin.execution_id, incarnation=pin.incarnation, owner=pin.owner
     )
+
+
+@makes(c.Migrate)
+async def _migrate(harness: Harness) -> c.Migrate:
+    return c.Migrate(**(await harness.start()).seen, last_seq=Sequence(1), code_version="2")
 
 
 @makes(c.SetNote)

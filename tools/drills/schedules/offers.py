@@ -120,6 +120,8 @@ def append(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         yield driver.append_call("STEP_COMPLETED")
         yield driver.append_call("order.placed", event("EXECUTION_COMPLETED", 1))
+    if "it" in scenario.executions:
+        yield scenario.it.append_call(event("EXECUTION_PATCHED", {"name": "fix"}))
     if "ended" in scenario.executions:
         yield scenario.it.append_call(event("CHILD_OUTCOME", child_key="k"))
         yield scenario.it.append_call("order.placed", ignore_outcomes=("k",))
@@ -280,6 +282,12 @@ def append_if_unchanged(scenario: Scenario) -> Iterator[Any]:
         given = driver.seen | {"kind": "ANNOTATED", "batch_id": scenario.name()}
         yield c.AppendIfUnchanged(**given)
         yield c.AppendIfUnchanged(**given | {"batch_id": scenario.name()}, token=driver.head.token)
+
+
+@_offer
+def migrate(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.Migrate(**driver.seen, batch_id=scenario.name(), last_seq=driver.head.last_seq, code_version="2")
 
 
 @_offer

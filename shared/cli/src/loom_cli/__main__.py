@@ -56,6 +56,7 @@ from loom_cli.exits import Exit, exit_of_error
 from loom_cli.output import Output, TextBlock
 from loom_cli.parsing import list_env_files, parse_words
 from loom_cli.parsing import parser_of as parser_of
+from loom_cli.rehearsal import command as rehearsal
 from loom_servicekit.observing.span_export import export_spans, is_wanted, tracing_settings
 from loom_servicekit.settings import SettingsError
 
@@ -68,6 +69,7 @@ COMMANDS: tuple[Command, ...] = (
     *approvals.COMMANDS,
     resuming.COMMAND,
     rerunning.COMMAND,
+    rehearsal.COMMAND,
     *heads.COMMANDS,
     waiting.COMMAND,
     why.COMMAND,

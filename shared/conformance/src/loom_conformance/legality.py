@@ -76,6 +76,8 @@ def _new_event(kind: str) -> NewEvent:
             return requested()
         case EventKind.EXECUTION_APPROVAL_CLOSED:
             return timed_out()
+        case EventKind.EXECUTION_PATCHED:
+            return event(kind, {"name": "fix"})
     return event(kind, message_id=MAIL if kind in REPLY_KINDS else None)
 
 

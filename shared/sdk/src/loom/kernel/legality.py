@@ -64,6 +64,7 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     EventKind.EXECUTION_MESSAGE_REJECTED: _OWN,
     EventKind.EXECUTION_APPROVAL_REQUESTED: _OWN,
     EventKind.EXECUTION_APPROVAL_CLOSED: {**_OWN, Writer.STORE: LIVE},
+    EventKind.EXECUTION_PATCHED: _OWN,
 }
 
 CALL_OF: dict[EventKind, str] = {

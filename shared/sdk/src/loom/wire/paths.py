@@ -114,6 +114,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.RemovePin, OPERATE, "DELETE", _E + "/pins/{owner}", "Remove a pin"),
     Path(c.ReadPins, READ, "GET", _E + "/pins", "List pins"),
     Path(c.SetNote, OPERATE, "PUT", _E + "/note", "Add a note to an execution"),
+    Path(c.Migrate, OPERATE, "POST", _E + "/migrate", "Move an execution to another version"),
     Path(c.SetMeta, WORK, "PUT", _E + "/meta", "Replace the meta of an execution"),
     Path(c.ReadMeta, READ, "GET", _E + "/meta", "Read the meta of an execution"),
     Path(c.PutTranscript, WORK, "PUT", _T, "Store a transcript", credential_header=True),

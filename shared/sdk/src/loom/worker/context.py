@@ -37,6 +37,7 @@ from loom.worker.effects.commands import (
     check_name,
 )
 from loom.worker.effects.maps import Maps
+from loom.worker.effects.patches import Patches
 from loom.worker.effects.status import StatusBoard
 from loom.worker.event_loop import groups, mapping, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
@@ -76,6 +77,7 @@ class Context:
         self.board = StatusBoard()
         self._approvals = Approvals(commands, run)
         self.maps = Maps()
+        self.patches = Patches()
         self._now = Instant(0)
         self._generators: dict[str, Random] = {}
         self._seed = execution.incarnation
@@ -505,6 +507,15 @@ class Context:
         input = ref.pack_input(list(args), self._commands.converter)
         name, version = (None, None) if workflow is None else (ref.name, ref.version)
         raise Continuation(input.json, name, version, input.types)
+
+    def patched(self, name: str) -> bool:
+        """Return whether to run new code: `if ctx.patched("fraud-check"): await check(order)`.
+
+        It is False for an execution that had already passed this place without the patch, and True for all others. The
+        first call with a name decides until the run ends. `loom replay` reports when you can remove the old branch.
+        """
+        self._commands.branch()
+        return self.patches.decide(check_name(name))
 
     # What others see while the workflow runs or waits.
 

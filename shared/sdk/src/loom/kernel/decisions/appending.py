@@ -15,7 +15,7 @@ from loom.errors import (
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, RemoveReports, RemoveTranscript, TxContext
-from loom.kernel.decisions import approving, replying
+from loom.kernel.decisions import approving, migrating, replying
 from loom.kernel.decisions.change_builder import ChangeBuilder, PendingEdges, merge_changes
 from loom.kernel.decisions.ending import cancelled_payload, end, read_cancel_request
 from loom.kernel.decisions.owning import check_together, read_pending_work
@@ -41,6 +41,7 @@ _OF_REPLAY_5 = {
     EventKind.EXECUTION_MESSAGE_REJECTED: replying.reply,
     EventKind.EXECUTION_APPROVAL_REQUESTED: approving.request,
     EventKind.EXECUTION_APPROVAL_CLOSED: approving.withdraw,
+    EventKind.EXECUTION_PATCHED: migrating.record_patch,
 }
 
 

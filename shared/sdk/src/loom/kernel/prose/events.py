@@ -205,6 +205,8 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.EXECUTION_MESSAGE_REJECTED: _format_message,
     K.EXECUTION_APPROVAL_REQUESTED: _format_approval_requested,
     K.EXECUTION_APPROVAL_CLOSED: _format_approval_closed,
+    K.EXECUTION_PATCHED: lambda form: str(form["name"]),
+    K.EXECUTION_MIGRATED: lambda form: f"from version {form['from']} to {form['to']}",
 }
 
 

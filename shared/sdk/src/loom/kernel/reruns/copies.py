@@ -39,6 +39,7 @@ def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping
     """
     before = [entry for entry in log[: cut - 1] if entry.kind != K.EXECUTION_CANCEL_REQUESTED]
     chosen = [*before, *_list_results(before, results)]
+    chosen += (entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_PATCHED)  # kept events may need them
     closings = {entry.form["key"]: entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
     kept = set(keep)
     for entry in _find_kept(log, cut, keep):

@@ -113,6 +113,7 @@ class WorkflowInstance:
         """
         self._index_new_commands()
         self._payload_bytes += len(event.payload)
+        self.context.patches.seq = event.seq
         payload = self._parse(event)
         self.context.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
         match event.kind:

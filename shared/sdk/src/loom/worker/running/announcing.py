@@ -1,4 +1,4 @@
-"""The writing of events that the store acts on: replies, and requests and withdrawals of approvals."""
+"""The writing of events that the store acts on: replies, patches, and requests and withdrawals of approvals."""
 
 from __future__ import annotations
 
@@ -42,11 +42,16 @@ class Announcer:
         rejection = build_rejection(message_id, f"the payload of {error.name} doesn't fit: {explain_misfit(error)}")
         await self._log.append(event_factory.message_set_aside(consumed_seq, error), rejection)
 
-    async def _check_gate(self) -> None:
+    async def record_patch(self, name: str) -> None:
+        """Record that the execution takes the new branch of a patch."""
+        await self._check_gate("patches")
+        await self._log.record(event_factory.patch_applied(name))
+
+    async def _check_gate(self, feature: str = "replies and approvals") -> None:
         """Ask the store, because an older one would accept the event as an application's own, and not act on it."""
         if self._replay >= 5 or self._gates.has_replay_5:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_5:
             remedy = f"upgrade the services, run `loom features on {REPLAY_5}`, and resume the execution"
-            raise StepFailed("the store", "FeatureOff", f"replies and approvals need the gate {REPLAY_5}: {remedy}")
+            raise StepFailed("the store", "FeatureOff", f"{feature} need the gate {REPLAY_5}: {remedy}")

@@ -89,6 +89,11 @@ def cancel_heard(request: Sequence, at: Instant) -> NewEvent:
     return NewEvent(kind=EventKind.CANCEL_HEARD, payload=encode({"request": request, "at": at}))
 
 
+def patch_applied(name: str) -> NewEvent:
+    """Build the event that makes every replay take the new branch of this patch."""
+    return NewEvent(kind=EventKind.EXECUTION_PATCHED, payload=encode({"name": name}))
+
+
 def message_consumed(command: Command, message_id: str) -> NewEvent:
     """Build the event that passes a message from the inbox to a wait."""
     return NewEvent(kind=EventKind.MESSAGE_CONSUMED, message_id=message_id, wait=command.id)

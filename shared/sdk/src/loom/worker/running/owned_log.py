@@ -102,6 +102,7 @@ class OwnedLog:
     ) -> None:
         self.credential = claimed.credential
         self.last_seq = Seq(0)  # the last written event that the workflow function has
+        self.last_event_at = claimed.head.status_at  # of the log that `replay` has read
         self.cancel_seq = claimed.head.cancel_seq  # the newest cancel request, whether the workflow has seen it or not
         self.pending = claimed.pending  # the last report
         self.has_unchecked_work = True  # until `take_pending_work`
@@ -184,6 +185,8 @@ class OwnedLog:
             events = []
         if (last_seq := Seq(self.last_seq + len(events))) < self._claimed_seq:
             events += [event async for page in self._read_pages(last_seq) for event in page]
+        self._instance.context.patches.preview(events)
+        self.last_event_at = events[-1].recorded_at if events else self.last_event_at
         for event in filter(defaults.may_hold, events):
             self._instance.preview(await self.values.read_event(event))
         if logged := count_logged(events):  # an earlier owner has logged the function's lines for these

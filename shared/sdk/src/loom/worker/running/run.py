@@ -82,6 +82,8 @@ from loom.worker.this_step import Ending
 
 PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
 CRASH_BACKOFF_MS = 10_000  # before an execution can be claimed again that this worker failed to run
+OUTDATED_DELAY_MS = 5_000  # before an execution can be claimed again whose patch this worker lacks
+OUTDATED_MAX_MS = 600_000  # after its last event; then the patch may have been removed, and the execution is blocked
 SUSPECT_AFTER = 2  # owners in a row that died during the same step: then it runs in a process of its own
 BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a known cause: then the execution is blocked
 REASON_CHARS_MAX = 1_000
@@ -99,7 +101,7 @@ class RunResult(StrEnum):
     SETTLED = "settled"  # the execution has ended, or continues as new
     BLOCKED = "blocked"  # the execution waits for an operator
     LOST = "lost"  # the worker no longer owns the execution
-    RELEASED = "released"  # the worker is stopping; another one continues
+    RELEASED = "released"  # the worker is stopping or outdated; another one continues
     BACKED_OFF = "backed-off"  # an unexpected error in the worker; another attempt follows later
     SUSPECT = "suspect"  # the execution may have killed workers; run it in its own process, under the same grant
 
@@ -214,8 +216,8 @@ class Run:
                 await self._log.compare_status()
                 return await self._check_crash_loop() or await self._advance()
             except (NonDeterminism, NotReplaySafe) as error:
-                return await self._block(error)
-            except UnsupportedValue as error:
+                return await self._leave_to_newer_code() or await self._block(error)
+            except (StepFailed, UnsupportedValue) as error:
                 return await self._block_for(error)
         except EventRejected as error:
             return await self._fail(error.__cause__ or error)
@@ -240,6 +242,15 @@ class Run:
         if lost >= BLOCKED_AFTER and self._head.failure is not None:
             return await self._block_because(self._head.failure)
         return RunResult.SUSPECT if lost >= SUSPECT_AFTER and self._runtime.tries_alone else None
+
+    async def _leave_to_newer_code(self) -> RunResult | None:
+        """Release an execution that doesn't replay if it has a patch which this code lacks. None: block it instead."""
+        unknown = self._instance.context.patches.list_unknown()
+        if not unknown or self._has_begun or self._now() - self._log.last_event_at >= OUTDATED_MAX_MS:
+            return None
+        logger.warning("released %s for a worker with newer code: this one lacks the patch %s", self._own, unknown[0])
+        await self._log.release(delay_ms=OUTDATED_DELAY_MS)
+        return RunResult.RELEASED
 
     async def _back_off(self, cause: BaseException) -> RunResult:
         """Release the execution with a delay and the cause.
@@ -272,6 +283,8 @@ class Run:
                 return await self._drain()
             if made := self._instance.defaults.take_new():
                 await self._log.record(event_factory.defaults_made(await self._log.values.write_packed(made), now))
+            for name in self._instance.context.patches.take_new():
+                await self._announcer.record_patch(name)
             if self._instance.done:
                 return await self._settle()
             if self._log.has_unseen_cancel():

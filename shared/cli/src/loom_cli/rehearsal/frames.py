@@ -1,0 +1,127 @@
+"""The frames of a workflow function: the line of the user's code at which it stands, and its variables."""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import os
+import reprlib
+import sys
+import sysconfig
+import traceback
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from types import FrameType
+from typing import Any
+
+import pydantic
+
+import loom
+from loom.worker.event_loop.tasks import WorkflowTask
+
+_NOT_OWN = (
+    *(f"{Path(file).parent}{os.sep}" for file in (loom.__file__, pydantic.__file__, __file__)),
+    "<frozen ",
+)
+_STDLIB = sysconfig.get_path("stdlib")
+
+_REPR = reprlib.Repr()
+_REPR.maxstring = _REPR.maxother = _REPR.maxlong = 2_000
+_REPR.maxlist = _REPR.maxtuple = _REPR.maxdict = _REPR.maxset = _REPR.maxfrozenset = _REPR.maxdeque = 100
+
+Spot = tuple[FrameType, int]
+"""A frame and a line in it."""
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Place:
+    """A line of the user's code."""
+
+    file: str
+    line: int
+    function: str
+
+    def __str__(self) -> str:
+        return f"{self.file}:{self.line} in {self.function}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Scope:
+    """The variables of one frame, as text."""
+
+    branch: str
+    place: Place
+    variables: dict[str, str]
+
+
+class Frames:
+    """The frames of one workflow function. Create it before the function starts, whose frame it keeps after the end."""
+
+    def __init__(self, function: Callable[..., Any], loop: asyncio.AbstractEventLoop) -> None:
+        self._loop = loop
+        self._code = getattr(inspect.unwrap(function), "__code__", None)
+        self._main: list[FrameType] = []
+        sys.setprofile(self._catch if self._code else None)
+
+    def _catch(self, frame: FrameType, event: str, argument: object) -> None:
+        if frame.f_code is self._code:
+            self._main.append(frame)
+            sys.setprofile(None)
+
+    def locate(self, branch: str) -> Place | None:
+        """Return where this branch waits. If it doesn't exist, its nearest ancestor counts, at last the main one."""
+        branches = self._list_branches()
+        while branch not in branches and "." in branch:
+            branch = branch.rpartition(".")[0]
+        return locate_innermost((frame, frame.f_lineno) for frame in branches.get(branch) or branches["0"])
+
+    def list_scopes(self) -> tuple[Scope, ...]:
+        """Return the variables of the user's frames in all branches, the outermost frame first."""
+        return tuple(
+            Scope(branch=branch, place=_make_place(frame, frame.f_lineno), variables=_show_variables(frame))
+            for branch, frames in self._list_branches().items()
+            for frame in frames
+        )
+
+    def _list_branches(self) -> dict[str, list[FrameType]]:
+        tasks = sorted((task for task in asyncio.all_tasks(self._loop) if isinstance(task, WorkflowTask)), key=hash)
+        stacks = {task.branch: list(filter(_is_own, _walk_awaits(task.get_coro()))) for task in tasks}
+        return {"0": self._main} | {branch: frames for branch, frames in stacks.items() if frames}
+
+
+def locate_error(error: BaseException) -> Place | None:
+    """Return the line of the user's code that raised the error, or at which it arrived."""
+    return locate_innermost(traceback.walk_tb(error.__traceback__))
+
+
+def locate_innermost(spots: Iterable[Spot]) -> Place | None:
+    """Return the last place in the user's code, and prefer it to that of installed packages. None if there is none."""
+    places = [_make_place(frame, line) for frame, line in spots if _is_own(frame)]
+    own = [place for place in places if not _is_installed(place.file)]
+    return (own or places)[-1] if places else None
+
+
+def _walk_awaits(coroutine: Any) -> Iterator[FrameType]:
+    while (frame := getattr(coroutine, "cr_frame", None)) is not None:
+        yield frame
+        coroutine = coroutine.cr_await
+
+
+def _is_own(frame: FrameType) -> bool:
+    file = frame.f_code.co_filename
+    return not file.startswith(_NOT_OWN) and (not file.startswith(_STDLIB) or _is_installed(file))
+
+
+def _is_installed(file: str) -> bool:
+    return f"-packages{os.sep}" in file
+
+
+def _make_place(frame: FrameType, line: int) -> Place:
+    file = frame.f_code.co_filename.removeprefix(f"{Path.cwd()}{os.sep}")
+    return Place(file, line, frame.f_code.co_name)
+
+
+def _show_variables(frame: FrameType) -> dict[str, str]:
+    variables = frame.f_locals.items()
+    return {name: _REPR.repr(value) for name, value in variables if not isinstance(value, loom.Context)}

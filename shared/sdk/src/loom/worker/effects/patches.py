@@ -1,0 +1,70 @@
+"""Patches: the decision between the old and the new branch of changed code, which the event log alone makes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from loom.kernel.events import Event
+from loom.kernel.kinds import TERMINAL_KINDS, EventKind
+
+_COPIED = (EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME)
+_ENDS = (EventKind.STEP_COMPLETED, EventKind.STEP_FAILED)
+_UNBOUND_ENDS = ("step", "defaults")  # types of ends that only follow from earlier events
+_ALWAYS_BINDING = TERMINAL_KINDS | {EventKind.STEP_STARTED, EventKind.CHILD_STARTED, EventKind.CANCEL_HEARD}
+
+
+class Patches:
+    """The patches of one run. A patch is on if the log has it, or if no code has got past its place yet."""
+
+    def __init__(self) -> None:
+        self.seq = 0  # of the event that the workflow function is getting
+        self.decided: dict[str, bool] = {}
+        self._recorded: set[str] = set()
+        self._new: list[str] = []
+        self._bound_until = 0
+
+    def preview(self, events: Sequence[Event]) -> None:
+        """Look at all events of a replay before it begins. Their values needn't be decoded."""
+        patched = (event for event in events if event.kind == EventKind.EXECUTION_PATCHED)
+        self._recorded.update(event.payload.parse()["name"] for event in patched)
+        self._bound_until = max(self._bound_until, locate_last_binding(events))
+
+    def decide(self, name: str) -> bool:
+        """Return whether the run takes the new branch. The first call decides for all later ones."""
+        if name not in self.decided:
+            self.decided[name] = name in self._recorded or self.seq >= self._bound_until
+            if self.decided[name] and name not in self._recorded:
+                self._new.append(name)
+        return self.decided[name]
+
+    def take_new(self) -> list[str]:
+        """Return the patches that are on, but not in the log. Record them before any command that follows them."""
+        new, self._new = self._new, []
+        return new
+
+    def list_unknown(self) -> list[str]:
+        """Return the patches in the log that the function hasn't asked for."""
+        return sorted(self._recorded - self.decided.keys())
+
+
+def locate_last_binding(events: Sequence[Event]) -> int:
+    """Return the sequence of the last event that may stem from a new command of the workflow function, or 0.
+
+    The answer to a park and the end of a step only belong to older commands. A block doesn't bind either, so that a
+    patch can repair its cause.
+    """
+    is_in_park = False
+    for event in reversed(events):
+        if event.kind in (EventKind.EXECUTION_RESUMED, EventKind.EXECUTION_SUSPENDED):
+            is_in_park = event.kind == EventKind.EXECUTION_RESUMED
+        if _is_binding(event) or (event.kind in _COPIED and not is_in_park):
+            return event.seq
+    return 0
+
+
+def _is_binding(event: Event) -> bool:
+    if event.kind == EventKind.EXECUTION_SUSPENDED:
+        return not any("operator" in wait for wait in event.payload.parse()["waits"])
+    if event.kind in _ENDS:
+        return event.payload.parse()["type"] not in _UNBOUND_ENDS
+    return event.kind in _ALWAYS_BINDING

@@ -1,0 +1,239 @@
+"""`loom replay`, with its child processes, over a store in memory."""
+
+import asyncio
+import re
+import runpy
+import shlex
+from contextlib import asynccontextmanager, suppress
+from pathlib import Path
+
+import pytest
+
+import loom
+from loom.kernel import calls as c
+from loom.wire.paths import BY_CALL, READ
+from loom_cli.command import Server
+from tests.fixtures.cli.shell import Shell
+from tests.fixtures.paths import ROOT
+
+
+class Desk(Shell):
+    """A shell that remembers the calls of its commands. `before` runs ahead of each."""
+
+    def __post_init__(self):
+        super().__post_init__()
+        self.calls, self.before = [], None
+
+    async def ask(self, call):
+        self.calls.append(call)
+        if self.before is not None:
+            await self.before(call)
+        return await self.store.ask(call)
+
+    @asynccontextmanager
+    async def connect(self, url):
+        yield Server(store=self, timers=self.timers)
+
+
+@pytest.fixture
+def desk(tmp_path, monkeypatch):
+    """Return the shell, in an empty folder."""
+    monkeypatch.chdir(tmp_path)
+    return Desk()
+
+
+def write(text, name="orders.py"):
+    """Write the file and return what it defines."""
+    Path(name).write_text(text)
+    return runpy.run_path(name)
+
+
+@asynccontextmanager
+async def working(desk, workflow, codec=None):
+    """Run a worker during the block, and yield its client."""
+    client = loom.Client(desk.store, codec=codec)
+    worker = loom.Worker(client, [workflow], idle_ms=5)
+    task = asyncio.create_task(worker.run())
+    try:
+        yield client
+    finally:
+        worker.stop()
+        with suppress(asyncio.CancelledError):
+            await task
+
+
+async def until_idle(client, *ids):
+    """Wait until the executions wait or have ended."""
+    async with asyncio.timeout(60):
+        for id in ids:
+            while (await client.get(id)).status in ("pending", "running"):  # noqa: ASYNC110 - a worker changes it
+                await asyncio.sleep(0.005)
+
+
+async def start(desk, workflow, *ids, codec=None):
+    """Run an execution for each id, which is also its argument, until it waits."""
+    async with working(desk, workflow, codec) as client:
+        for id in ids:
+            await client.start(workflow.options(id=id), id)
+        await until_idle(client, *ids)
+
+
+async def test_the_page_on_deploys_is_true(desk):
+    """Each command prints what the page shows. Only the move writes, or needs more than the scope `read`."""
+    page = (ROOT / "docs" / "deploying.md").read_text()
+    (_, first), *blocks = re.findall(r"^```(python|console)\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
+    await start(desk, write(first)["order"], "order-1", "order-2", "order-3")
+    exits = []
+
+    for kind, text in blocks:
+        if kind == "python":
+            code = write(first[: first.index("@loom.workflow")] + text)
+            continue
+        assert all(isinstance(call, c.Query) and READ in BY_CALL[type(call)].scope for call in desk.calls)
+        command, _, expected = text.partition("\n")
+        ran = await desk(*shlex.split(command)[2:])
+        assert ran.out == expected
+        exits.append(ran.exit)
+
+    assert exits == [1, 0, 0, 0]
+    async with working(desk, code["order"]) as client:
+        await client.send("order-1", "packed", "DHL")
+        assert await client.result("order-1", timeout=60) == "1250 cents are paid, and DHL has the parcel"
+    ended = await desk("replay", "orders.py", "--id", "order-1", "--locals", "--json")
+    assert ended.document["scopes"][0]["variables"] == {"order_id": "'order-1'", "cents": "1250", "carrier": "'DHL'"}
+
+
+MIXED = """
+import asyncio, os, re, zlib
+import loom
+
+class Zip:
+    encode, decode = staticmethod(zlib.compress), staticmethod(zlib.decompress)
+
+@loom.step
+async def load(size: int) -> str:
+    return os.urandom(size).hex()
+
+async def branch(id):
+    return await load(2 if NEW and id == "branch" else 1)
+
+@loom.workflow
+async def order(ctx, id):
+    print("this must not disturb the replay")
+    text = await load(300_000 if id == "large" else 1)
+    assert len(text) == (600_000 if id == "large" else 2)
+    await asyncio.gather(branch("other"), branch(id))
+    while NEW and id.startswith("loop"):
+        try:
+            sum(range(1000))
+        except BaseException:
+            pass
+    if NEW and id == "exit":
+        os._exit(3)
+    if NEW and id == "unsafe":
+        await asyncio.sleep(1)
+    if id == "blocked" or (NEW and id == "bug") or (not NEW and id == "repaired"):
+        {}[id]
+    if NEW and id == "returns":
+        return None
+    if NEW and id == "more":
+        load(5)
+    await ctx.receive("packed")
+    if ctx.patched("ahead"):
+        ctx.continue_as_new("large" if id == "chain" else id)
+"""
+
+
+async def test_each_kind_of_finding_has_its_line(desk):
+    """A hang and an exit don't stop the others from being checked. Values are coded, and one is large."""
+    code = write("NEW = False" + MIXED)
+    ids = ("large", "branch", "loop", "exit", "unsafe", "blocked", "repaired", "bug", "returns", "more")
+    await start(desk, code["order"], *ids, codec=code["Zip"]())
+    await desk.start("foreign", workflow="invoice")
+    lines = ("NEW = True" + MIXED).splitlines()
+    write("\n".join(lines))
+
+    ran = await desk("replay", "orders.py", "--codec", "orders.py:Zip", "--timeout", "2s", "--json")
+    without_codec = await desk("replay", "orders.py")
+
+    groups = {id: group for group in ran.document["groups"] for id in group["executions"]}
+    found = {
+        id: (each["result"], each["place"] and lines[each["place"]["line"] - 1].strip()) for id, each in groups.items()
+    }
+    assert found.pop("loop")[0] == "hangs"
+    assert found == {
+        "branch": ("differs", 'return await load(2 if NEW and id == "branch" else 1)'),
+        "exit": ("hangs", None),
+        "unsafe": ("differs", "await asyncio.sleep(1)"),
+        "blocked": ("stays-blocked", "{}[id]"),
+        "bug": ("differs", "{}[id]"),
+        "returns": ("differs", "return None"),
+    }
+    assert groups["loop"]["place"]["function"] == "order"
+    assert (ran.exit, ran.document["counts"]["fits"], ran.document["starts"]) == (1, 3, {"step load": 1})
+    assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": False}]
+    assert (without_codec.exit, without_codec.out.splitlines()[-1]) == (1, "10 weren't checked")
+    assert "--codec" in without_codec.out
+    assert "1 of invoice" in without_codec.err
+
+
+async def test_a_workflow_that_always_hangs_costs_three_timeouts(desk):
+    """Its other executions count as not checked."""
+    await start(desk, write("NEW = False" + MIXED)["order"], *(f"loop-{number}" for number in range(20)))
+    write("NEW = True" + MIXED)
+
+    ran = await desk("replay", "orders.py", "--timeout", "200ms")
+
+    assert (ran.exit, ran.out.splitlines()[-1]) == (1, "3 hang, 17 weren't checked")
+
+
+async def test_executions_that_go_on_during_the_rehearsal(desk):
+    """The next run of a chain is checked and moved in its place. A log that grows after its replay doesn't move."""
+    order = write("NEW = False" + MIXED)["order"]
+    await start(desk, order, "chain", "grows", "ends")
+    write("NEW = False" + MIXED.replace("@loom.workflow", '@loom.workflow(version="2")'))
+    client, seen = loom.Client(desk.store), set()
+
+    async def interfere(call):
+        moment = type(call), getattr(call, "execution_id", None)
+        if moment in seen:
+            return
+        seen.add(moment)
+        if moment == (c.ReadEvents, "chain"):
+            async with working(desk, order):
+                await client.send("chain", "packed")
+                await until_idle(client, "chain")
+        elif moment == (c.ReadEvents, "ends"):
+            await desk.store.ask(c.Terminate(namespace=call.namespace, execution_id="ends", incarnation="*"))
+        elif moment == (c.Migrate, "grows"):
+            seen_as = {"namespace": call.namespace, "execution_id": "grows", "incarnation": "*"}
+            await desk.store.ask(c.AppendIfUnchanged(**seen_as, kind="ANNOTATED"))
+
+    desk.before = interfere
+    ran = await desk("replay", "orders.py", "--move", "--json")
+
+    assert (ran.exit, ran.document["moved"], list(ran.document["not_moved"])) == (1, ["chain"], ["grows"])
+    assert ran.document["counts"]["skipped"] == 1
+    assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": True}]
+    assert ((await client.get("chain")).link, (await client.get("chain")).code_version) == (2, "2")
+
+
+@pytest.mark.parametrize(
+    ("text", "words", "exit", "message"),
+    [
+        ("import missing_module", (), 1, "No module named 'missing_module'"),
+        ("x = 1", (), 2, "no function decorated with @loom.workflow"),
+        ("x = 1", ("--locals",), 2, "--locals needs --id"),
+        ("NEW = False" + MIXED, ("--id", "o", "--locals", "--at", "2"), 2, "pass --at 1 to 1"),
+    ],
+    ids=["import", "empty", "locals", "at"],
+)
+async def test_a_mistake_never_passes_the_gate(desk, text, words, exit, message):
+    """The message names the cause."""
+    await desk.start("o")
+    Path("orders.py").write_text(text)  # noqa: ASYNC240 - nothing else runs
+
+    ran = await desk("replay", "orders.py", *words)
+
+    assert (ran.exit, ran.out) == (exit, "")
+    assert message in ran.err
