@@ -137,6 +137,20 @@ async def test_a_timeout_says_that_the_workflow_has_the_request(env):
 
 
 @scene
+async def test_a_reply_that_overtakes_the_withdrawal_is_returned(env):
+    """The response to the withdrawal doesn't have it."""
+
+    class SlowToWithdraw:
+        async def ask(self, call):
+            await asyncio.sleep(120 if isinstance(call, c.WithdrawMessage) else 0)
+            return await env.memory.ask(call)
+
+    await start(env, echo, 0, 60)
+
+    assert await loom.Client(SlowToWithdraw()).ask("w", "echo", 7, timeout=5) == 7
+
+
+@scene
 async def test_a_worker_goes_on_if_the_message_that_it_has_read_is_withdrawn(env, caplog):
     """I66: it loses no recorded step, and takes the next message."""
 

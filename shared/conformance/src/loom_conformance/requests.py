@@ -79,14 +79,15 @@ async def a_request_can_be_consumed_and_rejected_in_one_append(harness: Harness)
 
 @SUITE.case
 async def a_request_gets_one_reply(harness: Harness) -> None:
-    """I66: a second reply is refused. A resend and a withdrawal get the first, also after the end."""
+    """I66: a second reply is refused. A resend gets the first, also after the end. A withdrawal can't read it."""
     execution = await start_replied(harness)
 
     await check_refused(IllegalTransition, execution.append(replied(2)))
     await execution.end()
     await execution.send("add", message_id=ID)
 
-    check_equal([(await ask(execution)).payload for ask in (_read, _withdraw)], ["1", "1"])
+    check_equal((await _read(execution)).payload, "1")
+    check_equal(await _withdraw(execution), c.Reply(status="replied"))
 
 
 @SUITE.case
@@ -161,6 +162,21 @@ async def a_reply_outlives_its_run(harness: Harness) -> None:
 
     check_equal((await _read(following)).payload, reference)
     check_equal((await harness.store.ask(c.ReadValue(namespace=put.namespace, digest=put.digest))).data, data)
+
+
+@SUITE.case
+async def a_late_reply_moves_to_the_next_run(harness: Harness) -> None:
+    """I66: its sender gets it, and a resend is recognised, even if the request was received days ago."""
+    execution = await _start_receiving(harness)
+    await execution.release()
+    await harness.pass_days(3)
+    await execution.claim()
+    await execution.append(replied("late"))
+
+    following = await execution.continue_as_new()
+    await following.send("add", message_id=ID)
+
+    check_equal(await _read(following), c.Reply(status="replied", payload=RawJson('"late"')))
 
 
 @SUITE.case

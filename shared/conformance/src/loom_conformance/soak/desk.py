@@ -54,7 +54,7 @@ async def _race_for_message(desk: Execution, rng: Random) -> None:
         await desk.append(consumed)
     elif rng.random() < 0.3:
         reply = await desk.store.ask(c.WithdrawMessage(**at))
-        check_equal(await desk.store.ask(c.ReadReply(**at)), reply, "a request after its withdrawal")
+        check_equal((await desk.store.ask(c.ReadReply(**at))).status, reply.status, "a request after its withdrawal")
     else:
         await desk.append(consumed, replied(mark := mint(), message_id=at["message_id"]))
         check_equal((await desk.store.ask(c.ReadReply(**at))).payload, f'"{mark}"', "the reply that was accepted")

@@ -31,7 +31,8 @@ async def await_reply(store: EventStore, call: c.ReadReply, timeout_ms: int | No
     )
     reply = None
     with suppress(Contended):
-        reply = await store.ask(withdrawal if withdraws else call)
+        withdrawn = await store.ask(withdrawal) if withdraws else None
+        reply = withdrawn if withdrawn and withdrawn.status == "withdrawn" else await store.ask(call)
     if reply is not None and reply.is_final and reply.status != "withdrawn":
         return check_replied(reply, call)
     raise _explain_timeout(call, reply)

@@ -36,6 +36,7 @@ def reply(changes: ChangeBuilder, event: NewEvent) -> None:
     payload = encode({"message_id": message.message_id, "name": message.name, "payload": event.payload})
     changes.add(event.kind, payload, types=event.types, position=event.position, reserved=False)
     status: ReplyStatus = "replied" if event.kind == EventKind.EXECUTION_MESSAGE_REPLIED else "rejected"
+    message = replace(message, consumed_at=changes.tx.now)  # so that the next run keeps the reply, however late it is
     changes.write_message(replace(message, reply_status=status, reply=event.payload, reply_types=event.types))
     changes.hint_owner(REPLIED + message.message_id)
 
@@ -65,7 +66,7 @@ def withdraw_message(view: View, call: c.WithdrawMessage, tx: TxContext) -> Chan
     """Mark an unread message as consumed by no event. Its row stays, so that a late resend has no effect."""
     head, message = _find_message(view, call)
     if message.consumed_at_seq is not None:
-        return Change((), _describe(view, head, message))
+        return Change((), c.Reply(status=_describe(view, head, message).status))  # its caller may not read the reply
     if head.ended:
         return Change((), c.Reply(status="unanswered"))
     changes = ChangeBuilder(view, tx, head)
