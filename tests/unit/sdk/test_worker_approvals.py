@@ -264,6 +264,28 @@ async def test_a_mistaken_question_blocks_the_execution(env, options, reason):
 
 
 @scene
+async def test_an_approval_is_open_before_the_reply_that_tells_of_it(env):
+    """Otherwise a decision right after the reply would find no approval."""
+
+    @loom.workflow
+    async def review(ctx):
+        request = await ctx.request("submit")
+        return (await asyncio.gather(ctx.approval("publish"), request.reply("please decide")))[0]
+
+    class SlowToAsk:
+        async def ask(self, call):
+            await asyncio.sleep(any("APPROVAL" in event.kind for event in getattr(call, "events", ())))
+            return await env.memory.ask(call)
+
+    execution, _ = await start(env, review, store=SlowToAsk())
+
+    await execution.ask("submit")
+    await execution.decide("publish", True)
+
+    assert await execution.result() is True
+
+
+@scene
 async def test_the_programs_in_the_manual_run(env):
     """docs/approvals.md: its two workflows, and its test."""
     names = {"__name__": __name__}

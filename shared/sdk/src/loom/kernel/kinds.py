@@ -62,6 +62,7 @@ AUDIT_KINDS = frozenset(
     {EventKind.EXECUTION_DENIED, EventKind.OUTCOME_RECORDED, EventKind.EXECUTION_MIGRATED, EventKind.ANNOTATED}
 )
 REPLY_KINDS = (EventKind.EXECUTION_MESSAGE_REPLIED, EventKind.EXECUTION_MESSAGE_REJECTED)
+APPROVAL_KINDS = (EventKind.EXECUTION_APPROVAL_REQUESTED, EventKind.EXECUTION_APPROVAL_CLOSED)
 BEGINNING_KINDS = frozenset({EventKind.STEP_STARTED, EventKind.STEP_RETRIED, EventKind.EFFECT_INTENT})
 """A worker writes these before work that may kill it, so they don't count as progress (I27)."""
 

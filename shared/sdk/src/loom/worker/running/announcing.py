@@ -9,11 +9,21 @@ from loom.errors import AlreadyDecided, IllegalTransition, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.features import REPLAY_5
+from loom.kernel.kinds import APPROVAL_KINDS
 from loom.worker.effects.commands import Announce, Command
 from loom.worker.requests import build_rejection, explain_misfit
 from loom.worker.running import event_factory
 from loom.worker.running.gates import Gates
 from loom.worker.running.owned_log import OwnedLog
+
+
+def put_approvals_first(commands: list[Command]) -> list[Command]:
+    """Return the commands in the order in which they begin. A step, message or reply may tell people of an approval."""
+    return sorted(commands, key=lambda command: not _is_for_approval(command))
+
+
+def _is_for_approval(command: Command) -> bool:
+    return isinstance(command.request, Announce) and command.request.event.kind in APPROVAL_KINDS
 
 
 class Announcer:

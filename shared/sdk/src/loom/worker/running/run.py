@@ -66,7 +66,7 @@ from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.registry import Workflow
 from loom.worker.retry import Retry, choose_retry
 from loom.worker.running import event_factory
-from loom.worker.running.announcing import Announcer
+from loom.worker.running.announcing import Announcer, put_approvals_first
 from loom.worker.running.batches import split_children, split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.ended_children import EndedChildren
@@ -328,7 +328,8 @@ class Run:
         if not await self._begin_with_events(new_commands, groups):
             for events in split_into_batches(groups, self._runtime.limits):
                 await self._append(*events)
-        for starts_child, group in groupby(new_commands, lambda command: isinstance(command.request, BeginChild)):
+        in_order = put_approvals_first(new_commands)
+        for starts_child, group in groupby(in_order, lambda command: isinstance(command.request, BeginChild)):
             commands = list(group)
             if starts_child and len(commands) > 1 and not self._stopping:
                 await self._begin_together([command for command in commands if command.open])
