@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import field
 from typing import Literal
 
 from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, lenient_dataclass
+from loom.kernel.parks import Message, MessageWait, Wait
 from loom.kernel.raw_json import RawJson
 
 DECISION = ""
@@ -50,3 +52,8 @@ class Approval:
     def is_open(self, now: Instant) -> bool:
         """Return whether people can decide it. They can't after its timeout, even if no worker has noticed that."""
         return self.status == "open" and (self.expires_at is None or self.expires_at > now)
+
+
+def list_wanted(waits: Iterable[Wait]) -> list[Message]:
+    """Return the messages that these waits are for, without decisions."""
+    return [wait.message for wait in waits if isinstance(wait, MessageWait) and wait.message.name != DECISION]

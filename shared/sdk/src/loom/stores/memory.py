@@ -14,7 +14,7 @@ from loom.clock import Clock, SystemClock
 from loom.errors import LoomError
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
+from loom.kernel.approvals import Approval, list_wanted
 from loom.kernel.audit_rows import Noted
 from loom.kernel.change import (
     ROWS_KEPT,
@@ -425,7 +425,7 @@ class Rows(AuditRows):
         return self._longest(limit, self._parked_on(OperatorWait))
 
     def without_message(self, limit: int) -> tuple[Head, ...]:
-        return self._longest(limit, self._parked_on(MessageWait))
+        return self._longest(limit, (head for head in self._parked_on(MessageWait) if list_wanted(head.waits)))
 
     def queues(self, limit: int) -> tuple[tuple[Namespace, str], ...]:
         return tuple(sorted({(head.namespace, head.queue) for head in self._list_queued() if head.queue}))[:limit]

@@ -115,7 +115,9 @@ SELECT heads.* FROM own.metas JOIN own.heads USING (head)
 SELECT * FROM own.heads WHERE status = 'parked' AND waits @? '$[*].operator' ORDER BY status_at, head LIMIT :limit;
 
 -- name: without_message
-SELECT * FROM own.heads WHERE status = 'parked' AND waits @? '$[*].message' ORDER BY status_at, head LIMIT :limit;
+-- the message of a decision has no name
+SELECT * FROM own.heads WHERE status = 'parked' AND waits @? '$[*].message' AND waits @? '$[*].message.name ? (@ != "")'
+ ORDER BY status_at, head LIMIT :limit;
 
 -- name: going_on
 -- executions in queues, asleep, and parked on children; counts up to :limit of each

@@ -106,6 +106,7 @@ SELECT * FROM heads INDEXED BY heads_blocked
 -- name: without_message
 SELECT * FROM heads INDEXED BY heads_without_message
  WHERE status = 'parked' AND instr(waits, '"message":') AND status_at >= 0
+   AND instr(replace(waits, '"message":{"name":""', ''), '"message":') -- the message of a decision has no name
  ORDER BY status_at, head LIMIT :limit;
 
 -- name: going_on

@@ -8,12 +8,12 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.approvals import DECISION
+from loom.kernel.approvals import list_wanted
 from loom.kernel.audits.examination import read_row
 from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
 from loom.kernel.heads import Head
 from loom.kernel.limits import Limits
-from loom.kernel.parks import MessageWait, OperatorWait, TimerWait
+from loom.kernel.parks import OperatorWait, TimerWait
 from loom.kernel.prose.events import format_block
 from loom.kernel.prose.reasons import format_messages, format_need, format_others
 from loom.kernel.view import View
@@ -115,8 +115,7 @@ def _find_without_decision(view: View, now: Instant) -> Iterator[Needing]:
 
 def _find_without_message(view: View) -> Iterator[Needing]:
     for head in view.without_message(LOOKED_MAX):
-        messages = (wait.message for wait in head.waits if isinstance(wait, MessageWait))
-        if wanted := [message for message in messages if message.name != DECISION]:
+        if wanted := list_wanted(head.waits):
             first, names = wanted[0], format_messages((message.name, None) for message in wanted)
             yield head, c.Reason(code="message", since=head.status_at, message=first.name, key=first.key, detail=names)
 
