@@ -265,3 +265,23 @@ async def test_why_shows_the_progress_of_a_map_while_it_runs(env, function, limi
             )
 
     assert seen == [[(0, limit + 3)], [(1 if limit == 3 else 2, limit + 3)], [(4, limit + 3)], []]
+
+
+@WARM_OR_NOT
+@virtually
+async def test_a_parent_whose_marks_were_lost_finishes_after_a_repair(env, warm):
+    """Its worker names each child when the store has no marks."""
+
+    @loom.workflow
+    async def parent(ctx: loom.Context):
+        return sum(await asyncio.gather(*(ctx.run_child(picky, 1 + 7 * number) for number in range(1, 21))))
+
+    running = asyncio.ensure_future(run(env, parent, warm=warm))
+    await asyncio.sleep(2)
+    for edge in env.memory.rows.edges_of_parent((await env.client.get("parent")).ref):
+        await env.memory.overwrite(edge.child, {}, {"awaited": False})
+    await asyncio.sleep(100)  # the lease ends
+
+    await env.client.repair("parent")
+
+    assert await running == 1490

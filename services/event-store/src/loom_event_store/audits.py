@@ -100,6 +100,7 @@ def _subject_from(row: Row) -> Subject:
         has_unread=bool(row["has_unread"]),
         lost_child=row["lost_child"],
         is_attached=bool(row["is_attached"]),
+        has_awaited=bool(row["has_awaited"]),
     )
 
 

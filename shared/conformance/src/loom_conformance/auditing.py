@@ -14,6 +14,7 @@ from loom.kernel.hints import ChildDone, ExecutionParked
 from loom.kernel.log_digests import digest_log
 from loom.kernel.raw_json import RawJson
 from loom.stores.event_store import DamageHook
+from loom_conformance.approvals import FOR_DECISION, start_asking
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import Execution, Harness, event, mint
@@ -384,3 +385,34 @@ async def pages_cover_a_namespace_and_findings_are_listed(harness: Harness) -> N
     check_equal((await harness.store.ask(c.ListFindings(namespace=namespace))).items, (), "the list after the repair")
     for execution in executions:
         await execution.terminate()
+
+
+@SUITE.case
+async def a_repair_restores_the_replay_number(harness: Harness) -> None:
+    """Otherwise older workers would claim the log, and its approvals would stay open after its end."""
+    asking, parent = await park_and_leave(await start_asking(harness), FOR_DECISION), await harness.start_owned()
+    await parent.start_child("kid")
+    await parent.park(awaited(), begun=("kid",))
+    await parent.release()
+
+    for execution in (asking, parent):
+        before = await execution.head()
+        await damage(execution, replay=before.replay_rules, rules=None)
+
+        await check_repaired(execution, "head-behind")
+        check_equal(await execution.head(), before)
+
+
+@SUITE.case
+async def a_park_whose_children_have_lost_their_marks_is_resumed(harness: Harness) -> None:
+    """No child could answer it. Its next owner can name the children instead."""
+    parent = await harness.start_owned()
+    kid = await parent.start_child("kid")
+    await parent.park(awaited(), begun=("kid",))
+    await parent.release()
+    await check_findings(parent)
+
+    await damage(kid, edges={"awaited": False})
+
+    await check_repaired(parent, "head-behind")
+    check_equal((await parent.head()).status, Status.RUNNING)

@@ -42,6 +42,7 @@ class Progress:
     children: int = 0
     outcomes: Tally = Tally()
     messages: Tally = Tally()
+    replay: int = 0  # the least replay number that its events need
     dangling_steps: tuple[str, ...] = ()
     faults: tuple[str, ...] = ()  # why the fold can't be trusted
     unknown_kind: str | None = None  # of the first event of a newer server
@@ -102,6 +103,7 @@ class Subject:
     has_unread: bool  # messages
     lost_child: str | None  # the key of an open edge whose child has no head, or only a tombstone
     is_attached: bool  # it has an open edge to an execution that it may not have started
+    has_awaited: bool  # it has an edge that is marked as awaited, and whose outcome isn't consumed
 
 
 class ParentEdge(NamedTuple):

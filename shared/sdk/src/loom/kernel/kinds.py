@@ -63,6 +63,7 @@ AUDIT_KINDS = frozenset(
 )
 REPLY_KINDS = (EventKind.EXECUTION_MESSAGE_REPLIED, EventKind.EXECUTION_MESSAGE_REJECTED)
 APPROVAL_KINDS = (EventKind.EXECUTION_APPROVAL_REQUESTED, EventKind.EXECUTION_APPROVAL_CLOSED)
+REPLAY_5_KINDS = frozenset({*REPLY_KINDS, *APPROVAL_KINDS, EventKind.EXECUTION_RERUN, EventKind.EXECUTION_PATCHED})
 BEGINNING_KINDS = frozenset({EventKind.STEP_STARTED, EventKind.STEP_RETRIED, EventKind.EFFECT_INTENT})
 """A worker writes these before work that may kill it, so they don't count as progress (I27)."""
 

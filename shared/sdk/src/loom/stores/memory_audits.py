@@ -87,6 +87,7 @@ class AuditRows:
             has_unread=any(message.consumed_at_seq is None for message in messages),
             lost_child=min((edge.child_key for edge in open_edges if not self._has_child(edge)), default=None),
             is_attached=any(edge.input_digest is None for edge in open_edges),
+            has_awaited=any(edge.awaited and edge.consumed_at_seq is None for edge in edges),
         )
 
     def _has_child(self, edge: Edge) -> bool:

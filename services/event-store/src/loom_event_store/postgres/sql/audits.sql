@@ -35,6 +35,7 @@ SELECT wanted.number, heads.*, audits.version AS audit_version, audits.incarnati
  CROSS JOIN LATERAL (
     SELECT count(*) AS children, count(consumed_at_seq) AS outcomes, sum(consumed_at_seq) AS outcomes_total,
            bool_or(status = 'open' AND input_digest IS NULL) AS is_attached,
+           bool_or(awaited AND consumed_at_seq IS NULL) AS has_awaited,
            min(child_key) FILTER (WHERE status = 'open' AND coalesce((
                SELECT child.status = 'deleted' FROM own.heads AS child WHERE child.incarnation = edges.child_incarnation
            ), true)) AS lost_child

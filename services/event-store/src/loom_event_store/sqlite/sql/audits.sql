@@ -28,6 +28,7 @@ SELECT wanted.value AS number, heads.*, audits.version AS audit_version, audits.
        (SELECT max(token) FROM grants WHERE head = wanted.value) AS greatest_grant,
        count(edge) AS children, count(consumed_at_seq) AS outcomes, total(consumed_at_seq) AS outcomes_total,
        max(edges.status = 'open' AND input_digest IS NULL) AS is_attached,
+       max(awaited AND consumed_at_seq IS NULL) AS has_awaited,
        min(CASE WHEN edges.status = 'open' AND NOT EXISTS (
            SELECT 1 FROM heads AS child WHERE child.incarnation = child_incarnation AND child.status <> 'deleted'
        ) THEN child_key END) AS lost_child,

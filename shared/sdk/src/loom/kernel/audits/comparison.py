@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from loom.ids import ExecutionId, Token
 from loom.kernel.audit_rows import AuditRow, ParentEdge, Progress, Subject, Tally
 from loom.kernel.audits.progress import format_changed, format_missing
+from loom.kernel.awaited import locate_unnamed
 from loom.kernel.calls import SUSPECT
 from loom.kernel.execution import derive_fields
 from loom.kernel.heads import EDGE_STATUS, ENDED, Head, Status
@@ -79,13 +80,15 @@ def list_corrections(head: Head, progress: Progress) -> dict[str, Any]:
     fields = derive_fields(progress.fold)
     fields["final_status"] = status if status in ENDED else None
     fields["result_digest"] = progress.result_digest
+    if head.replay < progress.replay:
+        fields |= {"replay": progress.replay, "rules": head.replay_rules}
     if head.status is Status.PENDING and status is Status.RUNNING and not progress.has_begun:
         del fields["status"]  # a claim appends no event
     return {name: value for name, value in fields.items() if getattr(head, name) != value}
 
 
 def why_unanswered(facts: Facts) -> str | None:
-    """Return why the open park of the log should have been answered, or None.
+    """Return why the open park of the log should have been answered or never can be, or None.
 
     A message or a cancel request resumes nothing if it arrives while the head wrongly says that the execution runs.
     """
@@ -94,6 +97,8 @@ def why_unanswered(facts: Facts) -> str | None:
         return None
     if (fold.cancel_seq or 0) > fold.park_seq:
         return "it is parked, although a cancel request has arrived since"
+    if locate_unnamed(fold.waits) and not facts.subject.has_awaited:
+        return "it is parked for many children, but none of its edges is marked as awaited"
     arrived = any(message_wait(fold.waits, name, key) for name, key in facts.unread)
     return "it is parked, although a message that it waits for is in its inbox" if arrived else None
 

@@ -12,7 +12,7 @@ from loom.kernel.digests import digest_of_text
 from loom.kernel.events import Event
 from loom.kernel.execution import Execution, fold
 from loom.kernel.heads import ENDED
-from loom.kernel.kinds import TERMINAL_KINDS, EventKind, kind_of
+from loom.kernel.kinds import REPLAY_5_KINDS, TERMINAL_KINDS, EventKind, kind_of
 from loom.kernel.log_digests import digest_log
 from loom.kernel.pages import size_of_event
 from loom.kernel.prose.events import list_running_steps
@@ -69,10 +69,18 @@ def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
         children=children,
         outcomes=outcomes,
         messages=messages,
+        replay=5 if any(map(_needs_replay_5, events)) else before.replay,
         dangling_steps=() if folded.status in ENDED else _list_dangling(before, events),
         faults=(*before.faults, *faults)[-FAULTS_MAX:],
         unknown_kind=before.unknown_kind or next(unknown, None),
     )
+
+
+def _needs_replay_5(event: Event) -> bool:
+    """Return whether the event is of a kind of that number, or a park that marks children as awaited."""
+    if event.kind == EventKind.EXECUTION_SUSPENDED:
+        return '"begun":[' in event.payload  # in a text, its quotes would be escaped
+    return event.kernel and event.kind in REPLAY_5_KINDS
 
 
 def _list_dangling(before: Progress, events: list[Event]) -> tuple[str, ...]:
