@@ -75,3 +75,24 @@ def test_every_example_fits_its_schema(document):
 
     assert faults == []
     assert len([*list_examples(document["paths"])]) > 2 * len(read_examples())
+
+
+def test_every_member_has_a_description(document):
+    """`loom_servicekit/api/descriptions.py` says where to write one."""
+    members = [*list_members(document)]
+
+    assert [(owner, name) for owner, name, text in members if not (text or "").endswith(".")] == []
+    assert len(members) > 1_000
+
+
+def test_every_operation_has_an_example(document):
+    """`make openapi-examples` records the missing ones. Each has a response, and all that its request needs."""
+    lacking = [
+        operation["operationId"]
+        for operation in list_operations(document)
+        for part in (operation["responses"], operation.get("requestBody"), *operation.get("parameters", ()))
+        if part and (part is operation["responses"] or part.get("required")) and not any(list_examples(part))
+    ]
+
+    assert lacking == []
+    assert read_examples().keys() == {operation["operationId"] for operation in list_operations(document)}
