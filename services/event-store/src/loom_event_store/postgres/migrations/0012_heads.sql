@@ -1,0 +1,9 @@
+-- Further columns of heads. No row is rewritten.
+
+LOCK TABLE heads IN SHARE UPDATE EXCLUSIVE MODE; -- interrupts an autovacuum, and delays no call
+
+ALTER TABLE heads
+    ADD COLUMN rules integer, -- the replay rules of a log whose replay number was raised later
+    ADD COLUMN subject text, -- whose data the execution holds
+    ADD COLUMN postponed_until bigint, -- sweeps skip a pinned execution until then
+    ADD COLUMN deletion text; -- what deleted the execution
