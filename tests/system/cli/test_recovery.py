@@ -21,7 +21,7 @@ def list_commands():
 def test_every_command_of_the_page_prints_what_it_shows(tmp_path):
     """I67. The plan is applied twice, as after an interruption, and reruns nothing twice."""
     (tmp_path / "shop.py").write_text(re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)[0])
-    with loom_dev(tmp_path, "shop.py") as (_, started):
+    with loom_dev(tmp_path, "shop.py", "--port", "0") as (_, started):
         for (program, *words), shown in list_commands():
             if program == "loom":
                 done = loom(*words, cwd=tmp_path, LOOM_URL=started["url"])

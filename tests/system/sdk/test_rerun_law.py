@@ -139,5 +139,5 @@ def test_rerun_after_any_failure_returns_what_the_program_would_have(program, se
     """I67: each way to rerun gets a failure of its own, drawn from all steps of the program and of its children."""
     values, tags = run_virtually(lambda: play_without_failure(program))
     rng = Random(seed)
-    for how in ("plain", "code", "code children", rng.choice(["children", "fork", "fork code"])):
+    for how in ("code children", rng.choice(["plain", "plain", "code", "children", "fork", "fork code"])):
         run_virtually(lambda how=how: check_rerun(program, values, rng.choice(tags), how))

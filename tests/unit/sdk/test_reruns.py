@@ -207,6 +207,41 @@ async def test_dry_replay_keeps_the_items_of_a_map_that_completed(env, client):
     assert world.twice == ["item 17", "item 3"]
 
 
+@loom.workflow
+async def journal(ctx):
+    """Write a line for each call in the order of their ends, with a closure."""
+    lines = []
+    for ended in ctx.as_completed([call("first", 1), call("second", 2)]):
+        try:
+            name = await ended
+        except loom.StepFailed:
+            name = "nothing"
+        lines.append(await ctx.step("write", lambda name=name: f"wrote {name}"))
+    return sorted(lines)
+
+
+@scenario(journal, down=["first"])
+async def test_dry_replay_keeps_no_step_whose_arguments_are_hidden(env, client):
+    """The first `write` was for the failure. Without that, it is for the second call, and looks the same."""
+    await fail(env, journal, status="completed")
+
+    await client.rerun("x", code=DryReplay(journal))
+
+    assert await client.result("x") == ["wrote first", "wrote second"]
+    assert world.twice == ["first"]
+
+
+@scenario(batch)
+async def test_dry_replay_keeps_nothing_that_follows_a_replaced_result(env, client):
+    """The report has the same argument, but may depend on the result in other ways."""
+    await fail(env, batch, 6, 3, "collect", status="completed")
+
+    await client.rerun("x", results={"0/call/1": "new", "0/call/4": "newer"}, code=DryReplay(batch))
+
+    assert await client.result("x") == "report of 6"
+    assert world.twice == ["report of 6"]
+
+
 @dataclass
 class Note:
     text: str

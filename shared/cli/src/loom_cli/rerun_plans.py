@@ -61,15 +61,18 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
         for done, head in enumerate(heads):
             show(_format_bar("planning", done, len(heads)))
             try:
-                family = [] if head.execution_id in planned else await planner.plan(head.execution_id, Wish())
+                family = await _plan_next(planner, head, planned)
             except Forbidden:
                 raise
             except (Invalid, Refused, Shredded) as error:
                 output.warn(f"{head.execution_id} is left out: {error}")
                 family, exit = [], Exit.FAILED
-            if family and planned.isdisjoint(each.call.execution_id for each in family):
+            if family:
                 families.append(family)
                 planned.update(each.call.execution_id for each in family)
+            for each in family:
+                for note in each.preview.notes:
+                    output.note(f"{each.call.execution_id}: {note}")
 
     if args.plan is not None:
         write_plan(args.plan, families, output)
@@ -78,6 +81,14 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
     output.result({"reruns": families}, _tabulate(families))
     output.note(f"this is a preview of {len(planned)} reruns, and nothing has changed; add --yes to apply them")
     return exit
+
+
+async def _plan_next(planner: Planner, head: Head, planned: set[str]) -> Family:
+    """Return the reruns for this execution, or none if the plan has it as a relative. Raises Invalid or Refused."""
+    family = [] if head.execution_id in planned else await planner.plan(head.execution_id, Wish())
+    if twice := planned.intersection(each.call.execution_id for each in family):
+        raise Invalid(f"the plan already reruns its relative {min(twice)}: rerun it afterwards")
+    return family
 
 
 async def _list_failed(store: EventStore, args: Namespace) -> list[Head]:

@@ -60,7 +60,7 @@ def _print_purged(execution: str, purged: Whereabouts, session: Session) -> Exit
 def _format_why(why: c.Why, kept: Whereabouts, commands: Commands) -> Iterator[Block]:
     """Yield the sentences, and the command that ends the wait of the execution that holds up the others."""
     yield FieldsBlock(
-        tuple((name, text) for name, text in (("why", why.sentence), ("next", why.next), *kept.fields) if text)
+        tuple((name, text) for name, text in (("why", why.sentence), *kept.fields, ("next", why.next)) if text)
     )
     way, reason = locate_culprit(why.explained)
     if command := commands.format_remedy(way[-1].head, reason, way[-1].head.queue):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import heapq
 from collections import defaultdict, deque
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -22,7 +22,7 @@ from loom.kernel.reruns.cuts import find_replaced
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.worker.driving import defaults
 from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
+from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, RunStep, Sleep
 from loom.worker.registry import Workflow, register
 from loom.worker.running.owned_log import in_callback
 
@@ -73,7 +73,7 @@ class _Search:
 
     def __init__(self, instance: WorkflowInstance, log: list[Entry], planned: Planned, values: Values) -> None:
         self._instance, self._log, self._planned, self._values = instance, log, planned, values
-        self._results = find_replaced(log, planned.call.results)
+        self._withheld = {planned.result.start_at, *find_replaced(log, planned.call.results)}  # get no end
         self._later: dict[tuple[str, str], deque[Entry]] = defaultdict(deque)  # by command, or by kind and child
         self._ready: list[tuple[int, deque[Entry], Command | None]] = []  # a heap, by the first of the entries
         self._asked: set[str] = set()  # keys of the approvals that are kept
@@ -81,7 +81,7 @@ class _Search:
 
     async def run(self, head: Head, anew: Collection[str]) -> tuple[ids.Sequence, ...]:
         cut = self._planned.result.cut
-        before = copies.select(self._log, cut, (), self._results)
+        before = copies.select(self._log, cut, (), {})
         self._index([*before.reopened, *self._log[cut - 1 :]], anew)
         self._instance.context.patches.preview([entry.event for entry in self._log])
         recorded = [entry for entry in self._log if defaults.may_hold(entry.event)]
@@ -92,8 +92,10 @@ class _Search:
         await self._apply(replace(start, payload=copies.rewrite_start(start, head, head.code_version, len(self._log))))
         for entry in before.copied[1:]:
             await self._take(entry)
-        while self._wake() and not self._instance.done:
+        self._wake(self._instance.take_new_commands())
+        while self._ready and not self._instance.done:
             await self._try_next()
+            self._wake(command for command in self._instance.take_new_commands() if not _hides_arguments(command))
 
         needed = [entry for entry in recorded if await self._has_kept_defaults(entry)]
         seqs = dict.fromkeys(entry.event.seq for entry in (*self._kept, *needed))
@@ -113,12 +115,12 @@ class _Search:
             elif entry.kind == K.CHILD_OUTCOME and entry.child is not None:
                 if not entry.is_failure and entry.child not in (result.start_at, *anew):
                     self._later[entry.kind, entry.child].append(entry)
-            elif entry.command is not None and _may_keep(entry, result.start_at):
+            elif entry.command is not None and _may_keep(entry, self._withheld):
                 self._later["", entry.command].append(entry)
 
-    def _wake(self) -> bool:
-        """Make the entries ready that the function's new commands wait for. Return whether any is ready."""
-        for command in self._instance.take_new_commands():
+    def _wake(self, commands: Iterable[Command]) -> None:
+        """Make the entries ready that these new commands wait for."""
+        for command in commands:
             entries, request = self._later.pop(("", command.id), deque()), command.request
             if isinstance(request, ChildRequest):
                 entries += self._later.pop((K.CHILD_STARTED, request.key), ())
@@ -126,7 +128,6 @@ class _Search:
             keys = (request.key,) if isinstance(request, AwaitChild) else ()
             for key in request.keys if isinstance(request, AwaitGroup) else keys:
                 self._push(self._later.pop((K.CHILD_OUTCOME, key), deque()), None)
-        return bool(self._ready)
 
     def _push(self, entries: deque[Entry], command: Command | None) -> None:
         if entries:
@@ -143,10 +144,7 @@ class _Search:
         except NonDeterminism:  # the same id, but other arguments
             return
         self._kept.append(entry)
-        if entry.kind == K.STEP_STARTED and (result := self._results.get(entry.form["command"])):
-            await self._take(copies.replace_result(entry, result))
-        else:
-            self._push(entries, command)
+        self._push(entries, command)
 
     def _fits(self, entry: Entry, command: Command) -> bool:
         """Return whether the entry is for this command. The replay itself compares types and arguments."""
@@ -177,8 +175,16 @@ class _Search:
         return "input" in origins or any(commands[id].ended for id in origins if id in commands)
 
 
-def _may_keep(entry: Entry, start_at: str | None) -> bool:
-    """Return False for failed attempts, deadlines, timeouts, and the end of the command to start at."""
+def _may_keep(entry: Entry, withheld: Collection[str | None]) -> bool:
+    """Return False for failed attempts, deadlines, timeouts, and the ends of the `withheld` commands."""
     if entry.is_end:
-        return not entry.is_timeout and entry.command != start_at
+        return not entry.is_timeout and entry.command not in withheld
     return entry.kind == K.STEP_STARTED and entry.type != SLEEP
+
+
+def _hides_arguments(command: Command) -> bool:
+    """Return whether a step gets values that no digest covers. Behind the cut, its id may have been another call's."""
+    function = command.request.step.plain if isinstance(command.request, RunStep) else None
+    is_inner = "<locals>" in getattr(function, "__qualname__", "")
+    has_values = any(getattr(function, name, None) for name in ("__closure__", "__defaults__", "__kwdefaults__"))
+    return isinstance(function, partial) or (is_inner and has_values)

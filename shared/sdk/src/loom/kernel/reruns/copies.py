@@ -33,12 +33,11 @@ class Selection:
 
 
 def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping[str, NewResult]) -> Selection:
-    """Return the events before the cut, the new results, and the later events in `keep`.
+    """Return the events before the cut, the later events in `keep`, and then the new results.
 
     Raises Invalid if `keep` has an event that can't be kept.
     """
-    before = [entry for entry in log[: cut - 1] if entry.kind != K.EXECUTION_CANCEL_REQUESTED]
-    chosen = [*before, *_list_results(before, results)]
+    chosen = [entry for entry in log[: cut - 1] if entry.kind != K.EXECUTION_CANCEL_REQUESTED]
     chosen += (entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_PATCHED)  # kept events may need them
     closings = {entry.form["key"]: entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
     kept = set(keep)
@@ -48,7 +47,8 @@ def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping
         if entry.kind == K.MESSAGE_CONSUMED and entry.form["name"] == DECISION and entry.form["key"] in closings:
             chosen.append(closings[entry.form["key"]])
         if not (entry.is_end and entry.command in results):
-            chosen += (as_later(entry), *_list_results([entry], results))
+            chosen.append(as_later(entry))
+    chosen += list(_list_results(chosen, results))
 
     ended = {entry.command for entry in chosen if entry.is_end}
     unended = {entry for entry in chosen if entry.type in (*KEYED, SLEEP) and entry.command not in ended}
@@ -74,12 +74,8 @@ def as_later(entry: Entry) -> Entry:
 def _list_results(entries: Iterable[Entry], results: Mapping[str, NewResult]) -> Iterator[Entry]:
     for entry in entries:
         if entry.kind == K.STEP_STARTED and entry.command in results:
-            yield replace_result(entry, results[entry.form["command"]])
-
-
-def replace_result(start: Entry, result: NewResult) -> Entry:
-    """Return the entry that ends a step with this result."""
-    return _complete(start, result.types, result=result.payload, replaced=True)
+            result = results[entry.form["command"]]
+            yield _complete(entry, result.types, result=result.payload, replaced=True)
 
 
 def _complete(entry: Entry, types: RawJson | None = None, **members: Any) -> Entry:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 
 from loom.errors import Invalid
 from loom.kernel.calls import NewResult
@@ -42,9 +43,7 @@ def choose_cut(
             raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
     changed = (entry.seq for entry in log if entry.is_end and entry.command in replaced)
     seq = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
-    while (earlier := _move_back(log, seq, lost)) < seq:
-        seq = earlier
-    return Cut(seq, wanted.start_at)
+    return Cut(_move_back(log, seq, lost), wanted.start_at)
 
 
 def find_replaced(log: Sequence[Entry], results: Iterable[NewResult]) -> dict[str, NewResult]:
@@ -142,14 +141,21 @@ def _locate_cancel(head: Head, log: Sequence[Entry]) -> int | None:
 
 
 def _move_back(log: Sequence[Entry], seq: int, lost: Collection[str]) -> int:
-    """Return an earlier cut if this one parts two events, lies in a park, or leaves a lost child without outcome."""
-    before = log[: seq - 1]
-    ended = {entry.child for entry in before if entry.kind == K.CHILD_OUTCOME}
-    starts = (entry for entry in before if entry.kind == K.CHILD_STARTED)
-    if unended := next((entry for entry in starts if entry.child in lost and entry.child not in ended), None):
-        return unended.seq
-    parks = (entry for entry in reversed(before) if entry.kind in (K.EXECUTION_SUSPENDED, K.EXECUTION_RESUMED))
-    if (last := next(parks, None)) and last.kind == K.EXECUTION_SUSPENDED:
-        return last.seq
-    is_parted = log[seq - 1].has_companion or before[-1].kind == K.MESSAGE_SET_ASIDE
-    return seq - 1 if is_parted and seq > 2 else seq
+    """Return the latest possible cut up to `seq` that leaves no lost child without its outcome."""
+    possible = _list_possible(log)
+    outcomes = {entry.child: entry.seq for entry in log if entry.kind == K.CHILD_OUTCOME}
+    seq = possible[seq]
+    for entry in reversed(log[: seq - 1]):
+        if entry.kind == K.CHILD_STARTED and entry.child in lost and entry.seq < seq <= outcomes.get(entry.child, seq):
+            seq = possible[entry.seq]
+    return seq
+
+
+def _list_possible(log: Sequence[Entry]) -> dict[int, int]:
+    """Return for each event the latest cut up to it that isn't inside a park, and parts no events of one append."""
+    possible, is_parked = {2: 2}, False
+    for before, entry in pairwise(log[1:]):
+        is_parked = before.kind == K.EXECUTION_SUSPENDED or (is_parked and before.kind != K.EXECUTION_RESUMED)
+        is_parted = entry.has_companion or before.kind == K.MESSAGE_SET_ASIDE
+        possible[entry.seq] = possible[before.seq] if is_parked or is_parted else entry.seq
+    return possible
