@@ -42,7 +42,7 @@ MESSAGE_REPLIED             r      -       -         pr             -        -  
 MESSAGE_REJECTED            r      -       -         pr             -        -      -
 APPROVAL_REQUESTED          r      -       -         pr             -        -      -
 APPROVAL_CLOSED             r      -       -         pr             -        prk    -
-RERUN                       -      -       -         -              -        -      -
+RERUN                       -      -       -         -              -        pr     -
 PATCHED                     r      -       -         pr             -        -      -
 (any-other)                 r      k       -         prk            -        -      -
 """

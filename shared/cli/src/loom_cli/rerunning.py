@@ -74,7 +74,7 @@ def _check_options(args: Namespace) -> None:
         (_FOR_PLANNING, args.apply is None, "an ID or --failed"),
     ):
         for name, option in options.items():
-            if getattr(args, name) not in (None, False) and not fit:
+            if not fit and getattr(args, name) is not None and getattr(args, name) is not False:
                 raise Invalid(f"{option} needs {needed}")
     if len(dict(args.result or ())) < len(args.result or ()):
         raise Invalid("--result names a step twice: pass one result for each step")

@@ -216,8 +216,8 @@ async def later_events_are_kept_and_results_replaced(harness: Harness) -> None:
     new = await _rerun(old, keep=(6, 7), results=(result,))
 
     ends = [(each.seq, each.payload) for each in await new.log() if each.kind == "STEP_COMPLETED"]
-    check_equal([seq for seq, _ in ends], [3, 5, 7])
-    check('"result":1.50' in ends[1][1], "the result is replaced")
+    check_equal([seq for seq, _ in ends], [3, 6, 7])
+    check('"result":1.50' in ends[2][1], "the result is replaced")
 
 
 @SUITE.case

@@ -36,7 +36,7 @@ _CONSUMING = {**_OWN, Writer.STORE: _PARKED}
 LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     None: _WORK,  # application events, and unknown kinds without a stamp
     EventKind.EXECUTION_STARTED: {},  # sequence 1 of start only
-    EventKind.EXECUTION_RERUN: {},  # after the copied events of a rerun only
+    EventKind.EXECUTION_RERUN: {Writer.STORE: _STARTED},  # after the copied events
     EventKind.EXECUTION_SUSPENDED: {**_OWN, Writer.STORE: _STARTED},
     EventKind.EXECUTION_RESUMED: {Writer.ACQUIRER: _PARKED, Writer.STORE: _PARKED},
     EventKind.EXECUTION_COMPLETED: _OWN,

@@ -1,0 +1,71 @@
+"""`loom rerun`, where docs/recovery.md doesn't show it: mistakes, and plans that have become outdated."""
+
+import pytest
+
+from loom_conformance.harness import Harness
+from loom_conformance.reruns import start_failed
+from loom_conformance.subject import Subject
+
+
+async def fail(shell, *ids):
+    """Let executions with these ids fail at their step `ship`."""
+    harness = Harness(Subject(name="memory", store=shell.store), "cli")
+    harness.namespace = "default"
+    return [await start_failed(harness, execution_id=id) for id in ids]
+
+
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [
+        ("", "pass the ID of an execution, --failed"),
+        ("a --failed", "pass the ID of an execution, --failed"),
+        ("a --since 0s", "--since needs --failed"),
+        ("--failed --from ship", "--from needs an ID"),
+        ("--apply plan.json --new-keys", "--new-keys needs an ID or --failed"),
+        ("--apply missing.json", "missing.json can't be read"),
+        ("a --result ship=1 --result ship=2", "names a step twice"),
+        ("a --from pack", "it has charge, ship, refund"),
+        ("a --code missing.py", "no file missing.py"),
+        ("a --as b --with-children", "a fork can't rerun children"),
+    ],
+)
+async def test_mistake_is_named_and_changes_nothing(shell, words, message):
+    """Even with --yes."""
+    (execution,) = await fail(shell, "a")
+
+    result = await shell("rerun", *words.split(), "--yes")
+
+    assert (result.exit, message in result.err) == (2, True), result.err
+    assert (await execution.head()).status == "failed"
+
+
+async def test_plan_leaves_out_what_has_changed_and_can_be_applied_again(shell, tmp_path):
+    """I67: `a` is from before --since, and somebody else reruns `c` after the preview."""
+    await fail(shell, "a")
+    shell.clock.advance(3 * 3_600_000)
+    executions = await fail(shell, "b", "c", "d")
+    plan = str(tmp_path / "plan.json")
+    assert "refund" in (await shell("rerun", "--failed", "--since", "2h", "--plan", plan)).out
+    await shell("rerun", "c", "--yes")
+
+    results = [await shell("rerun", "--apply", plan, "--rate", "1000", "--json") for _ in range(2)]
+
+    assert results[0] == results[1]
+    assert results[0].exit == 1
+    assert [item["execution_id"] for item in results[0].document["items"] if not item["problem"]] == ["b", "d"]
+    assert [(await execution.head()).link for execution in executions] == [2, 2, 2]
+
+
+async def test_why_names_the_error_and_the_command_and_show_links_both_runs(shell):
+    """The old run no longer suggests a rerun."""
+    (execution,) = await fail(shell, "a")
+    old = execution.ended_link.ref.execution_id
+
+    why = (await shell("why", "a")).out
+    await shell("rerun", "a", "--yes")
+
+    assert "ConnectionError: the carrier is down" in why
+    assert "loom rerun a" in why
+    assert "loom rerun" not in (await shell("why", old)).out
+    assert ["rerun", "of", old] in [line.split() for line in (await shell("show", "a")).out.splitlines()]
+    assert "rerun as     a, incarnation" in (await shell("show", old)).out
