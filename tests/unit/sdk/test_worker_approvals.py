@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
-from pydantic import BaseModel, Field
+from pydantic import AliasChoices, BaseModel, Field
 
 import loom
 from loom.errors import AlreadyDecided, Forbidden, Invalid, NotFound
@@ -28,6 +28,28 @@ class Refund:
 
 class Account(BaseModel):
     number: str = Field(pattern="^[0-9]+$", alias="accountNumber")
+
+
+class Approve(BaseModel):
+    note: str = ""
+
+
+class Reject(BaseModel):
+    note: str = ""
+    final: bool = False
+
+
+class Capped(Approve):
+    limit: Decimal | None = Field(None, validation_alias=AliasChoices("maxAmount", "max"), serialization_alias="cap")
+
+
+class Open(BaseModel, extra="allow"):
+    pass
+
+
+@dataclass
+class Limit:
+    cents: int | None = None
 
 
 @loom.step
@@ -65,12 +87,13 @@ async def test_a_decision_is_checked_and_recorded_while_no_worker_runs(env):
         await execution.decide("refund", "yes")
     with pytest.raises(NotFound, match="it waits for refund"):
         await execution.decide("refnud", True)
-    await execution.decide("refund", False, decided_by="ada")
+    decided = await execution.decide("refund", False, decided_by="ada")
     with pytest.raises(AlreadyDecided, match="already decided by ada"):
         await execution.decide("refund", True, decided_by="bob")
     env.work(refund)
 
     assert (approval.show, approval.schema) == ({"cents": 900}, {"type": "boolean"})
+    assert (decided.show, decided.decision, decided.decided_by) == ({"cents": 900}, False, "ada")
     assert await execution.result() is False
 
 
@@ -91,6 +114,66 @@ async def test_a_decision_arrives_with_its_type_and_its_decider(env):
 
     assert repr(await execution.result()) == repr(Decided(decision, "finance"))
     assert not Decided(False, "finance")
+
+
+@pytest.mark.parametrize(
+    ("type", "sent", "arrived"),
+    [
+        (Approve | Reject, Reject(note="fraud"), None),
+        (list[Approve] | list[Reject], [Reject(note="fraud")], None),
+        (dict[str, Approve | Reject], {"a": Reject(), "b": Approve()}, None),
+        (Capped, Capped(maxAmount=5), None),
+        (Approve, Capped(maxAmount=5), None),
+        (Approve | Reject, {"final": True}, Reject(final=True)),
+        (Capped, {"limit": 5}, Capped(maxAmount=5)),
+        (Capped, {"max": 5}, Capped(maxAmount=5)),
+        (Account, {"number": "7"}, Account(accountNumber="7")),
+        (Open, {"more": 1}, Open(more=1)),
+    ],
+)
+@scene
+async def test_decisions_requests_and_replies_arrive_whole(env, type, sent, arrived):
+    """Members of unions, subclasses and fields with aliases stay what they are."""
+
+    @loom.workflow
+    async def echo(ctx):
+        request = await ctx.request("echo", type=type)
+        await request.reply(request.payload)
+        return repr(await ctx.approval("it", type=type))
+
+    execution, _ = await start(env, echo)
+    reply = await env.client.ask("w", "echo", sent, type=type)
+    await asyncio.sleep(1)
+    await execution.decide("it", sent)
+
+    assert await execution.result() == repr(reply) == repr(arrived or sent)
+
+
+@pytest.mark.parametrize(
+    ("type", "sent", "fault"),
+    [
+        (Approve | Reject, {"note": "fraud"}, "decision fits Approve and Reject"),
+        (Approve | Reject, Open(note="fraud"), "decision fits Approve and Reject"),
+        (list[Approve] | list[Reject], [{}], "decision fits Approve and Reject"),
+        (Capped, {"maxAmmount": 5}, r"decision.maxAmmount isn't allowed \(did you mean maxAmount"),
+        (Capped, {"max": 5, "limit": 6}, "has a member twice"),
+        (list[Limit], [{"cnets": 5}], r"decision\[0\].cnets isn't allowed"),
+        (Approve, Reject(), "decision.final isn't allowed"),
+    ],
+)
+@scene
+async def test_a_decision_that_would_arrive_changed_is_refused(env, type, sent, fault):
+    """The approval stays open."""
+
+    @loom.workflow
+    async def strict(ctx):
+        await ctx.approval("it", type=type)
+
+    execution, _ = await start(env, strict)
+
+    with pytest.raises(Invalid, match=fault):
+        await execution.decide("it", sent)
+    assert await list_keys(env) == ["it"]
 
 
 @scene

@@ -112,10 +112,13 @@ async def a_decision_answers_the_park_that_waits_for_it(harness: Harness) -> Non
 async def a_decision_waits_for_a_running_owner(harness: Harness) -> None:
     """I65: a decision that comes before the park leaves the owner its grant, and answers the park at once."""
     execution = await start_asking(harness)
-    await _decide(execution)
+    types = RawJson.of('{"class":["shop:Reject"]}')
+    await _decide(execution, types=types)
 
     check_equal(len(await execution.inbox(DECISION, KEY)), 1, "the decisions in the inbox")
     check((await execution.park(FOR_DECISION)).answered_seq is not None, "the park is answered at once")
+    consumed = [event.types for event in await execution.events() if event.kind == "MESSAGE_CONSUMED"]
+    check_equal(consumed, [types], "the types of the decision")
 
 
 @SUITE.case

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, replace
-from functools import partial
-from typing import Any
+from typing import Any, Self
 
-from loom.client.payloads.plain import dump_record, encode_plain, make_plain, refusing_cycles
+from loom.client.payloads.converter import Converter, Packed
+from loom.client.payloads.plain import escape_look_alikes
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.approvals import Approval
-from loom.kernel.raw_json import RawJson
 from loom.stores.event_store import EventStore
 
 
@@ -34,10 +33,20 @@ class OpenApproval:
     expires_at: Instant | None
 
     @classmethod
-    def of(cls, approval: Approval) -> OpenApproval:
+    def of(cls, approval: Approval) -> Self:
         """Return the store's approval with its JSON parsed."""
         members = {name: getattr(approval, name) for name in cls.__dataclass_fields__}
-        return cls(**members | {"show": approval.show.parse(), "schema": approval.schema.parse()})
+        parsed = {name: each.parse() for name, each in members.items() if name in ("show", "schema", "decision")}
+        return cls(**members | parsed)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DecidedApproval(OpenApproval):
+    """An approval with the decision that counts, as a plain JSON value. `Client.decide` returns it."""
+
+    decision: Any
+    decided_by: str | None
+    closed_at: Instant
 
 
 async def list_approvals(store: EventStore, call: c.ListApprovals) -> AsyncIterator[Approval]:
@@ -51,7 +60,7 @@ async def list_approvals(store: EventStore, call: c.ListApprovals) -> AsyncItera
         call = replace(call, cursor=page.cursor)
 
 
-def encode_decision(decision: Any) -> RawJson:
-    """Return the JSON of a decision. Fields of models have their aliases, as in the approval's schema."""
-    with refusing_cycles():
-        return encode_plain(make_plain(decision, partial(dump_record, by_alias=True)))
+def pack_decision(decision: Any) -> Packed:
+    """Return the JSON and the note of a decision. Neither goes through a codec. Raises UnsupportedValue."""
+    packed = Converter(has_codec=False).pack(decision, "the decision (which never goes through a codec)")
+    return replace(packed, json=escape_look_alikes(packed.json))

@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
-from loom.client.approvals import OpenApproval, encode_decision, list_approvals
+from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals, pack_decision
 from loom.client.asking import await_reply
 from loom.client.audits import audit_one, audit_pages, repair_one
 from loom.client.event_logs import await_end, read_between
@@ -38,7 +38,6 @@ from loom.ids import (
     Sequence,
 )
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
 from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
 from loom.kernel.raw_json import NULL, RawJson
@@ -243,7 +242,7 @@ class Client:
 
     async def decide(
         self, execution_id: str, key: str, decision: Any, *, decided_by: str | None = None, chain: SeenChain = ANY
-    ) -> Approval:
+    ) -> DecidedApproval:
         """Decide an approval: `await client.decide("order-17", "refund", True)`. No worker has to run.
 
         You decide under the name of your API key or token. Without access control, `decided_by` is your name.
@@ -251,16 +250,18 @@ class Client:
         Raises NotFound if the workflow hasn't asked yet, Forbidden if you may not decide, Invalid if the decision
         doesn't fit its type, and AlreadyDecided if somebody else or the timeout was first.
         """
+        packed = pack_decision(decision)
         call = c.Decide(
             namespace=self.namespace,
             execution_id=ExecutionId(execution_id),
             key=key,
             chain=chain,
-            decision=encode_decision(decision),
+            decision=packed.json,
+            types=packed.types,
             decided_by=decided_by,
             batch_id=secrets.token_hex(16),
         )
-        return await self.store.ask(call)
+        return DecidedApproval.of(await self.store.ask(call))
 
     async def cancel(
         self,
@@ -583,7 +584,7 @@ class Execution(Generic[R]):
             self.id, name, payload, type=type, timeout=timeout, key=key, id=id, chain=self.chain
         )
 
-    async def decide(self, key: str, decision: Any, *, decided_by: str | None = None) -> Approval:
+    async def decide(self, key: str, decision: Any, *, decided_by: str | None = None) -> DecidedApproval:
         """Decide an approval. See `Client.decide`."""
         return await self._client.decide(self.id, key, decision, decided_by=decided_by, chain=self.chain)
 

@@ -8,15 +8,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, get_args, get_origin
 
-from pydantic import PydanticUserError
-
-from loom.client.payloads.annotations import locate_adapter
 from loom.client.payloads.plain import encode_plain
 from loom.errors import MessageTimeout, StepFailed
 from loom.kernel.approvals import DECISION
 from loom.kernel.events import NewEvent
 from loom.kernel.kinds import EventKind
 from loom.kernel.raw_json import RawJson, encode
+from loom.worker.decision_schemas import make_schema
 from loom.worker.effects.commands import Announce, AwaitDecision, Commands, Sleep, check_name
 from loom.worker.event_loop import waiting
 from loom.worker.requests import explain_misfit
@@ -66,7 +64,7 @@ class Approvals:
             name=check_name(name),
             show=encode_plain(show),
             type=type,
-            schema=_make_schema(type),
+            schema=make_schema(type),
             by=_list_approvers(by),
             timeout_ms=timeout_ms,
         )
@@ -76,7 +74,8 @@ class Approvals:
             if ended.cancelled():
                 raise MessageTimeout(f"nobody decided {name} within {timeout_ms} ms")
             if not isinstance(error := ended.exception(), StepFailed):
-                return ended.result() if wants_name else ended.result().value
+                decided = Decided(*ended.result())
+                return decided if wants_name else decided.value
             problem = explain_misfit(error)
 
     async def _ask_once(self, question: _Question, problem: str | None) -> asyncio.Future[Any]:
@@ -87,8 +86,7 @@ class Approvals:
         compared = {"key": key, "show": question.show.parse()}  # people must have seen what the code now acts on
         event = NewEvent(kind=EventKind.EXECUTION_APPROVAL_REQUESTED, payload=payload)
         requested = ask(f"approval {name}", Announce(event, compared), compared=compared)
-        annotation: Any = Decided
-        decision = ask(f"decision {name}", AwaitDecision({DECISION: annotation[question.type]}, key, False))
+        decision = ask(f"decision {name}", AwaitDecision({DECISION: question.type}, key, False))
         try:
             await requested
             sleep = None if question.timeout_ms is None else ask(f"decision {name}~timeout", Sleep(question.timeout_ms))
@@ -118,17 +116,6 @@ class Approvals:
             key = f"{first}~{self._counts[first]}"
         self._counts[key] += 1
         return key
-
-
-def _make_schema(annotation: Any) -> RawJson:
-    """Return the JSON Schema of a decision. Raises TypeError if it has none."""
-    adapter = locate_adapter(annotation)
-    try:
-        if adapter is not None:
-            return encode_plain(adapter.json_schema())
-    except PydanticUserError:
-        pass
-    raise TypeError(f"a decision can't be a {annotation}, which has no JSON Schema: use a dataclass or a model")
 
 
 def _list_approvers(by: Iterable[str] | None) -> list[str]:

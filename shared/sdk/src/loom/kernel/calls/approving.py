@@ -41,5 +41,6 @@ class Decide(Call[Approval]):
     key: str
     chain: SeenChain = ANY
     decision: RawJson
+    types: RawJson | None = None
     decided_by: str | None = None
     batch_id: str | None = None

@@ -52,11 +52,11 @@ def decide(view: View, call: c.Decide, tx: TxContext) -> Change:
             raise KeyReused(f"the Idempotency-Key {call.batch_id} was used for another decision")
         return Change((), approval)
     check_open(approval, tx.now)
-    check_decision(approval, call.decision, tx.limits)
+    check_decision(approval, call.decision, tx.limits, call.types)
     changes = ChangeBuilder(view, tx, head)
     decided = replace(approval, status="decided", decision=call.decision, decided_by=name, batch_id=call.batch_id)
     decided = _close(changes, decided)
-    _deliver(changes, decided)
+    _deliver(changes, decided, call.types)
     return changes.change(decided)
 
 
@@ -100,11 +100,13 @@ def _explain_closed(approval: Approval) -> AlreadyDecided:
     )
 
 
-def check_decision(approval: Approval, decision: RawJson, limits: Limits) -> None:
+def check_decision(approval: Approval, decision: RawJson, limits: Limits, types: RawJson | None) -> None:
     """Raise TooLarge or Invalid for a decision that doesn't fit."""
-    if size_of(decision) > limits.meta_bytes:
-        raise TooLarge(f"a decision of {size_of(decision)} bytes, at most {limits.meta_bytes}: shorten it")
-    if fault := why_unfit(approval.schema.parse(), _parse(decision), "decision"):
+    if (size := size_of(decision) + (size_of(types) if types else 0)) > limits.meta_bytes:
+        raise TooLarge(f"a decision of {size} bytes, at most {limits.meta_bytes}: shorten it")
+    note = _parse(types) if types else None
+    note = _parse(RawJson(note)) if isinstance(note, str) else note  # the SDK sends it in a string
+    if fault := why_unfit(approval.schema.parse(), _parse(decision), "decision", note):
         raise Invalid(f"the decision doesn't fit the approval {approval.key}: {_make_printable(fault)}")
 
 
@@ -116,7 +118,7 @@ def _close(changes: ChangeBuilder, approval: Approval, position: int | None = No
     return closed
 
 
-def _deliver(changes: ChangeBuilder, approval: Approval) -> None:
+def _deliver(changes: ChangeBuilder, approval: Approval, types: RawJson | None) -> None:
     """Pass the decision on as a message, even if the inbox is full. Its id is random, so no sender has taken it."""
     head = changes.head
     message = InboxMessage(
@@ -125,6 +127,7 @@ def _deliver(changes: ChangeBuilder, approval: Approval) -> None:
         name=DECISION,
         key=approval.key,
         payload=encode({"value": approval.decision, "by": approval.decided_by}),
+        types=types,
         sent_at=changes.tx.now,
     )
     wait = message_wait(head.waits, DECISION, approval.key)

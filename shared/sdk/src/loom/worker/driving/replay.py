@@ -343,8 +343,12 @@ class WorkflowInstance:
         if name not in types:
             raise NonDeterminism(f"the message {name}", f"{command.label} for {' or '.join(types)}", _at(event))
         place = _Place(command.id, f"the message {name}", types[name], StepFailed, name)
+        if isinstance(command.request, AwaitDecision):
+            value = self._decode(payload["payload"]["value"], event, place._replace(subject="the decision"))
+            self._fulfil(command, value if isinstance(value, StepFailed) else (value, payload["payload"]["by"]))
+            return
         message = self._decode(payload["payload"], event, place)
-        if isinstance(message, StepFailed) and not isinstance(command.request, AwaitDecision):
+        if isinstance(message, StepFailed):
             self._misfits[event.seq] = message
             if isinstance(command.request, AwaitRequest):
                 self.unfit_requests[event.seq] = payload["message_id"]

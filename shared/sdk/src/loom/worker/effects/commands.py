@@ -246,7 +246,10 @@ class AwaitRequest(AwaitMessage):
 
 @dataclass(frozen=True, slots=True)
 class AwaitDecision(AwaitMessage):
-    """Wait for the decision of an approval. No second one can come, so one that doesn't fit its type ends the wait."""
+    """Wait for the decision of an approval. No second one can come, so one that doesn't fit its type ends the wait.
+
+    The result is the value and the name of its decider.
+    """
 
 
 @dataclass(frozen=True, slots=True)
