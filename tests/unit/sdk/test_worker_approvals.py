@@ -189,6 +189,7 @@ async def test_a_decision_that_only_the_workflow_can_refuse_is_asked_for_again(e
     await execution.decide("account", {"accountNumber": "x"})
     await asyncio.sleep(1)
     (again,) = [each async for each in env.client.approvals()]
+    assert (await env.client.why("w")).sentence.endswith(f"has refused a decision: {again.problem}.")
     await execution.decide(again.key, Account(accountNumber="7"))
 
     assert (again.key, "should match pattern" in again.problem) == ("account~2", True)

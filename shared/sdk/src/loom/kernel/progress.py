@@ -18,9 +18,14 @@ EVENTS_READ = 200
 """How many of the last events `why` searches. A worker repeats the progress after half as many."""
 
 
-def list_progress(events: Sequence[Event]) -> tuple[Reason, ...]:
-    """Return a reason for each map that is running after these events. Never raises: engines may write any payload."""
+def list_progress(events: Sequence[Event], *, has_blocked_steps: bool = False) -> tuple[Reason, ...]:
+    """Return a reason for each map that is running after these events. Never raises: engines may write any payload.
+
+    A worker records the progress before it blocks for steps. After any other block, the last progress is outdated.
+    """
     for event in reversed(events):
+        if event.kind == EventKind.EXECUTION_SUSPENDED and '"operator":{' in event.payload and not has_blocked_steps:
+            break
         if event.kind in (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED) and f'"{MEMBER}":' in event.payload:
             match event.payload.parse():
                 case {"maps": list(maps)}:

@@ -82,6 +82,7 @@ class Diagnostics:
     known: tuple[str, ...]
     running_steps: tuple[str, ...]
     maps: tuple[Reason, ...] = ()
+    missed: tuple[Reason, ...] = ()  # messages that haven't ended its wait
     pins: tuple[Pin, ...]
     limits: Limits
     now: Instant
@@ -221,6 +222,10 @@ def _why_quarantined(head: Head, diagnostics: Diagnostics) -> Reason:
 
 def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
     yield from diagnostics.maps
+    yield from diagnostics.missed
+    for approval in diagnostics.approvals:
+        if approval.problem:
+            yield Reason(code="refused-decision", key=approval.key, detail=approval.problem)
     yield from diagnostics.blocked_steps
     if head.status in LIVE and (percent := filling_of(head.last_seq, diagnostics.limits)):
         total = diagnostics.limits.log_events

@@ -11,9 +11,11 @@ from loom.kernel import calls as c
 from loom.kernel.awaited import read_all_awaited
 from loom.kernel.circles import locate_way
 from loom.kernel.decisions.reading import read_ownership
+from loom.kernel.events import Event
 from loom.kernel.guards import require_found
 from loom.kernel.heads import LIVE, Head, Status
 from loom.kernel.limits import Limits
+from loom.kernel.missed_messages import list_missed
 from loom.kernel.prose.events import format_event, list_running_steps, shorten
 from loom.kernel.prose.reasons import format_next, format_why
 from loom.kernel.records import Meta
@@ -33,8 +35,8 @@ def read_why(view: View, call: c.ReadWhy, limits: Limits) -> c.Why:
     """Explain why the execution and the children that it waits for do not progress. Raises NotFound."""
     now = view.now()
     head = require_found(view.head_named(call.namespace, call.execution_id), call.execution_id)
-    maps = progress.list_progress(view.last_events(head.row_id, progress.EVENTS_READ)) if head.status in LIVE else ()
-    first = _cause(view, 0, head, now, limits, maps)
+    events = view.last_events(head.row_id, progress.EVENTS_READ) if head.status in LIVE else ()
+    first = _cause(view, 0, head, now, limits, events)
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
     return c.Why(
@@ -69,15 +71,15 @@ def explain_alone(view: View, head: Head, limits: Limits) -> c.Reason:
     return locate_culprit([_cause(view, 0, head, view.now(), limits)])[1]
 
 
-def _cause(
-    view: View, depth: int, head: Head, now: Instant, limits: Limits, maps: tuple[c.Reason, ...] = ()
-) -> c.Cause:
+def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits, events: tuple[Event, ...] = ()) -> c.Cause:
+    """Explain one execution. Only with its last `events`, also mention its maps and the messages that it has missed."""
     is_owned = head.status is Status.RUNNING and head.holds_lease(now)
     noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token) if is_owned else ()
+    blocked = _read_blocked_steps(view, head, CHILDREN_SHOWN if depth else blocked_steps.STEPS_MAX)
     diagnostics = Diagnostics(
         noted=noted,
         edges=read_all_awaited(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
-        blocked_steps=_read_blocked_steps(view, head, CHILDREN_SHOWN if depth else blocked_steps.STEPS_MAX),
+        blocked_steps=blocked,
         circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
         outbox=view.hints(head.row_id),
         pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),
@@ -85,7 +87,8 @@ def _cause(
         outdated=count_outdated(view, head, now),
         known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
         running_steps=_read_running_steps(view, head),
-        maps=maps,
+        maps=progress.list_progress(events, has_blocked_steps=bool(blocked)),
+        missed=tuple(list_missed(view, head, head.waits or noted, events)),
         error=_read_error(view, head),
         pins=view.pins(head.row_id),
         approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),

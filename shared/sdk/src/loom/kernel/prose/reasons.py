@@ -41,6 +41,12 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"waits for its child {reason.key}"
         case "map":
             return f"has finished {reason.count} of {reason.total} items of its map of {reason.detail}"
+        case "unread":
+            return f"has unread messages that it doesn't wait for now: {reason.detail}"
+        case "set-aside":
+            return f"has set its last message aside: {reason.detail}"
+        case "refused-decision":
+            return f'asks again as "{reason.key}", because it has refused a decision: {reason.detail}'
         case "will-block":
             steps = "its step" if reason.count == 1 else f"{reason.count} steps have no attempt left. The first is"
             failed = f"{reason.key} has no attempt left" if reason.count == 1 else reason.key
@@ -196,8 +202,10 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """
     keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
     through = f"waits for its child {keys}, which " if keys else ""
-    beside = [(way[0], each) for each in way[0].reasons if each.code == "map"]
-    beside += [(cause, each) for cause in way for each in cause.reasons if each.code == "will-block"]
+    beside = [(way[0], each) for each in way[0].reasons if each.code in ("map", "unread", "set-aside")]
+    beside += [
+        (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
+    ]
     more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
     return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"
 
