@@ -224,6 +224,36 @@ async def test_a_map_collects_failures_if_asked(env, function, items, result):
     assert await run(env, map_with(function, limit=2, on_error="collect"), items) == result
 
 
+@pytest.mark.parametrize("place", ["inside", "after"])
+@virtually
+async def test_a_bug_of_workflow_code_blocks_despite_collect_and_leaves_no_progress(env, place):
+    prices = {0: 5}
+
+    @loom.step(retry=loom.Retry(max_attempts=1))
+    async def broken(item):
+        return {}[item]
+
+    async def price(item):
+        doubled = await double(item)
+        return prices[doubled] if place == "inside" else doubled
+
+    @loom.workflow
+    async def parent(ctx: loom.Context):
+        (failure,) = await ctx.map(broken, [1], on_error="collect")
+        return failure.type_name, len(await ctx.map(price, [0, 1], on_error="collect")), prices[2]
+
+    env.work(parent)
+    execution = await env.client.start(parent.options(id="parent"))
+    await asyncio.sleep(100)
+    why = await read_why(env)
+    prices[2] = 7
+    await env.client.resume("parent")
+
+    assert ("KeyError" in why.sentence, " in price " in why.sentence) == (True, place == "inside")
+    assert "items of its map" not in why.sentence
+    assert list(await execution.result()) == ["KeyError", 2, 7]
+
+
 @pytest.mark.parametrize(
     ("function", "items", "options", "advice"),
     [

@@ -19,6 +19,7 @@ from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.kinds import kind_of
 from loom.worker.approvals import Approvals
+from loom.worker.effects.bugs import has_workflow_bug
 from loom.worker.effects.commands import (
     ID_CHARS_MAX,
     RUN_CHARS_MAX,
@@ -469,7 +470,8 @@ class Context:
         of them. `loom why` shows how many items are finished.
 
         With `on_error="raise"` the first failure is raised at once. No further item begins, and running steps are
-        cancelled. Children keep running, as after `gather`. With `collect` exceptions take the place of results.
+        cancelled. Children keep running, as after `gather`. With `collect` exceptions take the place of results,
+        but a bug in your workflow's own code is still raised.
 
         Raises TypeError for a set, whose order differs between replays, and for an ordinary function.
         """
@@ -477,8 +479,9 @@ class Context:
         items = mapping.list_items(items, limit, on_error)
         is_child = isinstance(function, WorkflowRef | str)
         begin = partial(self.run_child, function) if is_child else function
+        raises = has_workflow_bug if on_error == "collect" else lambda error: True
         with self.maps.track(as_ref(function).name if is_child else _name_of(function), len(items)) as progress:
-            return await mapping.call_each(begin, items, limit, on_error, progress)
+            return await mapping.call_each(begin, items, limit, raises, progress)
 
     async def await_child(self, handle: ChildHandle[R]) -> R:
         """Return the child's result, as `await handle` does. Raises ChildFailed if the child didn't complete."""

@@ -45,6 +45,13 @@ def locate_bug(error: object) -> BaseException | None:
     return error if isinstance(error, BaseException) and is_bug(error) else None
 
 
+def has_workflow_bug(error: BaseException) -> bool:
+    """Return whether the exception or its group has a bug of the workflow function itself, not of a step or child."""
+    if isinstance(error, BaseExceptionGroup):
+        return any(map(has_workflow_bug, error.exceptions))
+    return is_bug(error) and not isinstance(error, StepFailed | ChildFailed)
+
+
 def outline_error(error: BaseException) -> str:
     """Return the exception's type and the user's line of code in one line. Leaves out the message, which may have data.
 

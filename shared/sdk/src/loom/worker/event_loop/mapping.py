@@ -34,9 +34,12 @@ def list_items(items: Iterable[Any], limit: int, on_error: groups.OnError) -> li
 
 
 async def call_each(
-    begin: Callable[[Any], Any], items: list[Any], limit: int, on_error: groups.OnError, progress: Progress
+    begin: Callable[[Any], Any], items: list[Any], limit: int, raises: Callable[[Any], bool], progress: Progress
 ) -> list[Any]:
-    """Call `begin` for each item in order, and return what its awaitables yield. Cancel those that run at an error."""
+    """Call `begin` for each item in order, and return what its awaitables yield.
+
+    `raises`: whether an exception ends the map and cancels what runs. Other exceptions take the place of results.
+    """
     results: list[Any] = [None] * len(items)
     running: dict[asyncio.Future[Any], list[int]] = {}  # with their places: items may share a future
     ended: asyncio.Queue[asyncio.Future[Any]] = asyncio.Queue()
@@ -44,7 +47,7 @@ async def call_each(
     async def take_next() -> None:
         member = await ended.get()
         outcome = outcome_of(member)
-        if on_error == "raise" and (member.cancelled() or member.exception()):
+        if (member.cancelled() or member.exception()) and raises(outcome):
             raise outcome
         for place in running.pop(member):
             results[place] = outcome
