@@ -38,6 +38,7 @@ from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.received import Received
 from loom.worker.registry import Workflow
+from loom.worker.step_calls.variables import isolate_decimals
 
 COMMAND_BYTES = 1_200  # the usual memory of a command beyond its values
 CHILD_BYTES = 3_000  # and of a child beyond its commands: its handle, its waits and its task
@@ -255,6 +256,7 @@ class WorkflowInstance:
             self._request_cancel(event.seq, event.recorded_at)
 
     async def _main(self, form: Any, types: RawJson | None) -> Any:
+        isolate_decimals()
         args, kwargs = self.converter.unpack_input(self._workflow.function, form, types)
         self._fill_defaults(kwargs or args, form if kwargs else split_input(form)[0], types, "input")
         return await self._workflow.function(self.context, *args, **kwargs)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import decimal
 from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from contextvars import Context, ContextVar, copy_context
@@ -38,8 +39,14 @@ def make_step_variables(at_call: Context) -> Context:
     """
     variables, hidden = Context(), at_call.get(_for_steps) or {}
     variables.run(_set_all, {**at_call, **hidden, _for_steps: _UNSET})
+    variables.run(isolate_decimals)
     tracing.carry_span(variables)
     return variables
+
+
+def isolate_decimals() -> None:
+    """Go on with a copy of the decimal context. Copies of context variables share it, and users change it in place."""
+    decimal.setcontext(decimal.getcontext().copy())
 
 
 def _set_all(values: Mapping[ContextVar[Any], Any]) -> None:
