@@ -140,6 +140,28 @@ async def test_old_routes_name_all_missing_fields_and_why_nothing_runs():
     assert no_version["next"].endswith("make it poll for greet@0.")
 
 
+async def test_the_short_list_filters_by_every_status_that_it_shows():
+    """`blocked` and `runnable` aren't stored, and are found among the parked and the running ones."""
+
+    @loom.workflow
+    async def stuck(ctx, has_bug: bool):
+        return {}["bug"] if has_bug else await ctx.receive("never")
+
+    async with open_door(stuck) as http:
+
+        async def list_ids(status):
+            return [item["id"] for item in (await http.get(f"/executions:short?status={status}")).json()["items"]]
+
+        async def are_parked():
+            return await list_ids("parked") == ["b", "a"]
+
+        await http.post("/workflows/stuck?id=a", json=[True])
+        await http.post("/workflows/stuck?id=b", json=[False])
+        await until(are_parked)
+
+        assert (await list_ids("blocked"), await list_ids("runnable")) == (["a"], [])
+
+
 async def test_cancelling_and_listing_need_no_members():
     """A `chain` still counts if there is one. Other origins can't use the short form."""
     async with open_door() as http:

@@ -109,6 +109,15 @@ def test_a_description_has_the_docstring_and_valid_schemas_without_defaults():
     jsonschema.validate(result.json.parse(), described.result_schema.parse())
 
 
+def test_a_misspelt_member_is_a_fault_if_a_default_would_replace_it():
+    """Other unknown members pass, as those of a webhook must."""
+    lines = [{"SKU": "a", "cuont": 2}, {"sku": "a", "colour": 2}, {"SKU": "a", "count": 2, "counts": []}]
+
+    assert faults_of(order, [{"lines": lines}]) == [
+        "cart.lines[0] has the unknown member 'cuont' (did you mean count?)"
+    ]
+
+
 def test_a_schema_that_is_too_large_keeps_the_names():
     """The store would refuse the descriptions of all workflows."""
 

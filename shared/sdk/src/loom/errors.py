@@ -74,7 +74,7 @@ class Refused(LoomError):
 
 
 class NotFound(Refused):
-    code, status, title = "not-found", 404, "No such execution"
+    code, status, title = "not-found", 404, "Not found"
 
 
 class UnknownWorkflow(Refused):

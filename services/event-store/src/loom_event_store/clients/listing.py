@@ -16,11 +16,13 @@ from loom_event_store.clients.requests import ClientRequest
 
 LIMIT_MAX = 1_000
 
+_STORED = {status.value: status for status in Status} | {"runnable": Status.RUNNING, "blocked": Status.PARKED}
 
-def _parse_status(given: str) -> Status:
-    if given not in tuple(Status):
-        raise ValueError(f"must be one of {', '.join(Status)}; `runnable` counts as running and `blocked` as parked")
-    return Status(given)
+
+def _parse_status(given: str) -> str:
+    if given not in _STORED:
+        raise ValueError(f"must be one of {', '.join(_STORED)}")
+    return given
 
 
 def _parse_limit(given: str) -> int:
@@ -35,8 +37,9 @@ def _filter(name: str, description: str) -> Parameter[str]:
 
 STATUS = Parameter(
     "status",
-    "List only executions with this status. `running` includes `runnable`, and `parked` includes `blocked`.",
-    {"type": "string", "enum": [status.value for status in Status]},
+    "List only executions with this status. `running` includes `runnable`, and `parked` includes `blocked`. "
+    "A page of `runnable` or `blocked` ones may be short or empty, so follow the `cursor` until it is null.",
+    {"type": "string", "enum": list(_STORED)},
     _parse_status,
 )
 WORKFLOW = _filter("workflow", "List only executions of the workflow with this name.")
@@ -55,14 +58,15 @@ async def list_executions_briefly(backend: Backend, request: ClientRequest) -> d
     status = request.get(STATUS)
     call = c.ListExecutions(
         namespace=request.namespace,
-        statuses=None if status is None else (status,),
+        statuses=None if status is None else (_STORED[status],),
         workflow=request.get(WORKFLOW),
         id_prefix=request.get(ID_PREFIX),
         cursor=request.get(CURSOR),
         limit=request.get(LIMIT) or 100,
     )
     page = await backend.ask(call)
-    return {"items": [_shorten(head) for head in page.items], "cursor": page.cursor}
+    heads = (head for head in page.items if status in (None, head.status, head.display_status))
+    return {"items": [_shorten(head) for head in heads], "cursor": page.cursor}
 
 
 def _shorten(head: Head) -> dict[str, Any]:

@@ -1,7 +1,8 @@
 """The check of a workflow's arguments against the schema that its worker has published.
 
 It only finds what a worker is certain to refuse: a wrong number or name of arguments, a missing member, and an object
-or a list in the wrong place. Pydantic accepts `"17"` for a number, so types aren't checked. A schema may be any JSON.
+or a list in the wrong place. It also finds a misspelt member, whose default a worker would silently use.
+Pydantic accepts `"17"` for a number, so types aren't checked. A schema may be any JSON.
 No pattern is evaluated, and only references into its own `$defs` are followed.
 """
 
@@ -21,6 +22,7 @@ OTHER_NAME = "x-other-name"  # of a member with an alias
 FAULTS_MAX = 10
 VISITS_MAX = 10_000  # of values, in one check; unions within unions would otherwise take exponential time
 DEPTH_MAX = 32
+SIMILAR = 0.8  # from this ratio on, an unknown member counts as a misspelling
 
 _KINDS = {"object": "an object", "array": "a list"}
 _SINGLE = "a single value"
@@ -123,10 +125,21 @@ class _Check:
         for name in _read_names(schema, "required"):
             if name not in value and _read(members.get(name), OTHER_NAME, str) not in value:
                 yield f"{place}.{name} is missing"
+        if members and not schema.get("additionalProperties"):
+            yield from self._find_misspelt(members, value, place)
         others = None if members else schema.get("additionalProperties")
         for name, item in islice(value.items(), max(0, VISITS_MAX - self._visits)):
             shown = name if name in members else "*"  # the keys of a dict are the user's data
             yield from self._check(members.get(name, others), item, f"{place}.{shown}", depth)
+
+    def _find_misspelt(self, members: dict[str, Any], value: dict[str, Any], place: str) -> Iterator[str]:
+        spellings = [{name, _read(part, OTHER_NAME, str) or name} for name, part in members.items()]
+        known = set[str]().union(*spellings)
+        for name in islice((name for name in value if name not in known), FAULTS_MAX):
+            absent = [each[:60] for names in spellings if names.isdisjoint(value) for each in sorted(names)]
+            self._visits += len(absent)
+            if self._visits <= VISITS_MAX and (nearest := get_close_matches(name[:60], absent, 1, SIMILAR)):
+                yield f"{place} has the unknown member {name[:60]!a} (did you mean {nearest[0]}?)"
 
 
 def _kind_of(value: Any) -> str:

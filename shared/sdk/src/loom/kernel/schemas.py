@@ -111,7 +111,7 @@ class _Check:
             yield ", or ".join(faults)[: SHOWN_MAX * 5]
 
     def _name_rival(self, schema: Any, value: Any, note: Any, depth: int) -> str:
-        """Return the class that a worker would have to guess for the value or its first item. Empty if there is none."""
+        """Return the class that a worker would have to guess for the value or its first item, or else no text."""
         self._count(1, depth)
         if not isinstance(schema, dict):
             return ""
