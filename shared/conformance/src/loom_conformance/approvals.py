@@ -117,7 +117,7 @@ async def a_decision_waits_for_a_running_owner(harness: Harness) -> None:
 
     check_equal(len(await execution.inbox(DECISION, KEY)), 1, "the decisions in the inbox")
     check((await execution.park(FOR_DECISION)).answered_seq is not None, "the park is answered at once")
-    consumed = [event.types for event in await execution.events() if event.kind == "MESSAGE_CONSUMED"]
+    consumed = [event.types for event in await execution.log() if event.kind == "MESSAGE_CONSUMED"]
     check_equal(consumed, [types], "the types of the decision")
 
 
