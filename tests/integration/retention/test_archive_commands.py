@@ -193,6 +193,18 @@ async def test_a_reused_id_means_its_last_execution(shell):
     assert [next(iter(line)) for line in lines[-3:]] == ["edge", "meta", "seal"]
 
 
+async def test_a_rerun_is_archived_after_the_run_that_it_has_replaced(shell):
+    """I67: both are audited and deleted like any other."""
+    await shell.finish(order, -1)
+    old = (await shell("rerun", "a", "--yes", "--with-children", "--json")).document["result"]["of"]["execution_id"]
+    await shell.work("a", None)
+
+    await shell.archive(old)
+    await shell.archive()
+
+    assert list_links(await shell("archive", "get", "a", "--links")) == [1, 2]
+
+
 async def test_the_runs_of_a_chain_are_written_in_order(shell):
     """Also while the last one is still in the store."""
     await shell.finish(chain, 2)

@@ -4,13 +4,15 @@ import asyncio
 import uuid
 import zlib
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from decimal import Decimal
 
 import pytest
 
 import loom
+from loom.client.reruns import Planner, Wish
+from loom.client.values import Values
 from loom.errors import ExecutionFailed, IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.reruns import DryReplay
@@ -171,6 +173,21 @@ async def test_result_is_replaced_with_its_type(env, client):
     assert len(world.keys("charge")) == 1
 
 
+@scenario(order, down=["ship"])
+async def test_result_of_the_wrong_type_never_reaches_the_workflow(env, client):
+    """As the failure of its step, it would cause a second refund."""
+    await fail(env, order)
+    with pytest.raises(Invalid, match="a replaced result for step 0/ship/0"):
+        await client.rerun("x", results={"ship": [7]}, code=DryReplay(order), dry_run=True)
+
+    await client.rerun("x", results={"ship": [7]})
+    await env.until("x", "blocked")
+    await client.rerun("x", results={"ship": "by hand"})
+
+    assert await client.result("x") == "by hand"
+    assert len(world.keys("refund")) == 1
+
+
 @scenario(order)
 async def test_mistakes_are_named(env, client):
     """Each error says what to do."""
@@ -181,7 +198,7 @@ async def test_mistakes_are_named(env, client):
     with pytest.raises(Invalid, match="no step, wait, child or event chrage: it has charge, ship"):
         await client.rerun("x", start_at="chrage")
     with pytest.raises(Invalid, match="0/ship/0 begins after the cut"):
-        await client.rerun("x", results={"charge": 1, "ship": "x"})
+        await client.rerun("x", results={"charge": 1, "ship": "x"}, dry_run=True)
     with pytest.raises(Invalid, match="the code has no workflow order"):
         await client.rerun("x", start_at="ship", code=DryReplay(batch))
 
@@ -386,6 +403,9 @@ async def test_child_is_rerun_with_its_parent_and_cancelled_siblings(env, client
     child = await fail_tree(env, 33)
     assert len([head async for head in client.list(statuses=["cancelled"])]) == 3
 
+    planner = Planner(store=client.store, namespace=client.namespace, values=Values(client.store.ask, client.namespace))
+    plan = await replace(planner, with_parent=True).plan(child.execution_id, Wish())
+    assert [planned.preview.notes for planned in plan] == [()] * 5
     await client.rerun(child.execution_id, with_parent=True)
 
     assert await client.result("x") == 33

@@ -59,7 +59,7 @@ class DryReplay:
         try:
             return await _Search(instance, read_entries(events), planned, values).run(head, anew)
         except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
-            advice = "start the rerun before that place"
+            advice = "start the rerun before that place" + (", or correct your result" if planned.call.results else "")
             raise Invalid(f"the code doesn't fit the event log of {head.execution_id} ({error}): {advice}") from None
         finally:
             await in_callback(instance.close)
@@ -73,7 +73,8 @@ class _Search:
 
     def __init__(self, instance: WorkflowInstance, log: list[Entry], planned: Planned, values: Values) -> None:
         self._instance, self._log, self._planned, self._values = instance, log, planned, values
-        self._withheld = {planned.result.start_at, *find_replaced(log, planned.call.results)}  # get no end
+        self._results = find_replaced(log, planned.call.results)
+        self._withheld = {planned.result.start_at, *self._results}  # get no end
         self._later: dict[tuple[str, str], deque[Entry]] = defaultdict(deque)  # by command, or by kind and child
         self._ready: list[tuple[int, deque[Entry], Command | None]] = []  # a heap, by the first of the entries
         self._asked: set[str] = set()  # keys of the approvals that are kept
@@ -99,7 +100,11 @@ class _Search:
 
         needed = [entry for entry in recorded if await self._has_kept_defaults(entry)]
         seqs = dict.fromkeys(entry.event.seq for entry in (*self._kept, *needed))
-        return tuple(seq for seq in seqs if seq >= cut)
+        keep = tuple(seq for seq in seqs if seq >= cut)
+        for entry in copies.select(self._log, cut, keep, self._results).copied:
+            if entry.is_end and entry.command in self._results:
+                await self._apply(entry.event)  # only to check its type
+        return keep
 
     def _index(self, entries: list[Entry], anew: Collection[str]) -> None:
         """Sort the entries that may be kept by what must ask for them."""

@@ -18,6 +18,7 @@ from loom.kernel.digests import chain_id
 from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
 from loom.kernel.parks import Edge
+from loom.kernel.reruns.previews import UNREACHED, explain_served
 from loom.stores.event_store import EventStore
 
 
@@ -76,7 +77,10 @@ class Planner:
         while self.with_parent and (found := await self._locate_parent(head)):
             head, edge = found
             plan += await self._plan_parent(head, edge)
-        return plan
+        if unusable := [note for planned in plan for note in planned.preview.notes if note.endswith(UNREACHED)]:
+            raise Invalid(unusable[0])
+        void = {explain_served(planned.call.execution_id) for planned in plan}  # these parents are rerun too
+        return [_drop_notes(planned, void) for planned in plan]
 
     async def _plan_below(self, head: Head, wish: Wish, rerun: Edge | None = None) -> list[Planned]:
         """Plan this rerun, after those of its children. `rerun`: the edge to a child that is planned already."""
@@ -154,6 +158,11 @@ class Planner:
 
     async def _read_head(self, execution_id: str) -> Head:
         return await self.store.ask(c.ReadHead(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
+
+
+def _drop_notes(planned: Planned, void: Collection[str]) -> Planned:
+    preview = replace(planned.preview, notes=tuple(note for note in planned.preview.notes if note not in void))
+    return replace(planned, result=replace(planned.result, preview=preview))
 
 
 async def apply_plan(store: EventStore, plan: Sequence[Planned]) -> c.RerunResult:

@@ -28,7 +28,7 @@ from loom.kernel.raw_json import encode
 from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
 from loom.kernel.reruns.entries import Entry, read_entries
-from loom.kernel.reruns.previews import sort_effects
+from loom.kernel.reruns.previews import UNREACHED, explain_served, sort_effects
 from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
 from loom.kernel.values import list_digests
 from loom.kernel.view import View
@@ -172,11 +172,7 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
         raise UnchangedMismatch(f"the child {min(stray)} won't complete, so it can't be kept: preview the rerun again")
     missing = replaced - plan.number(K.STEP_COMPLETED, "command").keys()
     if missing and (plan.call.keep or not plan.call.dry_run):  # a dry replay needs a preview to find `keep`
-        raise Invalid(_explain_unreached(min(missing)))
-
-
-def _explain_unreached(step: str) -> str:
-    return f"the step {step} begins after the cut, so it can't get a result: replace it in a later rerun"
+        raise Invalid(f"the step {min(missing)} {UNREACHED}")
 
 
 def _make_preview(plan: _Plan) -> c.RerunPreview:
@@ -191,7 +187,7 @@ def _make_preview(plan: _Plan) -> c.RerunPreview:
 
 def _list_notes(plan: _Plan) -> Iterator[str]:
     for step in sorted(find_replaced(plan.log, plan.call.results).keys() - plan.number(K.STEP_COMPLETED, "command")):
-        yield _explain_unreached(step)
+        yield f"the step {step} {UNREACHED}"
     if plan.cut.start_at is None and (
         failed := next(filter(lambda each: each.is_failure, plan.selection.copied), None)
     ):
@@ -201,7 +197,8 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
     if not plan.old.ended:
         yield "the blocked run is terminated"
     for edge in plan.relatives.served:
-        yield f"its parent {edge.parent.execution_id} no longer waits for it, and won't get the new outcome"
+        if chain_id(edge.parent) == edge.parent.execution_id:  # otherwise an earlier run of a parent
+            yield explain_served(edge.parent.execution_id)
 
 
 def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:

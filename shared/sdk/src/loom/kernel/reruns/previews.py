@@ -15,6 +15,14 @@ from loom.kernel.reruns.entries import KEYED, Entry
 
 Effects = tuple[PastEffect, ...]
 
+UNREACHED = "begins after the cut, so it can't get a result: replace it in a later rerun"
+"""The end of the note, or the error, about such a step."""
+
+
+def explain_served(parent: str) -> str:
+    """Return the note about a parent that has taken the old outcome, or has ended."""
+    return f"its parent {parent} no longer waits for it, and won't get the new outcome"
+
 
 def sort_effects(
     log: Sequence[Entry], selection: Selection, children: Mapping[str, Any], anew: Collection[str], *, keeps_keys: bool

@@ -307,7 +307,11 @@ class WorkflowInstance:
         elif isinstance(command.request, RunStep) and not command.future.done() and not self.loop.is_detached:
             name = _name_in(command.id)
             place = _Place(command.id, f"the result of step {name}", command.request.result_type, StepFailed, name)
-            self._fulfil(command, self._decode(payload.get("result"), event, place))
+            result = self._decode(payload.get("result"), event, place)
+            if isinstance(result, StepFailed) and "replaced" in payload:  # the function must not react to a typo
+                actual = f"a type that it doesn't fit ({' '.join(result.message.split())})"
+                raise NonDeterminism(f"a replaced result for {command.label}", actual, _at(event))
+            self._fulfil(command, result)
         else:
             self._fulfil(command, None)
 
