@@ -1,9 +1,12 @@
 """The archive in a folder, with its catalogue in SQLite and in Postgres."""
 
+import asyncio
 import json
 import random
+import shutil
 from contextlib import AsyncExitStack
 from dataclasses import replace
+from functools import partial
 
 import pytest
 import zstandard
@@ -14,7 +17,8 @@ from loom.kernel.events import NewEvent
 from loom.kernel.log_digests import digest_log
 from loom.kernel.raw_json import RawJson
 from loom.retention.archives import CheckArchive, ReadArchive
-from loom.retention.policies import DAY_MS
+from loom.retention.policies import DAY_MS, RetentionPolicy
+from loom_cli.checks.archive import check_archive
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value
@@ -24,6 +28,7 @@ from loom_retention.archive.reading import ArchiveReader
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings
 from loom_retention.store import SqlCatalogue
+from loom_retention.sweep import Sweeper
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.storage import tables_in
 from loom_servicekit.settings import SettingsError, read_settings
@@ -233,6 +238,29 @@ async def test_an_incarnation_is_only_found_in_its_namespace(store, clock, catal
         await ArchiveReader(Folder(folder), catalogue.archives).read_page(
             ReadArchive(namespace="other", execution_id="a", incarnation=head.incarnation)
         )
+
+
+async def test_lost_copies_are_a_warning_of_sweeps_and_the_doctor(store, clock, each_catalogue, folder, caplog):
+    """Also after a sweep has made the folder again, and without LOOM_ARCHIVE."""
+    archive = make_archive(store, each_catalogue, folder)
+
+    async def look(bucket):
+        caplog.clear()
+        sweeper = Sweeper(store, each_catalogue, bucket and archive, RetentionPolicy())
+        await sweeper.run(clock.now(), dry_run=True, proceed=partial(asyncio.sleep, 0, True))
+        found = await check_archive(
+            StoreStub(store, check_archive=ArchiveReader(bucket, each_catalogue.archives).check)
+        )
+        return found.verdict, found.found in caplog.text
+
+    assert await look(None) == ("ok", False)
+    await archive.write([await end(store, "old")], clock.now())
+    assert [await look(Folder(folder)), await look(None)] == [("ok", False), ("warning", True)]
+
+    shutil.rmtree(folder)
+    await archive.write([await end(store, "new")], clock.now() + 1)
+
+    assert await look(Folder(folder)) == ("warning", True)
 
 
 async def test_the_check_finds_a_folder_that_cannot_be_written(catalogue, folder):

@@ -16,6 +16,8 @@ import pytest
 import loom
 from loom.errors import NO_ROUTE, Invalid, NotFound, Shredded, StoreUnavailable
 from loom.kernel import calls as c
+from loom.kernel.log_digests import digest_log
+from loom.kernel.prose.times import show_second
 from loom.kernel.raw_json import RawJson
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.subjects import KeyedCodec
@@ -144,11 +146,11 @@ async def test_commands_print_the_same_from_the_archive(shell, times, codec):
     commands = [("result", "a", *codec), ("result", "a", "--json", *codec), ("show", "a"), ("show", "a", "--json")]
     before = [await shell(*words) for words in commands]
 
-    for change in (shell.archive, shell.purge):
+    for change, note in ((shell.archive, "its copy in the archive"), (shell.purge, "only the archive knows a")):
         await change()
         after = [await shell(*words) for words in commands]
         assert [(each.exit, each.out) for each in after] == [(each.exit, each.out) for each in before]
-        assert all("a was deleted; this is its copy in the archive" in each.err for each in after)
+        assert all(note in each.err for each in after)
     assert before[0].exit == 1 if times < 0 else before[0].document == ["1.50", "2026-01-02", "Zoë\u2028\x85" * times]
 
 
@@ -203,6 +205,62 @@ async def test_a_rerun_is_archived_after_the_run_that_it_has_replaced(shell):
     await shell.archive()
 
     assert list_links(await shell("archive", "get", "a", "--links")) == [1, 2]
+
+
+async def test_without_a_tombstone_the_commands_say_which_execution_they_show(shell):
+    """The later one, which was deleted without a copy, has left no trace."""
+    await shell.finish(order, 1)
+    first = await loom.Client(shell.store).get("a")
+    await shell.archive()
+    await shell.finish(order, 2)
+    await shell.store.ask(c.Delete(namespace="default", execution_id="a", incarnation="*"))
+    await shell.archive()
+    await shell.purge()
+
+    which = f"started at {show_second(first.created_at)} and ended at {show_second(first.ended_at)}; a later one may"
+    for words in (["result"], ["show"], ["why"], ["archive", "get"]):
+        assert which in (await shell(*words, "a")).err
+
+
+async def test_a_log_with_a_gap_shows_each_event_once(shell):
+    """In the store and in the archive."""
+    await shell.finish(order, 1)
+    head = await loom.Client(shell.store).get("a")
+    log = shell.store.rows.log[head.row_id]
+    del log[1]
+    expected = [event.seq for event in log]
+    shown = [await shell("show", "a", "--json")]
+    await shell.writer.write([head], shell.clock.now(), {head.incarnation: digest_log(log)})
+    await shell.store.ask(c.Delete(namespace="default", execution_id="a", incarnation="*"))
+    shown.append(await shell("show", "a", "--json"))
+
+    assert [[event["seq"] for event in each.document["events"]] for each in shown] == [expected, expected]
+
+
+async def test_a_pin_warns_of_the_runs_that_it_does_not_keep(shell):
+    """A legal hold on a chain would otherwise end unnoticed."""
+    await shell.finish(chain, 0)
+    await shell("start", "chain", "1", "--id", "b")
+    alone, live = await shell("pin", "a"), await shell("pin", "b")
+    await shell.work("b", None)
+
+    assert (alone.err, "no end" in alone.out) == ("", True)
+    assert "only keeps run 1 of b, not later runs if it continues" in live.err
+    assert "only keeps run 2 of b, not earlier runs" in (await shell("pin", "b")).err
+
+
+async def test_advice_fits_a_deleted_execution_and_a_damaged_object(shell, tmp_path):
+    """Only a start can use the id again, and the address was right."""
+    await shell.finish(order, 1)
+    await shell.archive()
+    words = (["pin", "a"], ["audit", "a"], ["start", "chain", "0", "--id", "a"])
+    assert ["--recreate" in (await shell(*each)).err for each in words] == [False, False, True]
+
+    (file,) = (tmp_path / "archive").rglob("*.zst")
+    for damage in (partial(file.write_bytes, b"other"), file.unlink):
+        damage()
+        result = await shell("result", "a", "--url", "http://127.0.0.1:9")
+        assert (result.exit, "--url" in result.err) == (7, False)
 
 
 async def test_the_runs_of_a_chain_are_written_in_order(shell):

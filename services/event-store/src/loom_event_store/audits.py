@@ -101,6 +101,8 @@ def _subject_from(row: Row) -> Subject:
         lost_child=row["lost_child"],
         is_attached=bool(row["is_attached"]),
         has_awaited=bool(row["has_awaited"]),
+        approvals=row["approvals"],
+        lost_values=row["lost_values"],
     )
 
 

@@ -115,7 +115,8 @@ class Remover:
 
     def _fail(self, head: Head, stage: str, error: Exception) -> None:
         metrics.RETENTION_ERRORS.add(reason=stage)
-        log.error("%s is kept: its log could not be archived or deleted", head.ref, exc_info=error)
+        trace = None if isinstance(error, Altered) else error
+        log.error("%s is kept: its log could not be archived or deleted: %s", head.ref, error, exc_info=trace)
         self._report.add(head, "failed", f"{type(error).__name__}: {error}")
 
 
@@ -125,12 +126,15 @@ async def check_store(store: EventStore) -> None:
 
 
 def why_unsound(head: Head, report: c.AuditReport) -> str | None:
-    """Return why the audit doesn't allow deleting the log that this head describes, or None."""
+    """Return why the audit doesn't allow deleting the log that this head describes, or None.
+
+    A consistent log is only shorter than its head says if an operator has accepted that.
+    """
     if report.findings:
         return f"the audit found {report.findings[0].code}: {report.findings[0].evidence}"
     if report.verdict != "consistent":
         return "its log has an event of a newer server, so it can't be audited"
-    return None if report.seq == head.last_seq else "its log has changed since it was listed"
+    return None if report.seq <= head.last_seq else "its log has changed since it was listed"
 
 
 def _list_logs(heads: Iterable[Head]) -> tuple[c.SeenLog, ...]:

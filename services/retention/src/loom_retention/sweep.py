@@ -13,6 +13,7 @@ from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom.stores.event_store import EventStore
 from loom_retention.archive import Archive, ArchiveUnavailable
+from loom_retention.archive.losses import why_unreadable
 from loom_retention.catalogue import Catalogue
 from loom_retention.groups import Group, read_groups, turn_page
 from loom_retention.policy import Rule
@@ -67,6 +68,7 @@ class Sweeper:
         Errors of a single execution become part of the report. Raises Contended if the store can't be reached.
         """
         sweep = _Sweep(now=now, dry_run=dry_run, postponed=postponed, proceed=proceed)
+        await self._warn_of_losses()
         try:
             await self._sweep_groups(sweep)
             if not dry_run:
@@ -74,6 +76,13 @@ class Sweeper:
         except _Deposed:
             return sweep.report.report(now, dry_run=dry_run, finished=False)
         return sweep.report.report(now, dry_run=dry_run, finished=not sweep.has_failed)
+
+    async def _warn_of_losses(self) -> None:
+        archive = self._archive
+        if why := await (
+            why_unreadable(None, self._catalogue.archives) if archive is None else archive.why_unreadable()
+        ):
+            log.warning("%s", why)
 
     async def _sweep_groups(self, sweep: _Sweep) -> None:
         """Sweep the groups with expired executions. One that fails doesn't keep the others from being swept."""

@@ -14,7 +14,7 @@ from loom.kernel.kinds import EventKind
 from loom.kernel.prose.times import show_second
 from loom.retention.archives import Manifest, ReadArchives
 from loom.stores.event_store import EventStore
-from loom_cli.archived import ArchivedExecution, locate_head, locate_manifest, read_pages
+from loom_cli.archived import ArchivedExecution, locate_head, locate_manifest, read_pages, warn_of_reuse
 from loom_cli.command import Command, Session, declare_execution
 from loom_cli.exits import Exit
 from loom_cli.output import Output, TableBlock
@@ -24,7 +24,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("act", metavar="ACT", choices=("get", "list"), help="get or list")
     declare_execution(parser)
     parser.add_argument(
-        "--incarnation", type=_incarnation, metavar="N", help="this execution of a reused ID (default: the last one)"
+        "--incarnation", type=_incarnation, metavar="N", help="this execution of a reused ID (default: the last known)"
     )
     parser.add_argument("--links", action="store_true", help="get: all archived runs of its chain, oldest first")
 
@@ -76,6 +76,8 @@ async def _choose_manifests(store: EventStore, args: Namespace, output: Output) 
         )
         if manifest is None:
             raise NotFound(_why_absent(args.execution, head, output))
+        if head is None and args.incarnation is None:
+            await warn_of_reuse(store, manifest, output)
         if not args.links:
             yield manifest
             return
@@ -116,7 +118,10 @@ async def _list_links(store: EventStore, last: Head, output: Output) -> AsyncIte
         if archived.head.rerun_as is not None:
             run = replace(run, incarnation=archived.head.rerun_as)
             continue
-        end = next(event for event in reversed(archived.events) if event.kind == EventKind.EXECUTION_CONTINUED)
+        end = next((event for event in reversed(archived.events) if event.kind == EventKind.EXECUTION_CONTINUED), None)
+        if end is None:
+            output.warn(f"the lines end after {name}, whose log lacks the event that names the next run")
+            return
         run = replace(run, incarnation=Incarnation.parse(end.payload.parse()["next"]["incarnation"]))
 
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import json
 from base64 import b64decode
+from bisect import bisect_left
 from collections.abc import AsyncGenerator, AsyncIterator
-from contextlib import aclosing
+from contextlib import aclosing, suppress
 from dataclasses import dataclass, field, replace
 from typing import Any, TypeVar, cast
 
@@ -15,7 +16,7 @@ from loom.kernel import calls as c
 from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
 from loom.kernel.parks import Edge
-from loom.kernel.prose.times import show_instant
+from loom.kernel.prose.times import show_instant, show_second
 from loom.kernel.records import Meta
 from loom.retention.archives import Manifest, ReadArchive, ReadArchives
 from loom.stores.event_store import EventStore
@@ -42,8 +43,31 @@ async def choose_source(store: EventStore, namespace: Namespace, execution: Exec
     if manifest is None:
         return store
     archived = await ArchivedExecution.read(store, manifest)
-    output.note(f"{execution} was deleted; this is its copy in the archive, from {show_instant(manifest.archived_at)}")
+    if head is None:
+        _warn_of_reuse(manifest, archived.head, output)
+    else:
+        when = show_instant(manifest.archived_at)
+        output.note(f"{execution} was deleted; this is its copy in the archive, from {when}")
     return archived
+
+
+async def warn_of_reuse(store: EventStore, manifest: Manifest, output: Output) -> None:
+    """Say which execution was taken for an id without a tombstone. Nothing proves that it was the id's last one."""
+    head = None
+    with suppress(StoreUnavailable):
+        async with aclosing(_read_rows(store, manifest)) as rows:
+            head = await _read_head(rows)
+    _warn_of_reuse(manifest, head, output)
+
+
+def _warn_of_reuse(manifest: Manifest, head: Head | None, output: Output) -> None:
+    which = f"was archived at {show_second(manifest.archived_at)}"
+    if head is not None and head.ended_at is not None:
+        which = f"started at {show_second(head.created_at)} and ended at {show_second(head.ended_at)}"
+    output.warn(
+        f"only the archive knows {manifest.execution_id}: this is the execution that {which}; "
+        "a later one may have had this ID and been deleted without a copy"
+    )
 
 
 async def locate_head(store: EventStore, namespace: Namespace, execution: ExecutionId) -> Head | None:
@@ -91,9 +115,7 @@ class ArchivedExecution:
     @classmethod
     async def read(cls, store: EventStore, manifest: Manifest) -> ArchivedExecution:
         async with aclosing(_read_rows(store, manifest)) as rows:
-            _, head = await anext(rows)
-            head = {_FORMER_NAMES.get(name, name): value for name, value in head.items()}
-            archived = cls(store=store, manifest=manifest, head=_parse(Head, head))
+            archived = cls(store=store, manifest=manifest, head=await _read_head(rows))
             async for kind, row in rows:
                 match kind:
                     case "event":
@@ -114,7 +136,8 @@ class ArchivedExecution:
             case c.ReadHead():
                 return self.head
             case c.ReadEvents(from_seq=first, limit=limit):
-                return c.Log(events=tuple(self.events[first - 1 : first - 1 + limit]), last_seq=self.head.last_seq)
+                start = bisect_left(self.events, first, key=lambda event: event.seq)
+                return c.Log(events=tuple(self.events[start : start + limit]), last_seq=self.head.last_seq)
             case c.ReadChildren(after=None, limit=limit):
                 return c.Children(items=tuple(self.edges[:limit]))
             case c.ReadMeta():
@@ -136,6 +159,11 @@ async def _read_rows(store: EventStore, manifest: Manifest) -> AsyncGenerator[tu
     async for page in read_pages(store, manifest):
         for line in page.split("\n")[:-1]:  # `splitlines` would also split texts with U+2028
             yield next(iter(json.loads(line).items()))
+
+
+async def _read_head(rows: AsyncIterator[tuple[str, dict[str, Any]]]) -> Head:
+    _, head = await anext(rows)
+    return _parse(Head, {_FORMER_NAMES.get(name, name): value for name, value in head.items()})
 
 
 def _parse(kind: type[A], row: dict[str, Any]) -> A:

@@ -11,6 +11,7 @@ from loom.kernel.prose.commands import Commands
 
 DEFAULT_PORT = 7300
 CHECK_URL = "check that --url or LOOM_URL has the event store's port and path prefix, without /v1 or /console"
+_OF_RETENTION = ("LOOM_RETENTION_URL", "LOOM_ARCHIVE", "after it was archived")  # so the event store has responded
 
 
 class Exit(IntEnum):
@@ -61,7 +62,7 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
     """Return the next step as a command or a sentence. None if the message says enough."""
     execution, commands = str(error.extensions.get("execution_id", "ID")), commands or Commands()
     match error:
-        case e.StoreUnavailable() if "LOOM_RETENTION_URL" in error.detail:  # the event store itself has responded
+        case e.StoreUnavailable() if any(sign in error.detail for sign in _OF_RETENTION):
             return None
         case e.StoreUnavailable() if url is not None:
             return _advise_server(url, commands) if is_server_absent(error) else _advise_present_server(error)
@@ -73,8 +74,10 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
             return commands.format("approvals")
         case e.NotFound() | e.Gone():
             return commands.format("list")
-        case e.Deleted():
+        case e.Deleted() if "recreate" in error.detail.removeprefix(execution):  # of a start
             return "pass --recreate to loom start to use the ID again"
+        case e.Deleted():
+            return f"{commands.format('why', execution)}   # shows what deleted it, and whether the archive has it"
         case e.AlreadyExists():
             return (
                 "pass another --id, or --if-exists return to get the existing execution; "

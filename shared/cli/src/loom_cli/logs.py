@@ -33,20 +33,21 @@ async def read_ending(store: EventStore, head: Head) -> Event | None:
 
 
 async def read_slice(store: EventStore, head: Head, first: int, last: int) -> tuple[Event, ...]:
-    """Return the events `first` to `last` of this incarnation. Fewer if the log is shorter."""
+    """Return the events `first` to `last` of this incarnation. Fewer if the log is shorter or has gaps."""
     events: list[Event] = []
-    while first + len(events) <= last:
+    while first <= last:
         call = c.ReadEvents(
             namespace=head.namespace,
             execution_id=head.execution_id,
             incarnation=head.incarnation,
-            from_seq=Sequence(first + len(events)),
-            limit=min(_PAGE, last - first - len(events) + 1),
+            from_seq=Sequence(first),
+            limit=min(_PAGE, last - first + 1),
         )
         page = (await store.ask(call)).events
         if not page:
             break
-        events.extend(page)
+        events.extend(event for event in page if event.seq <= last)
+        first = page[-1].seq + 1
     return tuple(events)
 
 

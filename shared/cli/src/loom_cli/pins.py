@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
+from contextlib import suppress
 
-from loom.errors import Invalid
+from loom.errors import Invalid, LoomError
 from loom.kernel import calls as c
+from loom.kernel.heads import Head, Status
 from loom.kernel.pins import AUDIT_OWNER
 from loom.kernel.prose.times import show_second
 from loom_cli.command import Command, Session, declare_execution, filled_text
@@ -51,8 +53,23 @@ async def _pin(args: Namespace, session: Session) -> Exit:
     )
     async with session.connect(args.url) as server:
         pins = await server.store.ask(call)
-    session.output.result(pins, _format_pins(pins))
+        session.output.result(pins, _format_pins(pins))
+        with suppress(LoomError):  # the pin is set, even if this key may not read
+            head = await server.store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.execution))
+            if others := _name_other_runs(head):
+                session.output.warn(f"the pin only keeps run {head.link} of {args.execution}, not {others}")
     return Exit.COMPLETED
+
+
+def _name_other_runs(head: Head) -> str | None:
+    """Return the runs of its chain that retention may still delete, and what to do. None if there are none."""
+    others = ["earlier runs"] if head.link > 1 else []
+    if head.status is Status.CONTINUED or head.rerun_as is not None:
+        others.append("later runs")
+    elif not head.ended:
+        others.append("later runs if it continues as new")
+    remedy = f"pin each run, or keep all of the workflow {head.workflow} with `loom policy set`"
+    return f"{', nor '.join(others)}: {remedy}" if others else None
 
 
 async def _unpin(args: Namespace, session: Session) -> Exit:
@@ -76,7 +93,7 @@ def _check_owner(owner: str) -> None:
 
 
 def _format_pins(pins: c.Pins) -> Block:
-    rows = tuple((pin.owner, show_second(pin.expiry) if pin.expiry else "unpinned", pin.reason) for pin in pins.items)
+    rows = tuple((pin.owner, show_second(pin.expiry) if pin.expiry else "no end", pin.reason) for pin in pins.items)
     return TableBlock(("pinned by", "until", "reason"), rows) if rows else TextBlock("no pins")
 
 

@@ -14,6 +14,7 @@ from loom.kernel.prose.commands import Commands
 from loom.kernel.prose.times import show_instant
 from loom.kernel.why import locate_culprit
 from loom.stores.timer_store import WAKE, ReadTimers, TimerRow, TimerRows
+from loom_cli.archived import warn_of_reuse
 from loom_cli.command import Command, Session, declare_execution
 from loom_cli.exits import Exit
 from loom_cli.keeping import Whereabouts, locate_purged, read_whereabouts
@@ -28,6 +29,8 @@ async def _why(args: Namespace, session: Session) -> Exit:
             why = await server.store.ask(c.ReadWhy(namespace=args.namespace, execution_id=args.execution))
         except NotFound:
             if purged := await locate_purged(server.store, args.namespace, args.execution):
+                if purged.archive is not None:
+                    await warn_of_reuse(server.store, purged.archive, session.output)
                 return _print_purged(args.execution, purged, session)
             raise
         kept = await read_whereabouts(server.store, why.head)

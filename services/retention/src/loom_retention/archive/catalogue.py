@@ -15,6 +15,7 @@ from loom_retention.archive.buckets import ArchiveUnavailable
 from loom_servicekit.database.tables import Request, Tables
 
 ORPHANS_MAX = 1_000  # batches that one sweep removes
+SAMPLED = 1_000  # entries
 
 _manifest: TypeAdapter[Manifest] = TypeAdapter(Manifest)
 
@@ -40,6 +41,11 @@ class ArchiveCatalogue:
             incarnation=None if incarnation is None else int(incarnation),
             limit=limit or GREATEST,
         )
+        return tuple(_manifest.validate_json(respell_record(row["manifest"])) for row in rows)
+
+    async def read_samples(self) -> tuple[Manifest, ...]:
+        """Return a recent entry, and then an old one. Fewer if there aren't two."""
+        rows = await self._tables.read("read_samples", limit=SAMPLED)
         return tuple(_manifest.validate_json(respell_record(row["manifest"])) for row in rows)
 
     async def begin_batch(self, batch: str, now: Instant) -> None:

@@ -16,6 +16,7 @@ from loom.retention.paths import CHECK_ARCHIVE, READ_ARCHIVE, READ_ARCHIVES
 from loom_retention.archive.batches import put_verified
 from loom_retention.archive.buckets import ArchiveUnavailable, Bucket
 from loom_retention.archive.catalogue import ArchiveCatalogue
+from loom_retention.archive.losses import why_unreadable
 from loom_servicekit.api.routes import Route, routes_of
 
 PAGE_BYTES = 2 << 20  # of format 1, whose only frame may have any size; a page ends with the line that reaches this
@@ -57,16 +58,17 @@ class ArchiveReader:
 
     async def check(self, call: c.CheckArchive) -> c.ArchiveState:
         if self._bucket is None:
-            return c.ArchiveState()
-        fault = None
+            return c.ArchiveState(warning=await why_unreadable(None, self._catalogue))
+        fault = warning = None
         try:
             async with asyncio.timeout(PROBE_S):
                 await put_verified(self._bucket, PROBE, b"Loom checks with this object that it can write and read.\n")
+                warning = await why_unreadable(self._bucket, self._catalogue)
         except ArchiveUnavailable as error:
             fault = str(error)
         except TimeoutError:
             fault = f"{self._bucket.location} didn't respond within {PROBE_S} seconds"
-        return c.ArchiveState(location=self._bucket.location, fault=fault)
+        return c.ArchiveState(location=self._bucket.location, fault=fault, warning=warning)
 
     async def _read_frame(self, frame: c.Frame) -> bytes:
         if self._bucket is None:

@@ -21,6 +21,7 @@ from loom.stores.event_store import EventStore
 from loom_retention.archive.batches import Batch, name_object
 from loom_retention.archive.buckets import ArchiveUnavailable, Bucket
 from loom_retention.archive.catalogue import ArchiveCatalogue
+from loom_retention.archive.losses import why_unreadable
 from loom_retention.archive.rows import read_rows
 
 log = logging.getLogger(__name__)
@@ -35,7 +36,7 @@ class Incomplete(Exception):
 
 
 class Altered(Exception):
-    """An event has changed since it was audited, so the execution must not be deleted."""
+    """An event was changed or removed since it was audited, so the execution must not be deleted."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -83,6 +84,10 @@ class Archive:
         if manifests:
             await batch.commit(manifests)
         return failures
+
+    async def why_unreadable(self) -> str | None:
+        """Return why earlier copies can't be read, or None."""
+        return await why_unreadable(self._bucket, self._catalogue)
 
     async def remove_orphans(self, now: Instant) -> None:
         """Delete the objects that have no entry after a day, because their write failed or was repeated."""
@@ -157,7 +162,8 @@ def _split(heads: Sequence[Head]) -> Iterator[list[Head]]:
 
 
 def _check_whole(copy: _Copy, head: Head, audited: str | None) -> None:
-    if (events := copy.counts["event"]) != head.last_seq:
+    """Compare the copy with the audited log, which may have gaps that an operator has accepted."""
+    if audited is None and (events := copy.counts["event"]) != head.last_seq:
         raise Incomplete(f"{head.execution_id} has {head.last_seq} events, but the store returned {events}")
     if audited not in (None, copy.log_digest):
-        raise Altered(f"an event of {head.execution_id} has changed since it was audited")
+        raise Altered(f"an event of {head.execution_id} was changed or removed since it was audited")

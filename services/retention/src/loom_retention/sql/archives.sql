@@ -34,3 +34,11 @@ SELECT batch, objects FROM own.new_batches AS new_batches
 
 -- name: forget_batch
 DELETE FROM own.new_batches WHERE batch = :batch;
+
+-- name: read_samples
+-- the newest and the oldest of some entries; incarnations are random, and no index has the time
+WITH sample AS (SELECT manifest, archived_at FROM own.archives ORDER BY incarnation LIMIT :limit)
+SELECT * FROM (SELECT * FROM sample ORDER BY archived_at DESC LIMIT 1) AS newest
+UNION
+SELECT * FROM (SELECT * FROM sample ORDER BY archived_at LIMIT 1) AS oldest
+ ORDER BY archived_at DESC;

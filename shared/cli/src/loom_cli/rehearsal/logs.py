@@ -36,11 +36,13 @@ async def read_log(store: EventStore, head: Head) -> tuple[Head, list[Event]]:
     """Return all events of this run, and the head with their status and last sequence."""
     call = c.ReadEvents(namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation)
     events: list[Event] = []
+    last = Sequence(0)
     while True:
-        log = await store.ask(replace(call, from_seq=Sequence(len(events) + 1)))
+        log = await store.ask(replace(call, from_seq=Sequence(last + 1)))
         events += log.events
-        if not log.events or len(events) >= log.last_seq:
-            return replace(head, status=log.status or head.status, last_seq=Sequence(len(events))), events
+        last = events[-1].seq if events else last
+        if not log.events or last >= log.last_seq:
+            return replace(head, status=log.status or head.status, last_seq=last), events
 
 
 async def decode_values(store: EventStore, head: Head, events: list[Event], codec: Codec | None) -> tuple[Event, ...]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Generic, NamedTuple, Protocol, TypeVar
 
-from loom.ids import ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence, Token, lenient_dataclass
+from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.events import Event
 from loom.kernel.execution import Execution
@@ -38,10 +38,13 @@ class Progress:
     digest: str = EMPTY_LOG
     size: int = 0  # in bytes
     has_begun: bool = False  # so the execution can't be pending
+    workflow: str | None = None
+    ended_at: Instant | None = None
     result_digest: str | None = None
     children: int = 0
     outcomes: Tally = Tally()
     messages: Tally = Tally()
+    approvals: int = 0  # requested, and not closed
     replay: int = 0  # the least replay number that its events need
     dangling_steps: tuple[str, ...] = ()
     faults: tuple[str, ...] = ()  # why the fold can't be trusted
@@ -104,6 +107,8 @@ class Subject:
     lost_child: str | None  # the key of an open edge whose child has no head, or only a tombstone
     is_attached: bool  # it has an open edge to an execution that it may not have started
     has_awaited: bool  # it has an edge that is marked as awaited, and whose outcome isn't consumed
+    approvals: int  # its rows that are open, or were until its head ended
+    lost_values: int  # large values that it is recorded to use, and that aren't stored
 
 
 class ParentEdge(NamedTuple):

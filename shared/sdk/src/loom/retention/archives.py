@@ -98,11 +98,13 @@ class ReadArchive(Query[ArchivePage]):
 class ArchiveState:
     """The state of the archive. `location`: its folder or bucket, or null if executions are deleted without a copy.
 
-    `fault`: why retention can't write and read there, or null if it can.
+    `fault`: why retention can't write and read there, or null if it can. `warning`: why copies that were
+    written earlier can't be read, or null.
     """
 
     location: str | None = None
     fault: str | None = None
+    warning: str | None = None
 
 
 @strict_dataclass

@@ -8,9 +8,11 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any
 
-from loom.ids import ExecutionId, Incarnation, Namespace, Sequence, Token
+from loom.ids import Chain, ExecutionId, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.audit_rows import REPAIRS_SHOWN, AuditRow, Noted, ParentEdge, Subject, Tally, Wanted
+from loom.kernel.change import WriteValue
 from loom.kernel.digests import digest_of_text
 from loom.kernel.events import Event
 from loom.kernel.heads import LIVE, GrantRow, Head, InboxMessage, Pin, Status
@@ -30,6 +32,9 @@ class AuditRows:
     inboxes: dict[int, dict[str, InboxMessage]]
     pin_rows: dict[int, dict[str, Pin]]
     granted: dict[int, list[GrantRow]]
+    approval_rows: dict[tuple[Chain, str], Approval]
+    large_values: dict[tuple[Namespace, str], WriteValue]
+    value_uses: dict[int, set[tuple[Namespace, str]]]
 
     def __init__(self) -> None:
         self.audit_rows: dict[int, AuditRow] = {}
@@ -88,6 +93,10 @@ class AuditRows:
             lost_child=min((edge.child_key for edge in open_edges if not self._has_child(edge)), default=None),
             is_attached=any(edge.input_digest is None for edge in open_edges),
             has_awaited=any(edge.awaited and edge.consumed_at_seq is None for edge in edges),
+            approvals=sum(
+                row.head == number and row.status in ("open", "ended") for row in self.approval_rows.values()
+            ),
+            lost_values=sum(key not in self.large_values for key in self.value_uses.get(number, ())),
         )
 
     def _has_child(self, edge: Edge) -> bool:

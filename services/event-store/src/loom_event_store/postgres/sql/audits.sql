@@ -28,6 +28,10 @@ SELECT wanted.number, heads.*, audits.version AS audit_version, audits.incarnati
        (SELECT true FROM own.pins WHERE head = wanted.number AND owner = :owner) AS is_pinned,
        (SELECT max(seq) FROM own.events WHERE head = wanted.number) AS log_end,
        (SELECT max(token) FROM own.grants WHERE head = wanted.number) AS greatest_grant,
+       (SELECT count(*) FROM own.approvals WHERE head = wanted.number AND status IN ('open', 'ended')) AS approvals,
+       (SELECT count(*) FROM own.value_uses AS used WHERE head = wanted.number AND (
+           SELECT 1 FROM own.large_values WHERE namespace = used.namespace AND digest = used.digest
+       ) IS NULL) AS lost_values,
        below.*, received.*
   FROM (SELECT jsonb_array_elements_text(:numbers::jsonb)::bigint AS number) AS wanted
   LEFT JOIN LATERAL (SELECT * FROM own.heads WHERE head = wanted.number LIMIT 1) AS heads ON true

@@ -26,6 +26,10 @@ SELECT wanted.value AS number, heads.*, audits.version AS audit_version, audits.
        (SELECT 1 FROM pins WHERE head = wanted.value AND owner = :owner) AS is_pinned,
        (SELECT max(seq) FROM events WHERE head = wanted.value) AS log_end,
        (SELECT max(token) FROM grants WHERE head = wanted.value) AS greatest_grant,
+       (SELECT count(*) FROM approvals WHERE head = wanted.value AND status IN ('open', 'ended')) AS approvals,
+       (SELECT count(*) FROM value_uses AS used WHERE head = wanted.value AND (
+           SELECT 1 FROM large_values WHERE namespace = used.namespace AND digest = used.digest
+       ) IS NULL) AS lost_values,
        count(edge) AS children, count(consumed_at_seq) AS outcomes, total(consumed_at_seq) AS outcomes_total,
        max(edges.status = 'open' AND input_digest IS NULL) AS is_attached,
        max(awaited AND consumed_at_seq IS NULL) AS has_awaited,

@@ -80,6 +80,9 @@ def list_corrections(head: Head, progress: Progress) -> dict[str, Any]:
     fields = derive_fields(progress.fold)
     fields["final_status"] = status if status in ENDED else None
     fields["result_digest"] = progress.result_digest
+    for name in ("workflow", "ended_at"):  # they decide how long it is kept
+        if (value := getattr(progress, name)) is not None:
+            fields[name] = value
     if head.replay < progress.replay:
         fields |= {"replay": progress.replay, "rules": head.replay_rules}
     if head.status is Status.PENDING and status is Status.RUNNING and not progress.has_begun:
@@ -124,7 +127,7 @@ def _format_corrections(head: Head, corrections: dict[str, Any]) -> str:
 
 
 def _show(value: Any) -> str:
-    return "null" if value is None else str(value).lower()
+    return "null" if value is None else str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def greatest_token(facts: Facts) -> Token:
@@ -174,7 +177,7 @@ def _why_contradicted(facts: Facts) -> str | None:
 
 
 def _find_suspects(facts: Facts) -> Iterator[str]:
-    """Compare the children and the inbox with the log.
+    """Compare the children, the inbox, the large values and the approvals with the log.
 
     The next run of a chain takes over edges and messages. So a run that has continued may have fewer than its log says,
     and a later run more. Evidence has no totals, because an accepted finding must stay the same while the log grows.
@@ -191,6 +194,10 @@ def _find_suspects(facts: Facts) -> Iterator[str]:
             yield from _compare_consumed("messages", "inbox", progress.messages, subject.messages)
     if subject.lost_child is not None:
         yield f"its child under the key {subject.lost_child} hasn't ended and doesn't exist"
+    if subject.lost_values:
+        yield f"large values that it uses are missing: {subject.lost_values}"
+    if progress.fold.status not in ENDED and subject.approvals < progress.approvals:
+        yield f"approvals that are open in its log have no open row: {progress.approvals - subject.approvals}"
     if facts.circle:
         yield f"these executions wait for each other in a circle: {' › '.join(facts.circle)}"
 

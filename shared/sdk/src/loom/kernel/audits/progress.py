@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -25,6 +27,8 @@ NOTHING_READ = Progress(port_version=PORT_VERSION)
 
 _OF_WORK = frozenset({EventKind.STEP_STARTED, EventKind.CHILD_STARTED, EventKind.EXECUTION_SUSPENDED})
 _ANSWERING = frozenset(kind for kind in EventKind if kind.answering)
+_APPROVALS = {EventKind.EXECUTION_APPROVAL_REQUESTED.value: 1, EventKind.EXECUTION_APPROVAL_CLOSED.value: -1}
+_WORKFLOW = re.compile(r'\{"workflow":("(?:[^"\\]|\\.)*")')  # the input that follows may be large
 _UNREADABLE = (ValueError, TypeError, KeyError, AttributeError, RecursionError)
 
 
@@ -49,9 +53,10 @@ def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
         before.outcomes,
         before.messages,
     )
+    ended_at = before.ended_at
     for event in events:
         if event.kind in TERMINAL_KINDS:
-            result_digest = digest_of_text(event.payload)
+            result_digest, ended_at = digest_of_text(event.payload), event.recorded_at
         elif event.kernel and event.kind == EventKind.CHILD_STARTED:
             children += 1
         elif event.kernel and event.kind == EventKind.CHILD_OUTCOME:
@@ -65,15 +70,27 @@ def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
         digest=digest,
         size=before.size + sum(map(size_of_event, events)),
         has_begun=before.has_begun or any(event.kind in _OF_WORK for event in events),
+        workflow=before.workflow or _read_workflow(events[0]),
+        ended_at=ended_at,
         result_digest=result_digest,
         children=children,
         outcomes=outcomes,
         messages=messages,
+        approvals=before.approvals + sum(_APPROVALS.get(event.kind, 0) for event in events if event.kernel),
         replay=5 if any(map(_needs_replay_5, events)) else before.replay,
         dangling_steps=() if folded.status in ENDED else _list_dangling(before, events),
         faults=(*before.faults, *faults)[-FAULTS_MAX:],
         unknown_kind=before.unknown_kind or next(unknown, None),
     )
+
+
+def _read_workflow(event: Event) -> str | None:
+    """Return the workflow that an EXECUTION_STARTED names, or None."""
+    found = _WORKFLOW.match(event.payload) if event.kind == EventKind.EXECUTION_STARTED else None
+    try:
+        return str(json.loads(found[1])) if found else None
+    except ValueError:
+        return None
 
 
 def _needs_replay_5(event: Event) -> bool:
