@@ -3,7 +3,7 @@
 import pytest
 
 from loom_conformance.harness import Harness
-from loom_conformance.reruns import start_failed
+from loom_conformance.reruns import FAILED, FAILURE, start_failed
 from loom_conformance.subject import Subject
 
 
@@ -54,6 +54,24 @@ async def test_plan_leaves_out_what_has_changed_and_can_be_applied_again(shell, 
     assert results[0].exit == 1
     assert [item["execution_id"] for item in results[0].document["items"] if not item["problem"]] == ["b", "d"]
     assert [(await execution.head()).link for execution in executions] == [2, 2, 2]
+
+
+async def test_child_that_its_parent_has_started_anew_is_left_out_of_many(shell):
+    """Its steps would have their effects a second time, under other keys. Named alone, it gets a note."""
+    harness = Harness(Subject(name="memory", store=shell.store), "cli")
+    harness.namespace = "default"
+    parent = await harness.start_owned(execution_id="parent")
+    child = await parent.start_child("k")
+    await child.end(FAILED, FAILURE)
+    await parent.end(FAILED, FAILURE)
+    assert "rerun without it" not in (await shell("rerun", child.ref.execution_id)).out
+    await shell("rerun", "parent", "--yes")
+
+    result = await shell("rerun", "--failed", "--yes")
+
+    assert (result.exit, (await child.head()).link) == (0, 1)
+    assert "is left out: its parent was rerun without it" in result.err
+    assert "rerun without it" in (await shell("rerun", child.ref.execution_id)).out
 
 
 async def test_why_names_the_error_and_the_command_and_show_links_both_runs(shell):

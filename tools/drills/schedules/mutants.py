@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any
 
 from loom_event_store.postgres import kernel_decisions
+from loom_event_store.postgres.view import LockedView, PostgresView
 from tests.fixtures.patches import patch_function
 from tests.fixtures.postgres import Postgres
 from tools.drills.schedules import scenarios
@@ -63,6 +64,10 @@ def _make_meeting(setting: Any, *moves: tuple[str, int]) -> Meeting:
 
 def _drop_row_locks(text: str) -> str:
     return re.sub(r"\s+FOR UPDATE\b(?! SKIP)", "", text)
+
+
+def _read_heads_unlocked(view: LockedView, namespace: Any, ids: Any) -> Any:
+    return {id: PostgresView.head_named(view, namespace, id) for id in ids}
 
 
 class NoRowLock(StatementHook):
@@ -230,6 +235,11 @@ MUTANTS = (
         "no second check after waiting for a lock",
         (_make_meeting(scenarios.no_execution, ("start", 0), ("send", 0)),),
         around=_single_lock_round,
+    ),
+    Mutant(
+        "rerun that doesn't lock the heads of its children",
+        (_make_meeting(scenarios.blocked_parent, ("rerun", 1), ("append", 3)),),
+        around=patch_function("heads_named", _read_heads_unlocked, LockedView),
     ),
     Mutant(
         "outcome sent to the edge with the parent's key",

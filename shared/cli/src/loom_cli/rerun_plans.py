@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.heads import Head
 from loom.kernel.raw_json import encode
 from loom.kernel.reruns.entries import name_in
+from loom.kernel.reruns.previews import SUPERSEDED
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom_cli.exits import Exit
@@ -67,6 +68,9 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
             except (Invalid, Refused, Shredded) as error:
                 output.warn(f"{head.execution_id} is left out: {error}")
                 family, exit = [], Exit.FAILED
+            if family and SUPERSEDED in family[-1].preview.notes:
+                output.note(f"{head.execution_id} is left out: {SUPERSEDED}")
+                family = []
             if family:
                 families.append(family)
                 planned.update(each.call.execution_id for each in family)

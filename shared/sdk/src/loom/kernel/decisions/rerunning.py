@@ -28,7 +28,7 @@ from loom.kernel.raw_json import encode
 from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
 from loom.kernel.reruns.entries import Entry, read_entries
-from loom.kernel.reruns.previews import UNREACHED, explain_served, sort_effects
+from loom.kernel.reruns.previews import SUPERSEDED, UNREACHED, explain_served, sort_effects
 from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
 from loom.kernel.values import list_digests
 from loom.kernel.view import View
@@ -196,6 +196,8 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
         return
     if not plan.old.ended:
         yield "the blocked run is terminated"
+    if plan.relatives.is_superseded:
+        yield SUPERSEDED
     for edge in plan.relatives.served:
         if chain_id(edge.parent) == edge.parent.execution_id:  # otherwise an earlier run of a parent
             yield explain_served(edge.parent.execution_id)

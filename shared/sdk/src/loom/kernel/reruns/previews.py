@@ -18,6 +18,9 @@ Effects = tuple[PastEffect, ...]
 UNREACHED = "begins after the cut, so it can't get a result: replace it in a later rerun"
 """The end of the note, or the error, about such a step."""
 
+SUPERSEDED = "its parent was rerun without it or was deleted, so another child may have done its work"
+"""The note about a child that no parent has any more."""
+
 
 def explain_served(parent: str) -> str:
     """Return the note about a parent that has taken the old outcome, or has ended."""

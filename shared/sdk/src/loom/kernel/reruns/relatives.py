@@ -34,11 +34,15 @@ class Child:
 
 @dataclass(frozen=True, slots=True)
 class Relatives:
-    """`children` by key. `waiting`: the edges from parents that get the new run's outcome. `served`: the others."""
+    """`children` by key. `waiting`: the edges from parents that get the new run's outcome. `served`: the others.
+
+    `is_superseded`: the run is a child, but only runs that a rerun has replaced still have an edge to it.
+    """
 
     children: dict[str, Child]
     waiting: tuple[Edge, ...]
     served: tuple[Edge, ...]
+    is_superseded: bool
 
 
 def read_relatives(view: View, head: Head) -> Relatives:
@@ -52,7 +56,10 @@ def read_relatives(view: View, head: Head) -> Relatives:
         for edge in below
     }
     waiting = tuple(edge for edge in above if _is_waiting(edge, heads[edge.parent.execution_id]))
-    return Relatives(children, waiting, tuple(edge for edge in above if edge not in waiting))
+    parents = filter(None, (heads[edge.parent.execution_id] for edge in above))
+    is_held = any(parent.root == head.root and parent.rerun_as is None for parent in parents)
+    served = tuple(edge for edge in above if edge not in waiting)
+    return Relatives(children, waiting, served, is_superseded=head.parent_key is not None and not is_held)
 
 
 def _follow(view: View, edge: Edge, newest: Head | None, earlier: Head | None) -> Child:
