@@ -12,7 +12,9 @@ import pytest
 import loom
 from loom.kernel import calls as c
 from loom.wire.paths import BY_CALL, READ
+from loom_cli import heads
 from loom_cli.command import Server
+from loom_cli.rehearsal.logs import list_open_heads
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.paths import ROOT
 
@@ -216,6 +218,25 @@ async def test_executions_that_go_on_during_the_rehearsal(desk):
     assert ran.document["counts"]["skipped"] == 1
     assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": True}]
     assert ((await client.get("chain")).link, (await client.get("chain")).code_version) == (2, "2")
+
+
+async def test_a_chain_that_continues_between_two_pages_is_listed(desk, monkeypatch):
+    """Its old run is no longer open when its page is read, and its new run is on a page that was read before."""
+    monkeypatch.setattr(heads, "PAGE_MAX", 1)
+    await desk.start("chain")
+    await desk.start("newer")
+    own = (await desk.claim("chain")).credential
+
+    async def continue_once(call):
+        if call.cursor is not None:
+            desk.before = None
+            at = {"namespace": own.namespace, "execution_id": "chain", "credential": own}
+            await desk.store.ask(c.ContinueAsNew(**at, batch_id="next"))
+
+    desk.before = continue_once
+    listed = await list_open_heads(desk, "default")
+
+    assert {head.execution_id: head.link for head in listed} == {"newer": 1, "chain": 2}
 
 
 @pytest.mark.parametrize(

@@ -54,7 +54,7 @@ async def only_workers_of_the_new_version_claim_a_moved_execution(harness: Harne
 
 @SUITE.case
 async def a_move_needs_the_log_that_was_replayed(harness: Harness) -> None:
-    """Nobody has checked later events, or the next run, against the new code."""
+    """I68: nobody has checked later events, or the next run, against the new code."""
     execution = await harness.start_parked(message("mail"))
     call = await migrate_call(execution)
     await execution.send("mail")
@@ -68,7 +68,7 @@ async def a_move_needs_the_log_that_was_replayed(harness: Harness) -> None:
 
 @SUITE.case
 async def an_execution_that_runs_or_has_ended_does_not_move(harness: Harness) -> None:
-    """Its owner would go on with the old code."""
+    """I68: its owner would go on with the old code."""
     owned, ended = await harness.start_owned(), await harness.start_ended()
 
     async with harness.check_unchanged(owned, ended):
@@ -78,7 +78,7 @@ async def an_execution_that_runs_or_has_ended_does_not_move(harness: Harness) ->
 
 @SUITE.case
 async def a_move_shuts_out_an_owner_whose_lease_has_expired(harness: Harness) -> None:
-    """That owner could otherwise renew its lease and go on with the old code."""
+    """I68: that owner could otherwise renew its lease and go on with the old code."""
     ttl_ms = (await harness.limits()).lease_min_ms
     execution = await harness.start_owned(ttl_ms)
     await harness.pass_time(ttl_ms + 1)

@@ -10,12 +10,12 @@ from collections.abc import Sequence
 from loom.client.values import Codec
 from loom.errors import Deleted, Invalid
 from loom.kernel import calls as c
-from loom.kernel.heads import LIVE, Head, Status
+from loom.kernel.heads import Head, Status
 from loom.stores.event_store import EventStore
 from loom_cli.command import Command, Session, declare_server, duration, filled_text
 from loom_cli.exits import Exit
-from loom_cli.heads import iterate_heads
 from loom_cli.output import Output, TextBlock, visible
+from loom_cli.rehearsal.logs import list_open_heads
 from loom_cli.rehearsal.processes import NotImported, Stage
 from loom_cli.rehearsal.rehearsing import Rehearsal, choose_workflow
 from loom_cli.rehearsal.report import Report
@@ -100,7 +100,7 @@ async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str
     """Return the open executions of these workflows, in any version. Report how many others there are."""
     heads: list[Head] = []
     others: Counter[str] = Counter()
-    async for head, _ in iterate_heads(store, args.namespace, LIVE):
+    for head in await list_open_heads(store, args.namespace):
         if head.unfenced or args.queue not in (None, head.queue):
             continue
         if choose_workflow(head, workflows, prefers_newest=False):

@@ -1,4 +1,4 @@
-"""The reading of whole event logs for a rehearsal. It needs only the scope `read`."""
+"""The reading of open executions and their event logs for a rehearsal. It needs only the scope `read`."""
 
 from __future__ import annotations
 
@@ -9,11 +9,26 @@ from loom.errors import Gone
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
+from loom.kernel.heads import LIVE, Head, Status
 from loom.kernel.kinds import kind_of
 from loom.stores.event_store import EventStore
+from loom_cli.heads import iterate_heads
 
 RUNS_MAX = 5  # how often to follow a chain that continues while it is read
+
+
+async def list_open_heads(store: EventStore, namespace: str) -> list[Head]:
+    """Return the heads of all open executions.
+
+    A chain that continues between two pages jumps to the top of the list, so the top is read a second time.
+    """
+    heads = {head.execution_id: head async for head, _ in iterate_heads(store, namespace, LIVE)}
+    seen = {head.incarnation for head in heads.values()}
+    async for head, _ in iterate_heads(store, namespace, LIVE):
+        if head.incarnation in seen:
+            break
+        heads[head.execution_id] = head
+    return list(heads.values())
 
 
 async def read_newest_run(store: EventStore, head: Head) -> tuple[Head, list[Event]]:
