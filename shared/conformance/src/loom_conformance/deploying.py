@@ -68,17 +68,20 @@ async def a_move_needs_the_log_that_was_replayed(harness: Harness) -> None:
 
 @SUITE.case
 async def an_execution_that_runs_or_has_ended_does_not_move(harness: Harness) -> None:
-    """I68: its owner would go on with the old code."""
+    """I68: its owner would go on with the old code, and so would one that has acquired its park."""
     owned, ended = await harness.start_owned(), await harness.start_ended()
+    acquired = await harness.start_parked(message("mail"))
+    await acquired.acquire()
 
-    async with harness.check_unchanged(owned, ended):
+    async with harness.check_unchanged(owned, ended, acquired):
+        await check_refused(LeaseHeld, harness.store.ask(await migrate_call(acquired)))
         await check_refused(LeaseHeld, harness.store.ask(await migrate_call(owned)))
         await check_refused(IllegalTransition, harness.store.ask(await migrate_call(ended)))
 
 
 @SUITE.case
 async def a_move_shuts_out_an_owner_whose_lease_has_expired(harness: Harness) -> None:
-    """I68: that owner could otherwise renew its lease and go on with the old code."""
+    """I68: a dead worker doesn't hold up the move, and a frozen one can't go on with the old code."""
     ttl_ms = (await harness.limits()).lease_min_ms
     execution = await harness.start_owned(ttl_ms)
     await harness.pass_time(ttl_ms + 1)

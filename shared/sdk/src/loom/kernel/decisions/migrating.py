@@ -8,6 +8,7 @@ from loom.kernel.change import Change, TxContext
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.quarantine import clear_lost_owner
 from loom.kernel.decisions.repeats import first_event, named_head
+from loom.kernel.decisions.resuming import is_held
 from loom.kernel.digests import digest_of
 from loom.kernel.events import NewEvent
 from loom.kernel.guards import require_live
@@ -27,7 +28,7 @@ def migrate(view: View, call: c.Migrate, tx: TxContext) -> Change:
         return Change((), c.Migrated(seq=repeat.seq))
     head = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
     free = clear_lost_owner(head, tx)
-    _check_movable(free, call)
+    _check_movable(free, call, tx)
     changes = ChangeBuilder(view, tx, free).with_idempotency_key(call.batch_id, digest_of(call))
     seq = changes.add(EventKind.EXECUTION_MIGRATED, encode({"from": head.code_version, "to": call.code_version}))
     changes.update_head(code_version=call.code_version)
@@ -36,11 +37,11 @@ def migrate(view: View, call: c.Migrate, tx: TxContext) -> Change:
     return changes.change(c.Migrated(seq=seq))
 
 
-def _check_movable(head: Head, call: c.Migrate) -> None:
+def _check_movable(head: Head, call: c.Migrate, tx: TxContext) -> None:
     name = head.execution_id
     if head.ended:
         raise IllegalTransition(f"{name} is {head.display_status}: only open executions can move", execution_id=name)
-    if head.status is Status.RUNNING and head.owner is not None:
+    if head.owner is not None and is_held(head, tx):
         raise LeaseHeld(f"{head.owner} runs {name}: move it when it has parked", execution_id=name, owner=head.owner)
     if head.last_seq != call.last_seq:
         raise UnchangedMismatch(
