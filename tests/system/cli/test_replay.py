@@ -156,7 +156,7 @@ async def test_each_kind_of_finding_has_its_line(desk):
     write("\n".join(lines))
 
     ran = await desk("replay", "orders.py", "--codec", "orders.py:Zip", "--timeout", "2s", "--json")
-    without_codec = await desk("replay", "orders.py")
+    without_codec = await desk("replay", "orders.py", "--strict")
 
     groups = {id: group for group in ran.document["groups"] for id in group["executions"]}
     found = {
@@ -174,9 +174,10 @@ async def test_each_kind_of_finding_has_its_line(desk):
     assert groups["loop"]["place"]["function"] == "order"
     assert (ran.exit, ran.document["counts"]["fits"], ran.document["starts"]) == (1, 3, {"step load": 1})
     assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": False}]
-    assert (without_codec.exit, without_codec.out.splitlines()[-1]) == (1, "10 weren't checked")
+    assert (without_codec.exit, without_codec.out.splitlines()[-1]) == (1, "11 weren't checked")
     assert "--codec" in without_codec.out
-    assert "1 of invoice" in without_codec.err
+    assert "foreign: the code lacks this workflow" in without_codec.out
+    assert "1 of invoice" in ran.err
 
 
 async def test_a_workflow_that_always_hangs_costs_three_timeouts(desk):
@@ -216,6 +217,7 @@ async def test_executions_that_go_on_during_the_rehearsal(desk):
 
     assert (ran.exit, ran.document["moved"], list(ran.document["not_moved"])) == (1, ["chain"], ["grows"])
     assert ran.document["counts"]["skipped"] == 1
+    assert "no worker has order@2" in ran.err
     assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": True}]
     assert ((await client.get("chain")).link, (await client.get("chain")).code_version) == (2, "2")
 

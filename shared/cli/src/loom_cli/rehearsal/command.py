@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 from loom.client.values import Codec
 from loom.errors import Deleted, Invalid
+from loom.ids import WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.heads import Head, Status
 from loom.stores.event_store import EventStore
@@ -29,6 +30,9 @@ LOGS_PER_PROCESS = 1_000  # fewer don't pay for another import
 def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("targets", metavar="FILE", nargs="+", help="new code: a file, module or package, or FILE:NAME")
     parser.add_argument("--move", action="store_true", help="move executions that fit to the highest version in FILE")
+    parser.add_argument(
+        "--strict", action="store_true", help="also fail for open executions of workflows that FILE lacks"
+    )
     parser.add_argument("--queue", type=filled_text, help="only executions of this queue")
     parser.add_argument("--id", type=filled_text, help="only this execution, which may have ended")
     parser.add_argument("--locals", action="store_true", help="with --id: print the workflow's variables")
@@ -56,6 +60,7 @@ async def _replay(args: Namespace, session: Session) -> Exit:
     try:
         async with session.connect(args.url) as server:
             report = await _rehearse(args, server.store, stages, codec, output)
+            await _warn_of_missing_workers(report, server.store, output)
     except NotImported as error:
         for line in error.code.lines:
             output.note(line)
@@ -103,14 +108,23 @@ async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str
     for head in await list_open_heads(store, args.namespace):
         if head.unfenced or args.queue not in (None, head.queue):
             continue
-        if choose_workflow(head, workflows, prefers_newest=False):
+        if args.strict or choose_workflow(head, workflows, prefers_newest=False):
             heads.append(head)
         else:
             others[head.workflow] += 1
-    if others and not output.json:
+    if others:
         named = ", ".join(f"{count:,} of {name}" for name, count in others.most_common(10))
-        output.note(f"not checked, because the code lacks their workflow: {named}")
+        output.warn(f"left out open executions of other workflows: {named}; with --strict they fail the check")
     return heads
+
+
+async def _warn_of_missing_workers(report: Report, store: EventStore, output: Output) -> None:
+    moved = {(each.head.namespace, each.head.queue, each.workflow) for each in report.findings if each.is_moved}
+    for namespace, queue, workflow in moved:
+        name, version = WorkflowKey.parse(workflow)
+        call = c.ListWorkflows(namespace=namespace, queue=queue, workflow=name, code_version=version)
+        if not any(item.polled_at for item in (await store.ask(call)).items):
+            output.warn(f"no worker has {workflow} on the queue {queue}, so the moved executions wait until one starts")
 
 
 def _suggest(args: Namespace, report: Report, output: Output) -> None:

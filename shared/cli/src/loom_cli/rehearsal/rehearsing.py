@@ -104,8 +104,10 @@ class Rehearsal:
         except ExecutionGone:
             return _skip(listed, Result.SKIPPED, "deleted meanwhile")
         workflow = choose_workflow(head, self._workflows, prefers_newest=self._moves)
-        if workflow is None or not events or (head.ended and not listed.ended):
+        if not events or (head.ended and not listed.ended):
             return _skip(head, Result.SKIPPED, "ended meanwhile")
+        if workflow is None:
+            return _skip(head, Result.UNCHECKED, "the code lacks this workflow")
         if head.replay > REPLAY:
             return _skip(head, Result.UNCHECKED, "a newer version of Loom wrote the event log: upgrade this one")
         try:
@@ -141,7 +143,7 @@ class Rehearsal:
             incarnation=head.incarnation,
             batch_id=secrets.token_hex(16),
             last_seq=head.last_seq,
-            code_version=WorkflowKey.parse(finding.workflow)[1] or "0",
+            code_version=WorkflowKey.parse(finding.workflow)[1],
         )
         try:
             await self._store.ask(call)
