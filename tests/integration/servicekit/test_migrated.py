@@ -34,16 +34,16 @@ async def test_a_service_is_unready_until_the_database_is_migrated(postgres: Pos
 
         await migrate(postgres.database_url(name), SCHEMAS)
         await postgres.execute("INSERT INTO loom.migrations VALUES ('timers', 99, 'later', 'c')", name)
-        await postgres.execute("DELETE FROM loom.migrations WHERE schema = 'retention'", name)
+        await postgres.execute("DELETE FROM loom.migrations WHERE schema = 'retention' AND number = 2", name)
         await check.wait_for_new_check()
-        assert check.why_unready() == "run `loom migrate`: retention is at 0 of 1"
+        assert check.why_unready() == "run `loom migrate`: retention is at 1 of 2"
 
-        await postgres.execute("INSERT INTO loom.migrations VALUES ('retention', 1, 'x', 'c')", name)
+        await postgres.execute("INSERT INTO loom.migrations VALUES ('retention', 2, 'x', 'c')", name)
         await check.wait_for_new_check()
         assert "was applied with a different text" in str(check.why_unready())
 
-        (first, *_) = migrations_of(SCHEMAS[-1])
-        await postgres.execute(f"UPDATE loom.migrations SET checksum = '{first.checksum}' WHERE name = 'x'", name)
+        second = migrations_of(SCHEMAS[-1])[1]
+        await postgres.execute(f"UPDATE loom.migrations SET checksum = '{second.checksum}' WHERE name = 'x'", name)
         await check.wait_for_new_check()
         assert check.why_unready() is None
         await check.stop()

@@ -46,7 +46,7 @@ def test_a_service_logs_its_slips_its_store_and_its_times(command, tmp_path):
     assert "LOOM_DB_URL is set but empty, so the service uses SQLite" in log
     assert "did you mean LOOM_KEEP_CANCELLED?" in log
     assert f"stores its data in SQLite, in {tmp_path / 'loom-data' / 'retention.db'}" in log
-    assert "completed 30d00h, failed 7d00h, cancelled 30d00h, continued 30d00h" in log
+    assert "completed 30d, failed 7d, cancelled 30d, continued 30d" in log
 
 
 async def test_the_log_names_postgres_without_any_part_of_its_url(postgres, caplog):

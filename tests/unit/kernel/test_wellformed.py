@@ -86,6 +86,7 @@ CALLS = (
     c.DeleteEnded(namespace=SHOP, items=(c.SeenLog(execution_id="e", incarnation=1, last_seq=2),), reason="why"),
     c.Postpone(namespace=SHOP, items=()),
     c.Purge(),
+    c.AcceptRow(row=17, reason="why"),
     c.Evict(**SEEN, token=Token(1), reason="why"),
     c.Send(**AT, chain="*", message_id="m", name="paid", start=c.StartIfAbsent(workflow="w", queue="q", delay_ms=1)),
     *(plain_call(call, SEEN, "ada") for call in list_plain_calls()),

@@ -191,7 +191,8 @@ def test_payload_fields_are_recognised_by_their_type() -> None:
     """The types of the calls are the only list of them."""
     schemas = {"input_schema", "result_schema"}
     asks = {"show", "schema", "decision", "reply", "reply_types"}
-    assert {"payload", "input", "failure", "outcome", "meta", "values", "types", *schemas, *asks} == CARRIED
+    payloads = {"payload", "input", "failure", "outcome", "meta", "values", "types", "old_values"}
+    assert payloads | schemas | asks == CARRIED
 
 
 # --- fields that Loom reads -------------------------------------------------------------------------------------------

@@ -219,8 +219,8 @@ def test_a_completed_step_is_logged_before_a_message_is_sent():
 
     @loom.workflow
     async def send_two(ctx: loom.Context) -> None:
-        sent = ctx.send(ctx.execution_id, "first")
-        await ctx.send(ctx.execution_id, "second")
+        sent = ctx.send("other", "first", start="elsewhere")
+        await ctx.send("other", "second")
         await sent
 
     async def scenario():

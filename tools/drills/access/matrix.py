@@ -114,6 +114,7 @@ def running_services(folder: Folder, **environ: str) -> Iterator[dict[str, str]]
         replicas = []
         for role in ROLES:
             environment = {**environ, **addresses, "LOOM_PORT": str(ports[role]), "LOOM_DATA": str(folder / role)}
+            environment["LOOM_AUDIT_EVENTS_PER_S"] = "0"  # its rows would look like the effect of a request
             replica = Replica(name=role, log=folder / f"{role}.log", role=role, port=ports[role], environ=environment)
             replica.start()
             opened.callback(replica.kill)

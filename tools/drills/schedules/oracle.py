@@ -114,8 +114,13 @@ def _is_batch(call: Any) -> bool:
 def without_pending_work(answer: Any) -> Any:
     """Return the response without its list of pending work, which a retry reads anew.
 
-    The leases that a batch renewed are left out as well: a batch may skip those that its own retry is renewing.
+    The leases that a batch renewed are left out as well: a batch may skip those that its own retry is renewing. So are
+    the counts of a call's own work, since a second audit has nothing to read, and a second sweep nothing to delete.
     """
+    if isinstance(answer, c.AuditPage):
+        return replace(answer, events=0)
+    if isinstance(answer, c.Deletions):
+        return replace(answer, gone=())
     if isinstance(answer, c.BatchRenewed):
         return replace(answer, items=())
     if isinstance(answer, c.BatchAppended):

@@ -10,6 +10,7 @@ from loom.old_spellings import SETTINGS as OLD_SPELLINGS
 
 PREFIX = "LOOM_"
 KEEP = "LOOM_KEEP_"
+S3 = "LOOM_S3_"  # only retention has these, and they resemble settings of access control
 SIMILARITY_MIN = 0.75  # with less, settings of other services and of commands count as misspelt
 
 _SERVICE_LINK = re.compile(r"_SERVICE_(HOST|PORT)|_PORT_[0-9]+_|_PORT=(tcp|udp|sctp)://")
@@ -27,6 +28,8 @@ def list_slips(known: Collection[str], environ: Mapping[str, str]) -> Iterator[s
             is_empty = not any(environ.get(each, "").strip() for each in (name, f"{name}_FILE"))
             if is_empty and (default := _describe_default(name)):
                 yield f"{variable} is set but empty, so {default}: give the variable a value, or unset it"
+        elif name.startswith(S3) and not any(each.startswith(S3) for each in known):
+            continue
         elif _may_be_setting(name, value) and (nearest := _locate_nearest(name, known)):
             meant = nearest.removesuffix("_FILE") + "_FILE" if name != variable else nearest
             yield f"{variable} isn't a setting and has no effect: did you mean {meant}?"
