@@ -133,6 +133,7 @@ async def test_call_of_the_last_release_that_waits_for_the_migration_succeeds(po
         await service.execute("""SELECT event_store.start_v2('{"(n,e,7,w,0,q,{},,,b,d,)"}')""")
 
         async def claim_and_finish(connection, *others):
+            await connection.execute("LOCK TABLE event_store.heads")
             claim = "SELECT owner FROM event_store.claim_v1('n', 'e', 7, 0, 'hash', 'me', 1000)"
             claims.append(asyncio.create_task(service.fetchval(claim)))
             assert await poll(lambda: connection.fetchval(WAITING, "event_store.heads"), every_s=0.01, within_s=30)
@@ -143,3 +144,24 @@ async def test_call_of_the_last_release_that_waits_for_the_migration_succeeds(po
 
         assert await claims[0] == "me"
         await service.close()
+
+
+async def test_read_that_waits_for_a_new_column_of_heads_succeeds(postgres):
+    """Its function has begun with the former type of a row, so the store repeats it."""
+    async with migrated_database(postgres) as database:
+        store, owner = (
+            await postgres_store.PostgresEventStore.open(database.application),
+            await asyncpg.connect(database.owner),
+        )
+        await store.ask(c.Start(namespace="n", execution_id="e", batch_id="b", workflow="w"))
+        read = c.ReadHead(namespace="n", execution_id="e")
+        await store.ask(read)
+
+        async with owner.transaction():
+            await owner.execute("ALTER TABLE event_store.heads ADD COLUMN later text")
+            reading = asyncio.create_task(store.ask(read))
+            assert await poll(lambda: owner.fetchval(WAITING, "event_store.heads"), every_s=0.01, within_s=30)
+
+        assert (await reading).workflow == "w"
+        await owner.close()
+        await store.close()

@@ -68,7 +68,11 @@ _ONLY_READS = {
     _READ_ONLY: "the database is read-only: point its URL at the primary",
     "53100": "the database's disk is full: free some space",
 }
-_NO_SUCH_PLAN = (asyncpg.InvalidCachedStatementError, asyncpg.InvalidSQLStatementNameError)
+_NO_SUCH_PLAN = (
+    asyncpg.InvalidCachedStatementError,
+    asyncpg.InvalidSQLStatementNameError,
+    asyncpg.DatatypeMismatchError,  # a function that returns whole rows has waited while their table got a column
+)
 
 
 class _Connection(asyncpg.Connection):
