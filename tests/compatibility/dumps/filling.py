@@ -13,6 +13,7 @@ from loom.retention.archives import Manifest
 from loom.retention.sweeps import Report
 from loom.stores.timer_store import REDRIVE, WAKE, ClaimDue, Schedule, TimerKey, TimerStore
 from loom_conformance import Subject
+from loom_conformance.approvals import requested
 from loom_conformance.checks import attempt
 from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
@@ -70,8 +71,20 @@ async def fill_store(store: Any) -> None:
             owner="worker",
         )
     )
+    await _fill_newer_tables(harness)
     await store.ask(c.AcquireLeadership(name="dumped", owner="somebody", term=0, ttl_ms=1_000))
     await store.ask(c.Heartbeat(instance="timers.old", role="timers", version="0.1.0", features=("redrives",)))
+
+
+async def _fill_newer_tables(harness: Harness) -> None:
+    """Ask for an approval, describe a workflow, audit, and repair a head."""
+    store, asking, damaged = harness.store, await harness.start_owned(), await harness.start_parked()
+    await asking.append(requested())
+    description = c.WorkflowDescription(workflow=WORKFLOW, code_version="0", description="Does nothing.")
+    await store.ask(c.DescribeWorkflows(namespace=Namespace("dumped"), queue="q", items=(description,)))
+    await store.ask(c.AuditNext(lane="new", limit=500))
+    await store.overwrite(damaged.ref, {"wake_at": 1}, {})
+    await store.ask(c.Repair(**damaged.seen))
 
 
 async def fill_timers(timers: TimerStore) -> None:

@@ -28,16 +28,22 @@ _KIND_OF = {
 }
 """The first event that a call writes, for calls that name no kind."""
 
+_CARRYING = ("park", "start_child")
+
 
 @dataclass(slots=True)
 class RecordedCall:
-    """All attempts of one call with one key at one execution. `events`: those that an append names."""
+    """All attempts of one call with one key at one execution.
+
+    `events`: those that an append names. `carried`: those that a park or a start of children writes before its own.
+    """
 
     incarnation: int | None
     batch_id: str
     method: str
     token: int | None
     events: tuple[dict[str, Any], ...]
+    carried: tuple[dict[str, Any], ...] = ()
     tries: list[Operation] = field(default_factory=list)
 
     @property
@@ -68,13 +74,18 @@ class RecordedCall:
         if not self.events:
             kind = _KIND_OF.get(self.method)
             return None if kind in (None, found[0].kind) else f"{found[0].kind} was found instead of {kind}"
-        for number, wanted in enumerate(self.events):
-            event = found[number] if number < len(found) else None
-            if event is None or event.kind != wanted["kind"] or (number and event.batch_id is not None):
-                return f"{wanted['kind']}, event {number + 1} of {len(self.events)}, is missing"
-            if event.kind not in COPIED and json.loads(event.payload) != wanted.get("payload"):
-                return f"{wanted['kind']} has another payload"
-        return None
+        return why_different(self.events, found)
+
+
+def why_different(events: Sequence[dict[str, Any]], found: Sequence[Event]) -> str | None:
+    """Return how the beginning of `found` differs from the events of one call, or None."""
+    for number, wanted in enumerate(events):
+        event = found[number] if number < len(found) else None
+        if event is None or event.kind != wanted["kind"] or (number and event.batch_id is not None):
+            return f"{wanted['kind']}, event {number + 1} of {len(events)}, is missing"
+        if event.kind not in COPIED and json.loads(event.payload) != wanted.get("payload"):
+            return f"{wanted['kind']} has another payload"
+    return None
 
 
 class RunRecord:
@@ -94,11 +105,14 @@ class RunRecord:
     def written(self) -> list[RecordedCall]:
         """Return the calls with a key, once for each execution that they wrote to."""
         found: dict[tuple[str, str, str, Any, Any], RecordedCall] = {}
-        for operation in self.operations:
-            for name, incarnation, token, events in _parts_of(operation):
+        for operation in (part for whole in self.operations for part in _children_in(whole)):
+            for name, incarnation, token, named in _parts_of(operation):
+                events, carried = ((), named) if operation.method in _CARRYING else (named, ())
                 key = (operation.method, operation.call["batch_id"], name, incarnation, token)
                 written = found.setdefault(key, RecordedCall(incarnation, key[1], operation.method, token, events))
                 written.tries.append(operation)
+                if operation.end != "fail":
+                    written.carried = carried
                 if written.incarnation is None and operation.answer is not None:
                     written.incarnation = int(operation.answer["execution"]["incarnation"])
         return list(found.values())
@@ -118,6 +132,14 @@ class RunRecord:
             return []
         index = self._keys.get((written.incarnation, written.batch_id))
         return [] if index is None else self.log(self.heads[written.incarnation])[index:]
+
+    def carried_by(self, written: RecordedCall) -> list[Event]:
+        """Return the events in the places of those that the call carried. Empty if another grant has made it."""
+        found = self.events_of(written)
+        if not found or found[0].fence != written.token:
+            return []
+        log = self.log(self.heads[written.incarnation or 0])
+        return log[: len(log) - len(found)][max(0, len(log) - len(found) - len(written.carried)) :]
 
     @cached_property
     def _by_key(self) -> dict[tuple[str, str, int | None], dict[int | None, RecordedCall]]:
@@ -168,6 +190,18 @@ def _parts_of(
             None if token is None else int(token),
             tuple(part.get("events", ())),
         )
+
+
+def _children_in(operation: Operation) -> Iterator[Operation]:
+    """Yield a start of children as one operation per child, and any other as it is. The first has the events."""
+    if operation.method != "start_children":
+        yield operation
+        return
+    answers = operation.answer["items"] if operation.end == "ok" else repeat(None)
+    for number, (child, answer) in enumerate(zip(operation.call["children"], answers, strict=False)):
+        call = operation.call | child | ({"events": ()} if number else {})
+        end: End = "fail" if operation.end == "ok" and answer is None else operation.end
+        yield replace(operation, method="start_child", call=call, end=end, answer=answer)
 
 
 def _renewals_in(operation: Operation) -> Iterator[Operation]:

@@ -13,7 +13,7 @@ from loom.kernel.execution import fold, why_drifted
 from loom.kernel.heads import Head, InboxMessage
 from tools.drills.schedules.invariants import why_broken
 from tools.drills.schedules.tables import Tables
-from tools.drills.storm.book import RecordedCall, RunRecord
+from tools.drills.storm.book import RecordedCall, RunRecord, why_different
 from tools.drills.storm.history import Operation
 
 LOCK_WAIT_MS = 2_000
@@ -86,7 +86,12 @@ def _why_lost(history: RunRecord, written: RecordedCall) -> str | None:
     seqs = {int(answer[name]) for answer in written.answers for name in _SEQS if answer.get(name) is not None}
     if seqs and seqs != {found[0].seq}:
         return f"acknowledged as {sorted(seqs)}, but the log has it at {found[0].seq}"
-    return written.why_unlike(found)
+    return _why_partial(history, written, found)
+
+
+def _why_partial(history: RunRecord, written: RecordedCall, found: list[Event]) -> str | None:
+    carried = written.carried if found[0].fence == written.token else ()
+    return written.why_unlike(found) or why_different(carried, history.carried_by(written))
 
 
 _SEQS = ("first_seq", "park_seq", "seq", "resumed_seq", "cancel_seq")
@@ -125,7 +130,7 @@ def _find_refused_writes(history: RunRecord) -> Findings:
 def _find_partial_writes(history: RunRecord) -> Findings:
     for written in history.written:
         found = history.events_of(written)
-        if written.end == "unknown" and found and (why := written.why_unlike(found)):
+        if written.end == "unknown" and found and (why := _why_partial(history, written, found)):
             yield written.name, f"the outcome of this call was unknown, but only a part of it was written: {why}"
 
 
@@ -142,7 +147,7 @@ def _find_unknown_events(history: RunRecord) -> Findings:
     """Check that each event that only owners write belongs to a recorded call."""
     known: set[tuple[int, int]] = set()
     for written in history.written:
-        for event in history.events_of(written)[: max(1, len(written.events))]:
+        for event in history.carried_by(written) + history.events_of(written)[: max(1, len(written.events))]:
             known.add((written.incarnation or 0, event.seq))
     for incarnation, head in history.heads.items():
         for event in history.log(head):
