@@ -82,7 +82,8 @@ async def _fill_newer_tables(harness: Harness) -> None:
     await asking.append(requested())
     description = c.WorkflowDescription(workflow=WORKFLOW, code_version="0", description="Does nothing.")
     await store.ask(c.DescribeWorkflows(namespace=Namespace("dumped"), queue="q", items=(description,)))
-    await store.ask(c.AuditNext(lane="new", limit=500))
+    await store.ask(c.AuditNext(lane="all", limit=20))
+    await damaged.release()
     await store.overwrite(damaged.ref, {"wake_at": 1}, {})
     await store.ask(c.Repair(**damaged.seen))
 
