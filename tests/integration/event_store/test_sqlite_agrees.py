@@ -37,6 +37,7 @@ from loom.kernel.parks import (
 )
 from loom.kernel.raw_json import RawJson, encode
 from loom.stores.memory import MemoryEventStore
+from loom_conformance.approvals import requested
 from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.store import SqliteEventStore
 from loom_servicekit.database.tables import Statement
@@ -44,7 +45,8 @@ from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tests.fixtures.traces import in_span
 
 SCRIPTS = 25
-STEPS = 100
+STEPS = 120
+OPERATED_FROM = 100  # the step from which operators and retention work on what the script has made
 NAMESPACES = tuple(map(Namespace, ("default", "shop")))
 IDS = tuple(map(ExecutionId, ("a", "b", "c")))
 KEYS = ("k1", "k2", "k3")
@@ -60,15 +62,17 @@ class Script:
 
     def __init__(self, seed: int, memory: MemoryEventStore) -> None:
         self.random = Random(seed)
-        self._heads = memory.rows.heads
+        self._heads, self._inboxes = memory.rows.heads, memory.rows.inboxes
         self.credentials: list[Credential] = []
         self.executions: list[ExecutionRef] = []
         self.leader_lease_term = 0
         self.number = 0
+        self._steps = 0
 
     def next_call(self) -> Any:
         """Return the next call of the port."""
-        return self.random.choice(self._calls)()
+        self._steps += 1
+        return self.random.choice(self._calls)() if self._steps <= OPERATED_FROM else self._operate()
 
     def learn(self, answer: Any) -> None:
         """Remember what a caller would know from this response."""
@@ -97,6 +101,32 @@ class Script:
         ends = (self._cancel, self._terminate, self._fail, self._delete, self._pin, self._mark_archived)
         records = (self._set_meta, self._transcript, self._complete, self._start_children) * 3
         return owners * 8 + others * 5 + (*rest, *more) * 2 + ends + records
+
+    def _operate(self) -> Any:
+        """Return a call about approvals, audits, retention, reruns or versions. Half of them concern a running head."""
+        head = self.random.choice((self._head(Status.RUNNING), self._head(*Status)))
+        if head is None:
+            return c.Purge()
+        at = {"namespace": head.namespace, "execution_id": head.execution_id}
+        seen = at | {"incarnation": head.incarnation}
+        logs = (c.SeenLog(execution_id=head.execution_id, incarnation=head.incarnation, last_seq=head.last_seq),)
+        message_id = next(iter(self._inboxes[head.row_id]), "none")
+        return self.random.choice(
+            (
+                c.Append(**self._credential_or_place(), batch_id=self._key(), events=(requested("pay"),)),
+                c.Append(**seen, batch_id=self._key(), events=(requested("pay"),)),
+                c.Decide(**at, key="pay", decision=RawJson("true")),
+                c.Decide(**at, key="pay", decision=RawJson("false")),
+                c.WithdrawMessage(**at, message_id=message_id),
+                c.Repair(**seen),
+                c.AcceptFindings(**seen, reason="known"),
+                c.AcceptRow(row=head.row_id, reason="known"),
+                c.DeleteEnded(namespace=head.namespace, items=logs, reason="a rule"),
+                c.Postpone(namespace=head.namespace, items=logs),
+                c.Rerun(**seen, last_seq=head.last_seq, batch_id=self._key(), dry_run=self.random.random() < 0.3),
+                c.Migrate(**seen, last_seq=head.last_seq, code_version="2"),
+            )
+        )
 
     def _key(self) -> str:
         self.number += 1

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from dataclasses import fields, replace
 from importlib.resources import files
 from pathlib import Path
+from typing import get_args
 
 import pytest
 
@@ -178,9 +179,8 @@ def test_every_sql_statement_is_used_and_complete(database: str):
     entries = [*package.iterdir(), *(package / database).iterdir()]
     texts = [entry.read_text() for entry in entries if entry.name.endswith(".py")]
     used = set(re.findall(r'"([a-z_]+)"', "".join(texts)))
-    derived = {f"due_{about}" for about in ("overdue", "cancels", "deadlines", "closes")} | {
-        f"remove_{table}" for table in re.findall(r'"([a-z_]+)"', "".join(texts))
-    }
+    derived = {f"due_{about}" for about in ("overdue", "cancels", "deadlines", "closes")}
+    derived |= {f"remove_{table}" for table in used} | {f"numbers_in_{lane}" for lane in get_args(c.AuditLane)}
 
     statements = {"sqlite": STATEMENTS, "postgres": POSTGRES}[database]
 
@@ -212,6 +212,7 @@ def test_no_statement_scans_a_growing_table(path: Path, store: SqliteEventStore)
             "SCAN CONSTANT ROW",
             *(("SCAN 8 CONSTANT ROWS", "SCAN known", "SCAN found") if name == "counts" else ()),  # a row per status
             *(("SCAN heads",) if name == "live_counts" else ()),  # for a metric, read less often the longer it takes
+            *(("SCAN approvals USING INDEX approvals_oldest",) if name == "oldest_approvals" else ()),  # open ones
             *_scans_of_json(scans),
         }, name
     connection.close()

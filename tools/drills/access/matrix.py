@@ -183,7 +183,7 @@ def cells_of(route: Route, strangers: Strangers) -> Iterator[Cell]:
 def _requests_of(route: Route) -> Iterator[tuple[str, httpx.Request]]:
     if route.path is None:
         address = re.sub(r"\{\w+\}", "a", route.template.replace("{namespace}", OWN))
-        query = "?wait=0s" if "/ask/" in address else ""  # without access control, it would wait for a reply
+        query = "?wait=0s" if address.startswith("/v1/namespaces/") else ""  # without access control, some would wait
         yield "", httpx.Request(route.method, route.url + address + query)
         return
     for place, call in calls_of(route.path.call):

@@ -56,7 +56,7 @@ UPDATE heads SET
    AND cancel_seq IS :cancel_seq AND cancel_deadline IS :cancel_deadline AND created_at IS :created_at
    AND status_at IS :status_at AND ended_at IS :ended_at AND final_status IS :final_status AND result_digest IS :result_digest
    AND postponed_until IS :postponed_until AND deletion IS :deletion AND rerun_of IS :rerun_of AND rerun_as IS :rerun_as
-   AND traceparent IS :traceparent AND replay IS :replay AND note IS :note
+   AND traceparent IS :traceparent AND replay IS :replay AND rules IS :rules AND subject IS :subject AND note IS :note
    AND not_before IS :not_before AND quarantined_at IS :quarantined_at;
 
 -- name: write_head
