@@ -62,7 +62,7 @@ class Script:
 
     def __init__(self, seed: int, memory: MemoryEventStore) -> None:
         self.random = Random(seed)
-        self._heads, self._inboxes = memory.rows.heads, memory.rows.inboxes
+        self._heads, self._inboxes, self._approvals = memory.rows.heads, memory.rows.inboxes, memory.rows.approval_rows
         self.credentials: list[Credential] = []
         self.executions: list[ExecutionRef] = []
         self.leader_lease_term = 0
@@ -113,10 +113,11 @@ class Script:
         message_id = next(iter(self._inboxes[head.row_id]), "none")
         return self.random.choice(
             (
-                c.Append(**self._credential_or_place(), batch_id=self._key(), events=(requested("pay"),)),
-                c.Append(**seen, batch_id=self._key(), events=(requested("pay"),)),
-                c.Decide(**at, key="pay", decision=RawJson("true")),
-                c.Decide(**at, key="pay", decision=RawJson("false")),
+                *[c.Append(**self._credential_or_place(), batch_id=self._key(), events=(requested("pay"),))] * 3,
+                *(
+                    c.Decide(namespace=row.namespace, execution_id=row.execution_id, key="pay", decision=RawJson("1"))
+                    for row in self._approvals.values()
+                ),
                 c.WithdrawMessage(**at, message_id=message_id),
                 c.Repair(**seen),
                 c.AcceptFindings(**seen, reason="known"),

@@ -188,6 +188,18 @@ def test_every_sql_statement_is_used_and_complete(database: str):
     assert all(sqlite3.complete_statement(statement.text) for statement in statements.values())
 
 
+SCANNED = {
+    "counts": ("8 CONSTANT ROWS", "known", "found"),  # a row per status
+    "ended_workflows": ("4 CONSTANT ROWS", "endings"),  # a row per final status
+    "live_counts": ("heads",),  # for a metric, read less often the longer it takes
+    "levels": ("audits USING INDEX audits_open",),  # which only has open findings
+    "oldest_approvals": ("approvals USING INDEX approvals_oldest",),  # which only has open ones; up to a limit
+    "numbers_in_all": ("watched", "logs", "kept"),  # rows that another step has found
+    "count_ended": ("found",),
+    "workflows": ("page", "ranked"),
+}
+
+
 def test_no_statement_scans_a_growing_table(path: Path, store: SqliteEventStore):
     """Claims, sweeps and guards use an index.
 
@@ -210,16 +222,14 @@ def test_no_statement_scans_a_growing_table(path: Path, store: SqliteEventStore)
             "SCAN names",
             "SCAN firsts",  # a row per queue
             "SCAN CONSTANT ROW",
-            *(("SCAN 8 CONSTANT ROWS", "SCAN known", "SCAN found") if name == "counts" else ()),  # a row per status
-            *(("SCAN heads",) if name == "live_counts" else ()),  # for a metric, read less often the longer it takes
-            *(("SCAN approvals USING INDEX approvals_oldest",) if name == "oldest_approvals" else ()),  # open ones
+            *(f"SCAN {rows}" for rows in SCANNED.get(name, ())),
             *_scans_of_json(scans),
         }, name
     connection.close()
 
 
 def _scans_of_json(scans: set[str]) -> set[str]:
-    return {step for step in scans if step.startswith("SCAN json_each")}
+    return {step for step in scans if re.match(r"SCAN (json_each|wanted|given) VIRTUAL TABLE", step)}
 
 
 def test_every_write_of_a_head_sets_all_columns():
