@@ -22,6 +22,7 @@ from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, eve
 from loom_conformance.requests import ID, start_asked, start_replied
 from loom_conformance.reruns import start_failed
 from loom_conformance.waits import message
+from loom_servicekit.background.retries import poll
 
 Make = Callable[[Harness], Awaitable[Any]]
 
@@ -408,7 +409,13 @@ async def _describe_workflows(harness: Harness) -> c.DescribeWorkflows:
 async def _list_workflows(harness: Harness) -> c.ListWorkflows:
     await harness.store.ask(await _describe_workflows(harness))
     await harness.store.ask(await _claim_runnable(harness))
-    return c.ListWorkflows(namespace=harness.namespace, queue=harness.queue)
+    call = c.ListWorkflows(namespace=harness.namespace, queue=harness.queue)
+
+    async def is_listed() -> bool:
+        return bool((await harness.store.ask(call)).items)
+
+    await poll(is_listed, every_s=0.01, within_s=5)  # a store records a poll after its response
+    return call
 
 
 @makes(c.ListNamespaces)
