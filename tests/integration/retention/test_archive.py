@@ -179,7 +179,7 @@ async def test_a_failed_write_makes_no_entry_and_its_object_goes_after_a_day(sto
 
 
 async def test_only_own_objects_without_an_entry_are_orphans(store, clock, each_catalogue, folder):
-    """Those of another installation stay, and so do those that a restored catalogue doesn't know."""
+    """Objects of another installation stay, and so do objects that a restored catalogue doesn't know."""
     one, two, archive = await end(store, "one"), await end(store, "two"), make_archive(store, each_catalogue, folder)
     await archive.write([one], clock.now())
     (repeated,) = list_objects(folder)

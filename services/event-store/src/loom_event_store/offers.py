@@ -11,7 +11,7 @@ from typing import Protocol, runtime_checkable
 from loom.kernel import calls as c
 
 LENT_MAX = 16
-"""How many polls one write borrows. Each makes its statement longer, and can't return until the statement has ended."""
+"""The limit of polls that one write claims for. Each makes its statement longer, and waits until that has ended."""
 
 
 class Offer:

@@ -10,7 +10,7 @@ from loom.kernel.parks import Edge, EdgeStatus, Group, Wait, is_unnamed
 from loom.kernel.view import View
 
 OUTCOMES_MAX = 1_000
-"""How many outcomes a resume by the supervisor copies. The worker takes the others."""
+"""The limit of outcomes that a resume by the supervisor copies. The worker takes the others."""
 
 MARKED_MAX = 50_000  # more children than fit into a log
 

@@ -15,7 +15,7 @@ TYPE = "progress"
 """The `type` of a STEP_COMPLETED that only has this member. A worker writes it if no step starts."""
 
 EVENTS_READ = 200
-"""How many of the last events `why` searches. A worker repeats the progress after half as many."""
+"""The number of newest events that `why` searches. A worker repeats the progress after half as many."""
 
 
 def list_progress(events: Sequence[Event], *, has_blocked_steps: bool = False) -> tuple[Reason, ...]:

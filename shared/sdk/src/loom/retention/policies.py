@@ -59,7 +59,7 @@ class OwnPolicy:
 
 @lenient_dataclass
 class PolicyEffect:
-    """What the next sweep would do because of a change, among the executions whose time it shortens.
+    """The effect of a change on the next sweep, among the executions whose time it shortens.
 
     `would_delete`: how many it would delete. `pinned`: how many more have expired, but are pinned. `is_exact`: false if
     there are too many to check them all. Then `would_delete` includes pinned ones, and stops at a million for each

@@ -18,7 +18,7 @@ from loom.kernel.view import View
 LENGTH_MAX = 40
 """Longer circles aren't found."""
 LOOKED_MAX = 5_000
-"""How many further executions a search reads in each step."""
+"""The limit of further executions that a search reads in each step."""
 
 _Waiting = dict[Incarnation, tuple[Head, dict[str, Edge]]]
 _ENDS: tuple[EdgeStatus, ...] = ("completed", "failed")

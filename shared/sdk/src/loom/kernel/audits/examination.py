@@ -18,7 +18,7 @@ from loom.kernel.parks import MessageWait
 from loom.kernel.view import View
 
 EVENTS_MAX = 10_000
-"""How many events one call reads. With more, it would keep the server from answering others for too long."""
+"""The limit of events that one call reads. With more, it would delay the server's other requests for too long."""
 
 K = TypeVar("K")
 T = TypeVar("T")
@@ -62,7 +62,7 @@ class Reading:
 
     @property
     def unread(self) -> int:
-        """How many events are left to read, at most."""
+        """An upper bound for the number of events that are left to read."""
         return 0 if self.head is None else self.subject.log_end - self.progress.fold.last_seq
 
 
