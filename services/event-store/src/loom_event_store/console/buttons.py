@@ -1,0 +1,116 @@
+"""The buttons of all pages. Each is a link to a page in `actions`, which asks before anything changes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import urlencode
+
+from htpy import Element, Node, a, div
+from starlette.requests import Request
+
+from loom.kernel import calls as c
+from loom.kernel.decisions.rerunning import why_not_rerunnable
+from loom.kernel.heads import Head
+from loom.wire.paths import BY_CALL
+from loom.wire.scopes import Scope
+from loom_servicekit.access.gate import allows
+
+ACTIONS = "console/actions"
+
+
+@dataclass(frozen=True, slots=True)
+class Verb:
+    """A kind of button. `name` is in its address, `call` is the call that it makes, and `look` a class of CSS."""
+
+    name: str
+    label: str
+    call: type[c.Call[Any]]
+    look: str = ""
+
+    @property
+    def scope(self) -> Scope:
+        """The scopes of the call's REST route, without `work`, which only counts with the credential of an owner."""
+        return BY_CALL[self.call].scope & ~Scope.WORK
+
+    def address_in(self, namespace: str, **query: str | None) -> str:
+        """Return the address of the page that asks."""
+        given = {name: value for name, value in query.items() if value is not None}
+        return f"{ACTIONS}/{namespace}/{self.name}?{urlencode(given)}"
+
+
+START = Verb("start", "Start", c.Start, "primary")
+SEND = Verb("send", "Send a message", c.Send)
+DECIDE = Verb("decide", "Decide", c.Decide, "primary")
+RERUN = Verb("rerun", "Rerun", c.Rerun, "primary")
+RESUME = Verb("resume", "Resume", c.Resume, "primary")
+CANCEL = Verb("cancel", "Cancel", c.Cancel)
+TERMINATE = Verb("terminate", "Terminate", c.Terminate, "danger")
+
+_FOR_OPEN_GROUPS = (SEND, CANCEL, TERMINATE)
+_FOR_GROUPS = {
+    "failed": (RERUN,),
+    "cancelled": (RERUN,),
+    "blocked": (RESUME, RERUN, CANCEL, TERMINATE),
+    **dict.fromkeys(("pending", "runnable", "running", "parked"), _FOR_OPEN_GROUPS),
+}
+"""By the status of their executions."""
+
+REASONS_MAX = 3  # that get a button of their own
+
+
+@dataclass(frozen=True, slots=True)
+class Buttons:
+    """The buttons that the reader of a page may press. Each method returns None if there are none."""
+
+    request: Request
+
+    def for_execution(self, head: Head, reasons: Iterable[c.Reason] = ()) -> Node:
+        """Return the buttons that fit the execution's status, after those that answer its `reasons`."""
+        return show_row(*self._list_answers(head, reasons), *self._list_changes(head))
+
+    def for_group(self, namespace: str, query: Mapping[str, str | None]) -> Node:
+        """Return the buttons for the executions that the list shows with these filters. They must include a status."""
+        group = urlencode({name: value for name, value in query.items() if value and name != "cursor"})
+        verbs = _FOR_GROUPS.get(query.get("status") or "", ())
+        return show_row(*(self.link(verb, namespace, _label_for_all(verb), group=group) for verb in verbs))
+
+    def to_start(self, namespace: str, workflow: str, queue: str | None = None, version: str | None = None) -> Node:
+        """Return the button that leads to the form of a workflow."""
+        return self.link(START, namespace, workflow=workflow, queue=queue, version=version)
+
+    def to_decide(self, namespace: str, execution_id: str, key: str) -> Node:
+        """Return the button that leads to an approval."""
+        return self.link(DECIDE, namespace, id=execution_id, key=key)
+
+    def link(self, verb: Verb, namespace: str, label: str = "", /, **query: str | None) -> Element | None:
+        """Return one button."""
+        if not allows(self.request, verb.scope, namespace):
+            return None
+        return a(class_=["button", verb.look], href=verb.address_in(namespace, **query))[label or verb.label]
+
+    def _list_answers(self, head: Head, reasons: Iterable[c.Reason]) -> Iterator[Element | None]:
+        for reason in [each for each in reasons if each.code in ("approval", "message")][:REASONS_MAX]:
+            place = {"id": head.execution_id, "key": reason.key}
+            if reason.code == "approval":
+                yield self.link(DECIDE, head.namespace, f"Decide {reason.key}", **place)
+            else:
+                yield self.link(SEND, head.namespace, f"Send {reason.message}", **place, name=reason.message)
+
+    def _list_changes(self, head: Head) -> Iterator[Element | None]:
+        fitting = {
+            RESUME: head.display_status == "blocked",
+            RERUN: why_not_rerunnable(head) is None,
+            **dict.fromkeys(_FOR_OPEN_GROUPS, not head.ended),
+        }
+        return (self.link(verb, head.namespace, id=head.execution_id) for verb, fits in fitting.items() if fits)
+
+
+def show_row(*buttons: Node) -> Node:
+    """Return the buttons side by side, or None if the reader may press none."""
+    return div(".buttons")[buttons] if any(buttons) else None
+
+
+def _label_for_all(verb: Verb) -> str:
+    return "Send to all" if verb is SEND else f"{verb.label} all"
