@@ -116,7 +116,10 @@ def without_pending_work(answer: Any) -> Any:
 
     The leases that a batch renewed are left out as well: a batch may skip those that its own retry is renewing. So are
     the counts of a call's own work, since a second audit has nothing to read, and a second sweep nothing to delete.
+    A second step of the continuous audit may go on to other executions.
     """
+    if isinstance(answer, c.AuditRound):
+        return replace(answer, spent=0, more=False)
     if isinstance(answer, c.AuditPage):
         return replace(answer, events=0)
     if isinstance(answer, c.Deletions):
