@@ -235,6 +235,8 @@ async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new:
         for schema in schemas
     }
     for schema, migrations in missing.items():
+        if migrations:
+            await _make_calls_repeat(connection, schema)
         for migration in migrations:
             await _build_indexes(connection, schema, migration)
             if migration is not migrations[-1]:
@@ -245,6 +247,12 @@ async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new:
                 await _apply(connection, schema, migration, migration.text)
         await _finish(connection, schemas, new)
     return tuple(f"{schema.name}/{each.name}" for schema, migrations in missing.items() for each in migrations)
+
+
+async def _make_calls_repeat(connection: Connection, schema: Schema) -> None:
+    """Let services of e5541ca repeat a call that a new column interrupts. `_finish` replaces these functions again."""
+    for row in await connection.fetch(SQL["repeating_functions"].text, schema.name):
+        await connection.execute(row["definition"])
 
 
 async def _build_indexes(connection: Connection, schema: Schema, migration: Migration) -> None:
