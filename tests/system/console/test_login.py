@@ -32,7 +32,7 @@ async def client_and_key(harness: StoreHarness, tmp_path: Path) -> tuple[httpx.A
 async def test_console_login_returns_to_the_requested_page(client_and_key: tuple[httpx.AsyncClient, str]) -> None:
     """The filters in its address are kept. After a wrong key the form appears again."""
     http, key = client_and_key
-    page = "/console/executions?status=parked&workflow=a%26b"
+    page = "/console/executions/shop?status=parked&workflow=a%26b"
     asked = await http.get(page)
     assert asked.status_code == 401
     assert 'type="password"' in asked.text

@@ -162,7 +162,7 @@ async def test_console_lists_namespaces_first(harness: StoreHarness, http: httpx
     page = await read(http, "/console/executions")
 
     assert only.headers["location"] == "../console/executions/shop"
-    assert re.findall(r'"console/executions/([^"]+)"', page) == ["shop", "stock"]
+    assert re.findall(r'"console/executions/([^"]+)"', page.partition("<main")[2]) == ["shop", "stock"]
 
 
 async def test_console_can_filter_by_derived_status(harness: StoreHarness, http: httpx.AsyncClient) -> None:

@@ -32,11 +32,11 @@ async def test_console_stays_within_a_path_prefix(harness, page, tmp_path, setti
             driver.send("paid")
             await expect(page.locator("#why")).to_contain_text("for a worker")
             commands = await page.locator("#lines-why code").all_text_contents()
-            await page.get_by_role("link", name="shop", exact=True).click()
+            await page.get_by_role("link", name="shop", exact=True).last.click()
             await page.get_by_role("link", name="API").click()
             await page.get_by_role("link", name="Head", exact=True).first.click()
             await expect(page).to_have_url(f"{front}/loom/docs#Head")
-            await page.get_by_role("link", name="Needs attention").click()
+            await page.get_by_role("link", name="Home").click()
             await expect(page).to_have_url(f"{front}/loom/console")
             await expect(page.locator("#pulse")).to_have_text("live")
 

@@ -5,15 +5,47 @@ from __future__ import annotations
 import shlex
 from urllib.parse import urlencode
 
-from htpy import Element, Node, a, code, details, div, span, summary, time
+from htpy import Element, Node, a, details, summary, time
 
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.heads import Head
 from loom.kernel.prose.commands import Commands
 from loom.kernel.prose.times import show_duration, show_instant
+from loom_servicekit.pages.parts import show_command
+from loom_servicekit.pages.parts import show_status as show_status
 
-HOME, EXECUTIONS = "console", "console/executions"
-PAGES = {HOME: "Needs attention", EXECUTIONS: "Executions"}
+HOME, EXECUTIONS, WORKFLOWS = "console", "console/executions", "console/workflows"
+QUEUES, SCHEDULES, APPROVALS = "console/queues", "console/schedules", "console/approvals"
+PAGES = {
+    HOME: "Home",
+    EXECUTIONS: "Executions",
+    WORKFLOWS: "Workflows",
+    QUEUES: "Queues",
+    SCHEDULES: "Schedules",
+    APPROVALS: "Approvals",
+}
+"""The sections of the navigation. Each has a page for every namespace."""
+
+
+def section_of(section: str, namespace: str, **query: str | None) -> str:
+    """Return the address of a section's page for a namespace. Empty members of the query are left out."""
+    given = urlencode({name: value for name, value in query.items() if value}, errors="replace")
+    return f"{'console/home' if section == HOME else section}/{namespace}" + (f"?{given}" if given else "")
+
+
+def workflow_of(namespace: str, workflow: str) -> str:
+    """Return the address of a workflow's page. Names travel in the query, because proxies rewrite `/` and `..`."""
+    return section_of("console/workflow", namespace, name=workflow)
+
+
+def queue_of(namespace: str, queue: str) -> str:
+    """Return the address of a queue's page."""
+    return section_of("console/queue", namespace, name=queue)
+
+
+def schedule_of(namespace: str, schedule: str) -> str:
+    """Return the address of a schedule's page."""
+    return section_of("console/schedule", namespace, name=schedule)
 
 
 def address_of(execution: ExecutionRef | Head) -> str:
@@ -28,8 +60,7 @@ def link_to(execution: ExecutionRef | Head) -> Element:
 
 def listing_of(namespace: str, **filters: str | None) -> str:
     """Return the address of the namespace's list with these filters."""
-    query = urlencode({name: value for name, value in filters.items() if value})
-    return f"{EXECUTIONS}/{namespace}" + (f"?{query}" if query else "")
+    return section_of(EXECUTIONS, namespace, **filters)
 
 
 def show_age(at: Instant | None, now: Instant) -> Node:
@@ -39,14 +70,9 @@ def show_age(at: Instant | None, now: Instant) -> Node:
     return time(title=show_instant(at))[show_duration(max(0, now - at))]
 
 
-def show_status(status: str) -> Element:
-    """Return the status in its colour."""
-    return span(class_=f"status is-{status}")[status]
-
-
 def show_lines(name: str, *lines: str) -> Element:
     """Return a folded list of commands to copy. `name` is unique on the page, so that live updates keep it open."""
-    return details(".lines", id=f"lines-{name}")[summary["in a terminal"], div[[code[line] for line in lines]]]
+    return details(".lines", id=f"lines-{name}")[summary["in a terminal"], [show_command(line) for line in lines]]
 
 
 def loom(server: str, verb: str, execution: ExecutionRef | Head) -> str:

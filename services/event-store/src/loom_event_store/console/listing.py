@@ -13,8 +13,6 @@ from htpy import (
     h1,
     input,
     label,
-    li,
-    ol,
     option,
     p,
     select,
@@ -102,22 +100,17 @@ async def read_listing(store: EventStore, namespace: Namespace, asked: Filter) -
     return Listing(namespace=namespace, asked=asked, found=tuple(found), cursor=cursor)
 
 
-def show_namespaces(namespaces: Iterable[Namespace]) -> Page:
-    """Return a page of links to each namespace's list."""
-    main = (h1["Namespaces"], ol[[li[a(href=listing_of(name))[name]] for name in namespaces]])
-    return Page(title="Namespaces", main=main, here=EXECUTIONS)
-
-
 def show_listing(listing: Listing) -> Page:
-    """Return the page. The filters are above the part that live updates replace, so typing isn't interrupted."""
+    """Return the page."""
     asked = listing.asked
     older = {**asdict(asked), "cursor": listing.cursor}
     main = (
         h1["Executions in ", listing.namespace],
+        _form(listing),
         _table(listing.found) if listing.found else p(".quiet")["No matching executions."],
         listing.cursor and p[a(href=listing_of(listing.namespace, **older))["Older executions"]],
     )
-    return Page(title="Executions", main=main, above=_form(listing), here=EXECUTIONS, live=True)
+    return Page(title="Executions", main=main, here=EXECUTIONS, live=True)
 
 
 def _form(listing: Listing) -> Element:

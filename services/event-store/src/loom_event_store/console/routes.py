@@ -1,64 +1,88 @@
-"""The routes at `/console`. Each one serves a page, and a stream of its updates."""
+"""The routes at `/console`. Each page is a line in `MAKERS`, and its address also serves the stream of its updates."""
 
 from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
+from functools import partial
 
 from fastapi import APIRouter
 from starlette.requests import Request
 from starlette.responses import Response
 
-from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
-from loom_event_store.console.execution import EVENTS_MAX, EVENTS_SHOWN, show_execution
-from loom_event_store.console.home import show_home
-from loom_event_store.console.links import listing_of
-from loom_event_store.console.listing import Filter, read_listing, show_listing, show_namespaces
-from loom_servicekit.access.gate import allows, needs
+from loom_event_store.console import execution, home, listing
+from loom_event_store.console.links import HOME, PAGES, section_of
+from loom_event_store.console.navigation import locate_jump, read_namespaces, show_framed, show_namespaces
+from loom_event_store.console.visit import MakePage, Visit
+from loom_servicekit.access.gate import needs
 from loom_servicekit.http.addresses import redirect
 from loom_servicekit.pages.errors import show_error
-from loom_servicekit.pages.frame import Page, show_page
-from loom_servicekit.pages.live import answer
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.live import is_stream, stream_changes
+
+
+async def _home(visit: Visit) -> Page:
+    found = await visit.store.ask(c.ListNeeds())
+    if visit.chosen:
+        found = replace(found, items=tuple(need for need in found.items if need.namespace == visit.chosen), others="")
+    return home.show_home(found, visit.server)
+
+
+async def _listing(visit: Visit) -> Page:
+    return listing.show_listing(
+        await listing.read_listing(visit.store, visit.namespace, listing.Filter.of(visit.query))
+    )
+
+
+async def _execution(visit: Visit) -> Page:
+    limit = execution.EVENTS_MAX if "more" in visit.query else execution.EVENTS_SHOWN
+    call = c.ReadStory(namespace=visit.namespace, execution_id=visit.execution_id, limit=limit)
+    return execution.show_execution(await visit.store.ask(call), visit.server)
+
+
+MAKERS: dict[str, MakePage] = {
+    "/console": _home,
+    "/console/home/{namespace}": _home,
+    "/console/executions/{namespace}": _listing,
+    "/console/executions/{namespace}/{execution_id}": _execution,
+}
+"""A page needs the scope `read` in the namespace of its path, or in all of them if the path names none."""
 
 
 def router(store: EventStore) -> APIRouter:
-    """Return the routes of the console. They only read, and aren't part of the API."""
-    routes = APIRouter(prefix="/console", include_in_schema=False)
+    """Return the routes of the console. They aren't part of the API."""
+    routes = APIRouter(include_in_schema=False)
 
-    @routes.get("")
-    @needs(Scope.READ, on_error=show_error)
-    async def read_home(request: Request) -> Response:
-        async def make() -> Page:
-            return show_home(await store.ask(c.ListNeeds()), str(request.base_url).rstrip("/"))
+    def add(path: str, respond: Callable[[Visit], Awaitable[Response]], *, anywhere: bool = False) -> None:
+        @routes.get(path)
+        @needs(Scope.READ, anywhere=anywhere, on_error=show_error)
+        async def read_page(request: Request) -> Response:
+            return await respond(Visit(store, request))
 
-        return await answer(request, make)
-
-    @routes.get("/executions")
-    @needs(Scope.READ, anywhere=True, on_error=show_error)
-    async def list_namespaces(request: Request) -> Response:
-        found = (await store.ask(c.ListNamespaces())).items
-        namespaces = tuple(namespace for namespace in found if allows(request, Scope.READ, namespace))
-        if len(namespaces) == 1:
-            return redirect(request.scope["raw_path"], listing_of(namespaces[0]))
-        return show_page(show_namespaces(namespaces), request)
-
-    @routes.get("/executions/{namespace}")
-    @needs(Scope.READ, on_error=show_error)
-    async def list_executions(request: Request, namespace: str) -> Response:
-        async def make() -> Page:
-            return show_listing(await read_listing(store, Namespace(namespace), Filter.of(request.query_params)))
-
-        return await answer(request, make)
-
-    @routes.get("/executions/{namespace}/{execution_id}")
-    @needs(Scope.READ, on_error=show_error)
-    async def read_execution(request: Request, namespace: str, execution_id: str) -> Response:
-        limit = EVENTS_MAX if "more" in request.query_params else EVENTS_SHOWN
-        call = c.ReadStory(namespace=Namespace(namespace), execution_id=ExecutionId(execution_id), limit=limit)
-
-        async def make() -> Page:
-            return show_execution(await store.ask(call), str(request.base_url).rstrip("/"))
-
-        return await answer(request, make)
-
+    for path, make in MAKERS.items():
+        add(path, partial(_serve, make))
+    for section in PAGES:
+        if section != HOME:
+            add(f"/{section}", partial(_choose_namespace, section), anywhere=True)
+    add("/console/jump", _jump, anywhere=True)
     return routes
+
+
+async def _serve(make: MakePage, visit: Visit) -> Response:
+    if is_stream(visit.request):
+        return await stream_changes(visit.request, partial(make, visit))
+    return await show_framed(await make(visit), visit)
+
+
+async def _choose_namespace(section: str, visit: Visit) -> Response:
+    namespaces = await read_namespaces(visit)
+    if len(namespaces) == 1:
+        return redirect(visit.request.scope["raw_path"], section_of(section, namespaces[0]))
+    return await show_framed(show_namespaces(section, namespaces), visit)
+
+
+async def _jump(visit: Visit) -> Response:
+    return redirect(visit.request.scope["raw_path"], await locate_jump(visit))

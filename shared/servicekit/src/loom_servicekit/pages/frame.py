@@ -7,14 +7,15 @@ base, so they stay within the path prefix of a proxy.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
-from htpy import Element, Node, a, base, body, head, header, html, link, main, meta, nav, script, span, title
+from htpy import Element, Node, a, base, body, div, head, header, html, link, main, meta, nav, script, span, title
 from starlette.requests import Request
 from starlette.responses import Response
 
 from loom_servicekit.http.addresses import root_of
-from loom_servicekit.pages.assets import address_of
+from loom_servicekit.pages.assets import OF_EVERY_PAGE, address_of
+from loom_servicekit.pages.icons import show_icon
 
 HEADERS = {
     "Content-Security-Policy": (
@@ -29,19 +30,34 @@ HEADERS = {
 
 @dataclass(frozen=True, kw_only=True)
 class Page:
-    """A page. A live page replaces `main`, but leaves `above` as it is, such as a form that the reader fills in.
+    """A page. If it is `live`, the browser keeps `main` up to date.
 
-    `here`: the address of the link in the header that is shown as the current one.
+    `here`: the address of the link in the navigation that is shown as the current one.
     """
 
     title: str
     main: Sequence[Node]
-    above: Node = None
     here: str = ""
     live: bool = False
 
 
-def show_page(page: Page, request: Request, status: int = 200) -> Response:
+@dataclass(frozen=True, kw_only=True)
+class Frame:
+    """The surroundings of a page.
+
+    `links`: other addresses for links of the navigation, by their usual address. `tools` stand above the navigation.
+    `assets`: the names of further style sheets and scripts.
+    """
+
+    links: Mapping[str, str] = field(default_factory=dict)
+    tools: Node = None
+    assets: Sequence[str] = ()
+
+
+PLAIN = Frame()
+
+
+def show_page(page: Page, request: Request, status: int = 200, frame: Frame = PLAIN) -> Response:
     """Return the whole document, as the response to this request."""
     document = html(lang="en")[
         head[
@@ -50,27 +66,45 @@ def show_page(page: Page, request: Request, status: int = 200) -> Response:
             meta(name="viewport", content="width=device-width, initial-scale=1"),
             meta(name="color-scheme", content="light dark"),
             title[f"{page.title} · Loom"],
-            link(rel="icon", href=address_of("icon.svg")),
-            link(rel="stylesheet", href=address_of("pages.css")),
-            page.live and script(src=address_of("live.js"), defer=True),
+            [_load(name) for name in (*OF_EVERY_PAGE, *frame.assets)],
         ],
-        body[_header(page, request.app.state.links), page.above, show_main(page)],
+        body[
+            a(".skip", href=f"{own_address(request)}#main")["Skip to the content"],
+            _sidebar(page, frame, request.app.state.links),
+            show_main(page),
+        ],
     ]
     text = str(document).encode("utf-8", "replace")  # a payload may have half a surrogate pair
     return Response(text, status, HEADERS, "text/html")
 
 
 def show_main(page: Page) -> Element:
-    """Return the part that a live page replaces, with its title."""
-    return main(data_title=f"{page.title} · Loom")[page.main]
+    """Return the part that a live page updates, with its title."""
+    return main("#main", data_title=f"{page.title} · Loom")[page.main]
 
 
-def _header(page: Page, links: Mapping[str, str]) -> Element:
+def own_address(request: Request) -> str:
+    """Return the requested address with its query. A link to a part of the page needs it before the `#`."""
+    path, query = request.scope["raw_path"].lstrip(b"/"), request.scope["query_string"]
+    address: str = (path + (query and b"?" + query)).decode("latin-1")
+    return address
+
+
+def _load(name: str) -> Node:
+    if name.endswith(".js"):
+        return script(src=address_of(name), defer=True)
+    return link(rel="stylesheet" if name.endswith(".css") else "icon", href=address_of(name))
+
+
+def _sidebar(page: Page, frame: Frame, links: Mapping[str, str]) -> Element:
     shown = (
-        a(href=address, aria_current="page" if address == page.here else None)[name] for address, name in links.items()
+        a(href=frame.links.get(address, address), aria_current="page" if address == page.here else None)[
+            show_icon(name), name
+        ]
+        for address, name in links.items()
     )
-    return header[
-        span(".brand")["Loom"],
-        nav[shown],
-        page.live and span("#pulse", role="status")["connecting"],
+    return header(".sidebar")[
+        div(".brand")[show_icon("Loom"), "Loom", page.live and span("#pulse", role="status")["connecting"]],
+        frame.tools,
+        nav(aria_label="Pages")[shown],
     ]

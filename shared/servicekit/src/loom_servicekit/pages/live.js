@@ -1,51 +1,127 @@
-// Keeps the main part of this page up to date. Focus, open folds and selected text stay.
+// Keeps the main part of a live page up to date. Nodes are changed in place, so folds, focus, scroll positions and
+// half-filled forms stay. The script also serves the buttons that copy commands, and the key `/`.
 "use strict";
 
-// The service's address in a command. Behind a proxy, only the browser has the real one.
-const SERVER = /(?<=^curl '?|--url[= ]'?)https?:\/\/[^\s\/']+/;
+{
+  // The service's address in a command. Behind a proxy, only the browser has the real one.
+  const SERVER = /(?<=^curl '?|--url[= ]'?)https?:\/\/[^\s\/']+/;
+  const pulse = document.getElementById("pulse");
+  let stream = null;
+  let waiting = null;
 
-let stream = null;
-let waiting = null;
-
-function showState(state) {
-  document.getElementById("pulse").textContent = state;
-}
-
-function show() {
-  if (waiting === null || !getSelection().isCollapsed) return;
-  const before = document.querySelector("main");
-  const after = new DOMParser().parseFromString(waiting, "text/html").querySelector("main");
-  waiting = null;
-  for (const fold of before.querySelectorAll("details[id]")) {
-    const same = after.querySelector("#" + CSS.escape(fold.id));
-    if (same) same.open = fold.open;
-  }
-  for (const line of after.querySelectorAll(".lines code")) {
-    line.textContent = line.textContent.replace(SERVER, () => document.baseURI.slice(0, -1));
-  }
-  const focused = before.contains(document.activeElement) ? document.activeElement : null;
-  const same = focused && [...after.querySelectorAll(focused.tagName)].find((one) => one.isEqualNode(focused));
-  before.replaceWith(document.adoptNode(after));
-  same?.focus({ preventScroll: true });
-  document.title = after.dataset.title;
-}
-
-function listen() {
-  stream?.close();
-  stream = null;
-  if (document.hidden) return;
-  stream = new EventSource(location.href);
-  stream.onopen = () => showState("live");
-  stream.onmessage = (message) => {
-    waiting = JSON.parse(message.data);
-    show();
+  const correctCommands = (root) => {
+    for (const line of root.querySelectorAll(".command code")) {
+      line.textContent = line.textContent.replace(SERVER, () => document.baseURI.slice(0, -1));
+    }
   };
-  stream.onerror = () => {
-    showState("connecting");
-    if (stream?.readyState === EventSource.CLOSED) setTimeout(listen, 5000);
-  };
-}
 
-document.addEventListener("selectionchange", show);
-document.addEventListener("visibilitychange", listen);
-listen();
+  // A link or form never turns into one with another target, or a key press could act on the wrong execution.
+  const keyOf = (node) => {
+    if (!(node instanceof Element)) return node.nodeName;
+    const name = ["id", "action", "formaction", "href", "name"].map((each) => node.getAttribute(each)).find(Boolean);
+    return `${node.nodeName} ${name ?? node.classList[0] ?? ""}`;
+  };
+
+  const morphAttributes = (old, fresh) => {
+    for (const name of new Set([...old.getAttributeNames(), ...fresh.getAttributeNames()])) {
+      const value = fresh.getAttribute(name);
+      if (name === "open" || value === old.getAttribute(name)) continue;
+      if (value === null) old.removeAttribute(name);
+      else old.setAttribute(name, value);
+    }
+  };
+
+  const morphChildren = (old, fresh) => {
+    const unused = new Map();
+    for (const node of [...old.childNodes].reverse()) {
+      const key = keyOf(node);
+      if (!unused.has(key)) unused.set(key, []);
+      unused.get(key).push(node);
+    }
+    const pairs = [...fresh.childNodes].map((node) => [unused.get(keyOf(node))?.pop(), node]);
+    for (const node of [...unused.values()].flat()) node.remove();
+    let place = old.firstChild;
+    for (const [kept, node] of pairs) {
+      if (kept && kept === place) place = place.nextSibling;
+      else old.insertBefore(kept ?? node, place);
+      if (kept) morph(kept, node);
+    }
+  };
+
+  const morph = (old, fresh) => {
+    if (old.isEqualNode(fresh)) return;
+    if (!(old instanceof Element)) {
+      old.nodeValue = fresh.nodeValue;
+      return;
+    }
+    morphAttributes(old, fresh);
+    morphChildren(old, fresh);
+  };
+
+  const showState = (state) => {
+    if (pulse.textContent !== state) pulse.textContent = pulse.dataset.state = state;
+  };
+
+  const show = () => {
+    if (waiting === null) return;
+    if (!getSelection().isCollapsed) return showState("paused");
+    const fresh = new DOMParser().parseFromString(waiting, "text/html").querySelector("main");
+    const focused = document.activeElement;
+    waiting = null;
+    correctCommands(fresh);
+    morph(document.querySelector("main"), fresh);
+    if (focused !== document.activeElement) focused.focus({ preventScroll: true });
+    document.title = fresh.dataset.title;
+    if (stream?.readyState === EventSource.OPEN) showState("live");
+  };
+
+  const listen = () => {
+    stream?.close();
+    stream = null;
+    if (document.hidden) return;
+    stream = new EventSource(location.href);
+    stream.onmessage = (message) => {
+      waiting = JSON.parse(message.data);
+      show();
+    };
+    stream.onerror = () => {
+      showState("connecting");
+      if (stream?.readyState === EventSource.CLOSED) setTimeout(listen, 5000);
+    };
+  };
+
+  // Browsers have no clipboard for pages that come over plain HTTP from another machine.
+  const copy = async (button) => {
+    const line = button.previousElementSibling;
+    if (navigator.clipboard) {
+      await navigator.clipboard.writeText(line.textContent);
+    } else {
+      getSelection().selectAllChildren(line);
+      if (!document.execCommand("copy")) return;
+      getSelection().removeAllRanges();
+    }
+    button.classList.add("copied");
+    setTimeout(() => button.classList.remove("copied"), 1500);
+  };
+
+  document.addEventListener("click", ({ target }) => {
+    for (const menu of document.querySelectorAll(".menu[open]")) menu.open = menu.contains(target);
+    if (target.closest(".copy")) copy(target.closest(".copy"));
+  });
+
+  document.addEventListener("keydown", (event) => {
+    const jump = document.getElementById("jump");
+    if (event.key === "Escape") for (const menu of document.querySelectorAll(".menu[open]")) menu.open = false;
+    if (event.key === "/" && jump && !event.target.matches("input, textarea, select")) {
+      event.preventDefault();
+      jump.focus();
+    }
+  });
+
+  correctCommands(document);
+  if (pulse) {
+    document.addEventListener("selectionchange", show);
+    document.addEventListener("visibilitychange", listen);
+    listen();
+  }
+}

@@ -12,7 +12,7 @@ from starlette.responses import Response, StreamingResponse
 
 from loom.errors import LoomError
 from loom_servicekit.http.headers import STREAM_HEADERS
-from loom_servicekit.pages.frame import HEADERS, Page, show_main, show_page
+from loom_servicekit.pages.frame import HEADERS, Page, show_main
 
 MEDIA_TYPE = "text/event-stream"
 TICK_S = 1.0
@@ -22,11 +22,14 @@ SHARE = 20
 """A slow page is made less often: the pause is at least this many times as long as making the page took."""
 
 
-async def answer(request: Request, make: Callable[[], Awaitable[Page]]) -> Response:
-    """Return the page, or the stream of its changes if the browser requests that. Raises what `make` raises."""
+def is_stream(request: Request) -> bool:
+    """Return whether the browser requests the changes of a page that it has."""
+    return MEDIA_TYPE in request.headers.get("accept", "")
+
+
+async def stream_changes(request: Request, make: Callable[[], Awaitable[Page]]) -> Response:
+    """Return the stream of a page's changes. Raises what the first call of `make` raises."""
     page = await make()
-    if MEDIA_TYPE not in request.headers.get("accept", ""):
-        return show_page(page, request)
     headers = {**HEADERS, **STREAM_HEADERS}
     return StreamingResponse(_changes(request, page, make), headers=headers, media_type=MEDIA_TYPE)
 

@@ -18,10 +18,10 @@ router = APIRouter(include_in_schema=False)
 
 def show_form(back: str) -> Element:
     """Return the form for a key. After the login it leads back to `back`, a path with its query."""
-    return form(method="post", action="console/login")[
+    return form(".fields", method="post", action="console/login")[
         label["Key ", input(type="password", name="key", autocomplete="current-password", required=True)],
         input(type="hidden", name="back", value=back),
-        button["Log in"],
+        button(".primary")["Log in"],
     ]
 
 

@@ -17,7 +17,6 @@ from htpy import (
     details,
     dl,
     dt,
-    h1,
     h2,
     h3,
     p,
@@ -36,6 +35,7 @@ from starlette.responses import Response
 
 from loom_servicekit.access.gate import needs
 from loom_servicekit.pages.frame import Page, show_page
+from loom_servicekit.pages.parts import show_header
 
 Schema = Mapping[str, Any]
 
@@ -49,9 +49,9 @@ async def read_reference(request: Request) -> Response:
     document = request.app.openapi()
     schemas = document.get("components", {}).get("schemas", {})
     main = (
-        h1["API"],
-        p(".quiet")["For programs: ", a(href="openapi.json")["openapi.json"]],
+        show_header("API", about=["For programs: ", a(href="openapi.json")["openapi.json"]]),
         p[_format_code(document["info"].get("description", ""))],
+        h2["Operations"],
         section[[_operation(path, method, described) for path, method, described in _operations(document)]],
         h2["Schemas"],
         section[[_schema(name, schemas[name]) for name in sorted(schemas)]],
@@ -69,7 +69,7 @@ def _operation(path: str, method: str, described: Schema) -> Element:
     body = described.get("requestBody", {}).get("content", {})
     description, responses = described.get("description", ""), described.get("responses", {})
     answers = {status: answer for status, answer in sorted(responses.items()) if "$ref" not in answer}
-    return article(".operation")[
+    return article(".card.operation")[
         h3[span(".method")[method], " ", code[path]],
         p[strong[described.get("summary", "")]],
         description != described.get("summary") and p[_format_code(description)],
@@ -110,7 +110,7 @@ def _answer(answer: Schema) -> Node:
 
 
 def _schema(name: str, schema: Schema) -> Element:
-    return article(".operation", id=name)[
+    return article(".card.operation", id=name)[
         h3[code[name]],
         p[_format_code(schema.get("description", ""))],
         _members(schema.get("properties", {})) if "properties" in schema else p[_type(schema)],

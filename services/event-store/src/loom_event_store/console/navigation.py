@@ -1,0 +1,77 @@
+"""The ways from page to page: the switch of namespaces, and the jump to an id."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from htpy import Element, a, details, div, form, input, li, span, summary, td, tr, ul
+from starlette.responses import Response
+
+from loom.errors import Deleted, Invalid, NotFound
+from loom.ids import ExecutionId, Namespace
+from loom.kernel import calls as c
+from loom.wire.scopes import Scope
+from loom_event_store.console.links import EXECUTIONS, HOME, PAGES, address_of, listing_of, section_of
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.assets import publish
+from loom_servicekit.pages.frame import Frame, Page, show_page
+from loom_servicekit.pages.icons import show_icon
+from loom_servicekit.pages.parts import show_card, show_header, show_table
+
+ASSETS = publish(__package__)
+NEAR_MAX = 20  # namespaces that the switch lists, and in which a jump looks for an id
+
+
+async def read_namespaces(visit: Visit) -> tuple[Namespace, ...]:
+    """Return the namespaces that the reader may read. In an empty store this is `default`."""
+    found = (await visit.store.ask(c.ListNamespaces())).items or (Namespace("default"),)
+    return tuple(namespace for namespace in found if visit.allows(Scope.READ, namespace))
+
+
+async def show_framed(page: Page, visit: Visit, status: int = 200) -> Response:
+    """Return the page with the console's navigation, whose links stay in the page's namespace."""
+    chosen = visit.chosen
+    links = {section: section_of(section, chosen) for section in PAGES} if chosen else {}
+    tools = div(".tools")[_switch(page.here or EXECUTIONS, chosen, await read_namespaces(visit)), _jump(chosen)]
+    return show_page(page, visit.request, status, Frame(links=links, tools=tools, assets=ASSETS))
+
+
+def show_namespaces(section: str, namespaces: Sequence[Namespace]) -> Page:
+    """Return a page of links to a section in each namespace."""
+    rows = (tr[td[a(href=section_of(section, name))[name]]] for name in namespaces)
+    main = (
+        show_header(PAGES[section], about="Choose a namespace."),
+        show_card(None, show_table("Namespaces", ["Namespace"], rows)),
+    )
+    return Page(title="Namespaces", main=main, here=section)
+
+
+async def locate_jump(visit: Visit) -> str:
+    """Return the address of the execution with the id in the query, or of the list of ids that begin with it."""
+    wanted, chosen = visit.query.get("id", "").strip(), visit.query.get("namespace")
+    namespaces = sorted(await read_namespaces(visit), key=lambda name: name != chosen)[:NEAR_MAX]
+    for namespace in namespaces:
+        try:
+            return address_of(await visit.store.ask(c.ReadHead(namespace=namespace, execution_id=ExecutionId(wanted))))
+        except (NotFound, Deleted, Invalid):
+            continue
+    return listing_of(namespaces[0], prefix=wanted) if namespaces else EXECUTIONS
+
+
+def _switch(section: str, chosen: Namespace | None, namespaces: Sequence[Namespace]) -> Element:
+    choices = [
+        li[a(href=section_of(section, name), aria_current="true" if name == chosen else None)[name]]
+        for name in namespaces[:NEAR_MAX]
+    ]
+    return details(".menu.switch")[
+        summary[span(".unseen")["Namespace: "], span[chosen or "All namespaces"]],
+        ul[choices, li[a(href=section)["All namespaces" if section == HOME else "List all namespaces"]]],
+    ]
+
+
+def _jump(chosen: Namespace | None) -> Element:
+    return form(".jump", action="console/jump", role="search")[
+        show_icon("search"),
+        input("#jump", name="id", placeholder="Jump to an id", aria_label="Jump to an id", autocomplete="off"),
+        chosen and input(type="hidden", name="namespace", value=chosen),
+    ]
