@@ -144,7 +144,7 @@ def _end_edge_by_parent_and_key(text: str) -> str:
 def _start_children_without_lock(text: str) -> str:
     unlocked = """ARRAY(SELECT (SELECT head FROM heads WHERE namespace = given.namespace
         AND execution_id = given.execution_id) FROM unnest(p_calls) AS given)"""
-    return _replace_in(text, "lock_free(p_calls)", unlocked, of="start_children_v4")
+    return _replace_in(text, "lock_free(p_calls)", unlocked, of="start_children_v5")
 
 
 def _overlook_open_children(text: str) -> str:

@@ -46,6 +46,8 @@ def _declare_start(parser: ArgumentParser) -> None:
     parser.add_argument("--delay", type=duration, metavar="DURATION", help="wait this long before the first run")
     parser.add_argument("--timeout", type=duration, metavar="DURATION", help="request cancellation after this time")
     parser.add_argument("--subject", type=filled_text, help="whose data it holds, such as a customer")
+    parser.add_argument("--group", type=filled_text, help="group whose turns and limits it shares, such as a tenant")
+    parser.add_argument("--priority", type=int, metavar="N", help="-100 to 100; a higher one runs first (default: 0)")
     parser.add_argument("-w", "--wait", action="store_true", help="wait for the execution to end and print its result")
     declare_codec(parser)
     declare_server(parser)
@@ -70,6 +72,8 @@ async def _start(args: Namespace, session: Session) -> Exit:
             delay_ms=args.delay,
             timeout_ms=args.timeout,
             subject=args.subject,
+            group=args.group,
+            priority=args.priority,
         )
         started = await ask_with_notes(server.store, call)
         with suppress(LoomError):  # the server is older, or the key can't read
@@ -131,14 +135,17 @@ def _declare_send(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--queue", default="default", help="with --start: queue (default: default)")
     parser.add_argument("--subject", type=filled_text, help="with --start: whose data the execution holds")
+    parser.add_argument("--group", type=filled_text, help="with --start: group of the execution, such as a tenant")
+    parser.add_argument("--priority", type=int, metavar="N", help="with --start: priority from -100 to 100")
     declare_codec(parser)
 
 
 async def _send(args: Namespace, session: Session) -> Exit:
     if (args.arg or args.arg_file) and args.start is None:
         raise Invalid("--arg and --arg-file are for the workflow to start: add --start WORKFLOW, or leave them out")
-    if args.subject and args.start is None:
-        raise Invalid("--subject is for the workflow to start: add --start WORKFLOW, or leave it out")
+    for option in ("subject", "group", "priority"):
+        if getattr(args, option) is not None and args.start is None:
+            raise Invalid(f"--{option} is for the workflow to start: add --start WORKFLOW, or leave it out")
     payload, codec = choose_payload(args, session.output), load_codec(args.codec, session.output.warn)
     given = read_arguments(args.arg or (), args.arg_file, session.output.warn)
     async with session.connect(args.url) as server:
@@ -186,6 +193,8 @@ async def _plan_start(args: Namespace, given: Packed, values: Values) -> c.Start
         input=input.json,
         types=input.types,
         subject=args.subject,
+        group=args.group,
+        priority=args.priority,
     )
 
 

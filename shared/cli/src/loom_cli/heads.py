@@ -167,6 +167,8 @@ def format_head(head: Head, meta: Meta | None = None) -> FieldsBlock:
         ("subject", head.subject),
         ("workflow", head.workflow_key),
         ("queue", head.queue or "none; workers never get it"),
+        ("group", head.group),
+        ("priority", head.priority and str(head.priority)),
         ("token", head.token.display),
         ("owner", head.owner and f"{head.owner} until {show_instant(head.lease_until)}"),
         ("parent", head.parent_incarnation and f"@{int(head.parent_incarnation)} under key {head.parent_key}"),

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
 from loom.kernel import calls as c
 from loom.kernel.durations import FORMS, parse_duration
-from loom.kernel.forms import TextForm, text_form
+from loom.kernel.forms import NumberForm, TextForm, text_form
 from loom.wire.codec import KEY_HEADER
 
 T = TypeVar("T")
@@ -47,6 +48,17 @@ def text(name: str, description: str, form: TextForm, place: Place = "query") ->
 
     schema = {"type": "string", "pattern": f"^({form.pattern})$", "minLength": form.shortest, "maxLength": form.longest}
     return Parameter(name, description, schema, parse, place)
+
+
+def number(name: str, description: str, form: NumberForm) -> Parameter[int]:
+    """Return a parameter that is a whole number of this form."""
+
+    def parse(given: str) -> int:
+        if not re.fullmatch(r"-?[0-9]{1,19}", given) or form.why_not(int(given)):
+            raise ValueError(form.rule)
+        return int(given)
+
+    return Parameter(name, description, {"type": "integer", "minimum": form.least, "maximum": form.greatest}, parse)
 
 
 def duration(name: str, description: str) -> Parameter[int]:

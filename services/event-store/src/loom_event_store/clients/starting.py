@@ -13,6 +13,7 @@ from loom.client.payloads.former import digest_value
 from loom.errors import Contended
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
+from loom.kernel import forms
 from loom.kernel.forms import NEW_ID, TextForm, text_form
 from loom.kernel.heads import Status
 from loom.stores.event_store import is_enough
@@ -21,7 +22,7 @@ from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.checks import check_start
 from loom_event_store.clients.operations import Operation
-from loom_event_store.clients.parameters import WAIT, duration, flag, idempotency_key, text
+from loom_event_store.clients.parameters import WAIT, duration, flag, idempotency_key, number, text
 from loom_event_store.clients.requests import ClientRequest
 from loom_event_store.clients.values import write_value
 from loom_event_store.clients.waiting import Wait
@@ -37,6 +38,8 @@ QUEUE = text("queue", "The queue of the workers, by default `default`.", text_fo
 DELAY = duration("delay", "How long to wait before the workflow begins, such as `10m`.")
 TIMEOUT = duration("timeout", "The time after which the execution is cancelled, such as `1h`.")
 SUBJECT = text("subject", "Whose data the execution holds, such as a customer.", text_form(c.Start, "subject"))
+GROUP = text("group", "The group whose turns and limits it shares, such as a tenant.", forms.GROUP)
+PRIORITY = number("priority", "Workers get a higher priority first. The default is 0.", forms.PRIORITY)
 CHECK = flag(
     "check", "With `false`, start it although the name or the arguments don't fit what workers have published."
 )
@@ -77,6 +80,8 @@ def _read_start(request: ClientRequest) -> c.Start:
         delay_ms=request.get(DELAY),
         timeout_ms=request.get(TIMEOUT),
         subject=request.get(SUBJECT),
+        group=request.get(GROUP),
+        priority=request.get(PRIORITY),
     )
 
 
@@ -112,7 +117,7 @@ START = Operation(
     act=start_workflow,
     summary="Start a workflow",
     description="Start an execution of the workflow. With `wait`, which also needs the scope `read`, get its result.",
-    parameters=(NAME, WAIT, ID, QUEUE, DELAY, TIMEOUT, SUBJECT, CHECK, KEY),
+    parameters=(NAME, WAIT, ID, QUEUE, DELAY, TIMEOUT, SUBJECT, GROUP, PRIORITY, CHECK, KEY),
     body={"description": "The arguments: a list, or an object that has them by name. Any other value is the only one."},
     responses=results.RESPONSES,
 )

@@ -148,6 +148,8 @@ def prepare_start(
         ),
         types=call.types,
         subject=call.subject,
+        group=call.group,
+        priority=call.priority,
         delay_ms=call.delay_ms,
         timeout_ms=call.timeout_ms,
         batch_id=call.batch_id,
@@ -245,6 +247,8 @@ def _describe_child(child: c.StartChild, ref: ExecutionRef, parent: ExecutionRef
         "described": encode(described)[:-1],
         "payload": encode({**given, **encode_trace_length(current_length())})[1:],
         "types": child.types,
+        "group": child.group,
+        "priority": child.priority,
     }
 
 

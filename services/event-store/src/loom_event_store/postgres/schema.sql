@@ -58,6 +58,8 @@ CREATE TABLE event_store.heads (
     deletion            text,
     rerun_of            text,
     rerun_as            bigint,
+    "group"             text COLLATE "C",
+    priority            integer, -- null for 0
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)

@@ -157,9 +157,9 @@ class Client:
         `id`: a message id. If you send the same id again, the execution still receives the message once.
 
         `start`: the workflow to start if no execution has this id, with the arguments `args`. It may have the options
-        `queue`, `delay`, `timeout`, `recreate` and `subject`. Start and message are one transaction, so no message is
-        lost if several senders are first. Raises NotFound if there is no execution and no `start`, and Deleted if the
-        execution was deleted and `recreate` isn't set.
+        `queue`, `delay`, `timeout`, `recreate`, `subject`, `group` and `priority`. Start and message are one
+        transaction, so no message is lost if several senders are first. Raises NotFound if there is no execution and no
+        `start`, and Deleted if the execution was deleted and `recreate` isn't set.
         """
         call = await self._outgoing.build_send(
             execution_id, name, payload, key=key, id=id, chain=chain, start=start, args=args

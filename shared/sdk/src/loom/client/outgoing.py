@@ -26,7 +26,9 @@ class Outgoing:
 
     async def build_start(self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any) -> c.Start:
         """Return the call for `Client.start`. Large arguments are stored first."""
-        options = workflow.read_options("id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject")
+        options = workflow.read_options(
+            "id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"
+        )
         key = options.get("key") or secrets.token_hex(16)
         packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter)
         input = await self._values.for_subject(options.get("subject")).write_packed(packed)
@@ -44,6 +46,8 @@ class Outgoing:
             delay_ms=ms_of(options.get("delay")),
             timeout_ms=ms_of(options.get("timeout")),
             subject=options.get("subject"),
+            group=options.get("group"),
+            priority=options.get("priority"),
         )
 
     async def build_send(

@@ -9,6 +9,7 @@ from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, U
 from loom.client.payloads.converter import Converter, Packed
 from loom.clock import Duration, ms_of
 from loom.kernel.calls import StartIfAbsent
+from loom.kernel.forms import GROUP, PRIORITY
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -28,6 +29,8 @@ class StartOptions(TypedDict, total=False):
     if_exists: Literal["raise", "return"]
     recreate: bool
     subject: str
+    group: str | None
+    priority: int | None
     on_parent_close: Close
     scope: Scope
 
@@ -61,6 +64,8 @@ class WorkflowRef(Generic[P, R]):
         - `queue`: where workers look for the execution. A child's default is its parent's queue
         - `delay`, `timeout`: how long to wait before it starts, and how long it may take; seconds or a timedelta
         - `key`: the same key finds the same execution again, instead of starting another one
+        - `group`: such as a tenant. The groups of a queue take turns, and may have limits
+        - `priority`: from -100 to 100, by default 0. Workers get a higher one first. Children inherit both
 
         Only for `client.start`:
 
@@ -76,6 +81,7 @@ class WorkflowRef(Generic[P, R]):
         - `scope`: with `chain`, the default, that end is the end of the last run, with `run` the end of the run that
           started the child
         """
+        _check_flow(options.get("group"), options.get("priority"))
         changed = copy.copy(self)
         changed.chosen = {**self.chosen, **options}
         return changed
@@ -101,7 +107,7 @@ class WorkflowRef(Generic[P, R]):
 
     def describe_start(self, args: Sequence[Any], converter: Converter, queue: str | None = None) -> StartIfAbsent:
         """Return the start for a message whose receiver doesn't exist. `queue` is the default for that option."""
-        options = self.read_options("queue", "delay", "timeout", "recreate", "subject")
+        options = self.read_options("queue", "delay", "timeout", "recreate", "subject", "group", "priority")
         input = self.pack_input(self.arrange_input(args, {}), converter)
         return StartIfAbsent(
             workflow=self.name,
@@ -113,11 +119,25 @@ class WorkflowRef(Generic[P, R]):
             delay_ms=ms_of(options.get("delay")),
             timeout_ms=ms_of(options.get("timeout")),
             subject=options.get("subject"),
+            group=options.get("group"),
+            priority=options.get("priority"),
         )
 
     def read_result_type(self, converter: Converter) -> Any:
         """Return the type of the result, as the replay rules of this converter read it."""
         return self.result_type if self._definition is None else converter.read_result_type(self._definition)
+
+
+def _check_flow(group: object, priority: object) -> None:
+    """Raise TypeError or ValueError at once, since an outbox or a workflow makes its call much later."""
+    if not isinstance(group, str | None):
+        raise TypeError(f"the group must be a text, not {group!r}: convert it with str()")
+    if not isinstance(priority, int | None) or isinstance(priority, bool):
+        raise TypeError(f"the priority must be a whole number, not {priority!r}")
+    if group is not None and (rule := GROUP.why_not(group)):
+        raise ValueError(f"the group {rule}")
+    if priority is not None and (rule := PRIORITY.why_not(priority)):
+        raise ValueError(f"the priority {rule}")
 
 
 @overload

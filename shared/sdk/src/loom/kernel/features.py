@@ -20,7 +20,10 @@ REPLAY_5 = "replay-5"
 POLICIES = "workflow-policies"
 """Policies of workflows, and a stored default. An older retention service doesn't know them."""
 
-FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, POLICIES)
+FLOW_CONTROL = "flow-control"
+"""Groups, priorities, limits and paused queues. Older event stores would start a next run without its group."""
+
+FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, POLICIES, FLOW_CONTROL)
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
 REPLAY = 5

@@ -10,6 +10,7 @@ from typing import Any
 
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
+from loom.kernel.groups import PRIORITY_MAX
 from loom.kernel.limits import Limits
 from loom.kernel.parks import Group, Message, Operator
 from loom.kernel.records import NewMeta
@@ -97,11 +98,20 @@ _TEXTS = {
 _NAME = TextForm(rule=f"must be 1 to {_NAME_MAX} characters without NUL and lone surrogates")
 _CLEARABLE = TextForm(rule=f"must be at most {_NAME_MAX} characters without NUL and lone surrogates", shortest=0)
 _PROSE = TextForm(rule=f"must be 1 to {_PROSE_MAX} characters without NUL and lone surrogates", longest=_PROSE_MAX)
+GROUP = TextForm(
+    rule=f"must be 1 to {_NAME_MAX} characters without NUL, and not `*`, which means every group",
+    pattern=r"[^*\x00][^\x00]*|\*[^\x00]+",
+)
+PRIORITY = NumberForm(
+    rule=f"must be a whole number from -{PRIORITY_MAX} to {PRIORITY_MAX}", least=-PRIORITY_MAX, greatest=PRIORITY_MAX
+)
 
 
 def _text_form(cls: Any, member: str) -> TextForm:
     if (cls, member) in ((c.Start, "execution_id"), (c.Rerun, "new_id")):
         return NEW_ID
+    if member == "group" and cls in (c.Start, c.StartIfAbsent, c.StartChild, c.NewChild):
+        return GROUP
     if cls in (c.SetMeta, NewMeta) and member in ("name", "state"):
         return _CLEARABLE
     if cls in (Message, c.ReadInbox) and member == "name":  # the decision of an approval has an empty one
@@ -120,6 +130,8 @@ def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:
         return NumberForm(rule="must be a number from -2^63 to 2^63-1", least=-GREATEST - 1)
     if member in ("max", "limit"):
         return NumberForm(rule="must be 1 to 1000", least=1, greatest=1000)
+    if member == "priority":
+        return PRIORITY
     if member == "replay":
         return NumberForm(rule="must be the number of a set of replay rules", greatest=32_767)
     if member == "attempt":

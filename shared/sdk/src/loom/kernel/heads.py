@@ -55,6 +55,7 @@ class Head:
 
     `deletion`: what deleted the execution, such as a rule of retention or a request.
     `rerun_of`: the id of the run whose log this one begins with. `rerun_as`: the run that has replaced this one.
+    `group`: the group whose turns and limits it shares. `priority`: its priority, or null for 0.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -105,6 +106,8 @@ class Head:
     deletion: str | None = None
     rerun_of: str | None = None
     rerun_as: Incarnation | None = None
+    group: str | None = None
+    priority: int | None = None  # never 0
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease

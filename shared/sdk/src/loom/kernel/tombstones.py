@@ -22,6 +22,7 @@ def make_tombstone(head: Head, now: Instant, reason: str) -> Head:
         archived_seq=None,
         note=None,
         subject=None,
+        group=None,
         postponed_until=None,
     )
 

@@ -310,7 +310,7 @@ class Context:
         used the key for another workflow or other arguments.
         """
         ref = as_ref(workflow)
-        options = ref.read_options("key", "queue", "delay", "timeout", "on_parent_close", "scope")
+        options = ref.read_options("key", "queue", "delay", "timeout", "on_parent_close", "scope", "group", "priority")
         arguments = ref.arrange_input(args, kwargs)
         request = BeginChild(
             key=options.get("key") or self._own_key(self._commands.peek_id(check_name(ref.name))),
@@ -324,6 +324,8 @@ class Context:
             on_parent_close=options.get("on_parent_close", "cancel"),
             scope=options.get("scope", "chain"),
             exact_version=ref.is_exact,
+            group=options.get("group"),
+            priority=options.get("priority"),
         )
         return self._ask_for_child(ref.name, request, {"version": ref.version or "0", "input": arguments})
 

@@ -17,7 +17,8 @@ BEGIN
                             'postponed_until', postponed_until,
                             'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
                             'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
-                            'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as
+                            'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
+                            'group', "group", 'priority', priority
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -30,7 +31,7 @@ BEGIN
                 cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
                 final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
                 traceparent, replay, note, failures, failure, quarantined_at,
-                lease_ms, delay_ms, rules, subject
+                lease_ms, delay_ms, rules, subject, "group", priority
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
                 excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
@@ -42,7 +43,8 @@ BEGIN
                 excluded.created_at, excluded.status_at, excluded.ended_at, excluded.final_status, excluded.result_digest,
                 excluded.postponed_until, excluded.deletion, excluded.rerun_of, excluded.rerun_as,
                 excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
-                excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject
+                excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
+                excluded."group", excluded.priority
             );
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
                 PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);

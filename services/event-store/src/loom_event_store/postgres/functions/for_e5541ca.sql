@@ -46,8 +46,8 @@ END $$;
 CREATE OR REPLACE FUNCTION event_store.start_v2(p_calls event_store.start_call_v2[]) RETURNS TABLE (item integer)
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
-    RETURN QUERY SELECT * FROM start_v4(ARRAY(
-        SELECT ROW(given.*, NULL, NULL)::start_call_v4 FROM unnest(p_calls) AS given
+    RETURN QUERY SELECT * FROM start_v5(ARRAY(
+        SELECT ROW(given.*, NULL, NULL, NULL, NULL)::start_call_v5 FROM unnest(p_calls) AS given
     ));
 END
 $$;
@@ -158,13 +158,13 @@ CREATE OR REPLACE FUNCTION event_store.start_children_v1(
 ) RETURNS TABLE (first_seq bigint)
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
-    RETURN QUERY SELECT made.first_seq FROM start_children_v4(ARRAY[(
+    RETURN QUERY SELECT made.first_seq FROM start_children_v5(ARRAY[(
         p_namespace, p_execution_id, p_incarnation, p_token, p_grant_hash, ARRAY(
-            SELECT ROW(child.*, NULL)::new_child_v4 FROM unnest(
+            SELECT ROW(child.*, NULL, NULL, NULL)::new_child_v5 FROM unnest(
                 p_id, p_child_incarnation, p_key, p_workflow, p_code_version, p_queue, p_delay_ms, p_timeout_ms,
                 p_on_parent_close, p_scope, p_input_digest, p_batch_id, p_digest, p_started, p_described, p_payload
             ) AS child
         ), p_room, p_open_max, p_traceparent, '{}', 0
-    )::start_children_call_v4]) AS made;
+    )::start_children_call_v5]) AS made;
 END
 $$;

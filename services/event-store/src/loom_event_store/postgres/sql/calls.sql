@@ -4,11 +4,11 @@
 
 -- name: make_starts
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
-  FROM own.start_v4(:calls) WHERE (SELECT own.hurry_for(:offer));
+  FROM own.start_v5(:calls) WHERE (SELECT own.hurry_for(:offer));
 
 -- name: make_children
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
-  FROM own.start_children_v4(:calls) WHERE (SELECT own.hurry_for(:offer));
+  FROM own.start_children_v5(:calls) WHERE (SELECT own.hurry_for(:offer));
 
 -- name: make_claims
 SELECT item, (claimed).* FROM own.claim_v2(:calls);

@@ -63,6 +63,8 @@ class Start(Call[Started]):
     delay_ms: int | None = None
     timeout_ms: int | None = None
     subject: str | None = None
+    group: str | None = None
+    priority: int | None = None
 
 
 @strict_dataclass
@@ -83,6 +85,8 @@ class StartIfAbsent:
     delay_ms: int | None = None
     timeout_ms: int | None = None
     subject: str | None = None
+    group: str | None = None
+    priority: int | None = None
 
 
 @lenient_dataclass
@@ -121,6 +125,8 @@ class StartChild(Call[ChildStarted]):
     delay_ms: int | None = None
     timeout_ms: int | None = None
     exact_version: bool = False
+    group: str | None = None
+    priority: int | None = None
 
 
 @strict_dataclass
@@ -139,6 +145,8 @@ class NewChild:
     delay_ms: int | None = None
     timeout_ms: int | None = None
     exact_version: bool = False
+    group: str | None = None
+    priority: int | None = None
 
     def start_alone(self, namespace: Namespace, execution_id: ExecutionId, credential: Credential) -> StartChild:
         """Return the call that starts only this child. The store recognises it as a retry of the call for several."""

@@ -222,6 +222,8 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
         code_version=call.code_version or old.code_version,
         queue=old.queue,
         subject=old.subject,
+        group=old.group,
+        priority=old.priority,
         replay=max(old.replay, 5),
         rules=old.replay_rules,
         traceparent=tx.traceparent,

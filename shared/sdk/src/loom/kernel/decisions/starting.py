@@ -17,6 +17,7 @@ from loom.kernel.decisions.sizes import check_payload_size
 from loom.kernel.digests import child_id, digest_of, digest_of_text, recreated_incarnation
 from loom.kernel.events import Event, TraceLength
 from loom.kernel.features import REPLAY_5, replay_of
+from loom.kernel.groups import check_gate
 from loom.kernel.guards import authorize_writer, check_own, is_of_chain, of_chain
 from loom.kernel.heads import EDGE_STATUS, Head, Status
 from loom.kernel.kinds import EventKind
@@ -129,6 +130,7 @@ def open_head(
     """Begin a change that creates a head. If `existing` is a tombstone, reuse its row and continue its token (I19)."""
     incarnation = tx.new_incarnation() if incarnation is None else incarnation
     now = tx.now
+    group, priority = _choose_flow(call, parent, tx)
     head = Head(
         row_id=existing.row_id if existing else tx.new_head(),
         namespace=address[0],
@@ -147,6 +149,8 @@ def open_head(
         deadline_at=_add_delay(now, call.timeout_ms),
         root=incarnation if parent is None else parent.root,
         subject=_choose_subject(call, parent, tx),
+        group=group,
+        priority=priority or None,
         created_at=now,
         status_at=now,
         replay=replay_of(tx.features),
@@ -161,6 +165,15 @@ def _choose_subject(call: Opening, parent: Head | None, tx: TxContext) -> str | 
     if call.subject is not None and REPLAY_5 not in tx.features:
         raise FleetBehind(f"a subject needs the feature gate {REPLAY_5}: finish the upgrade, then turn the gate on")
     return call.subject
+
+
+def _choose_flow(call: Opening, parent: Head | None, tx: TxContext) -> tuple[str | None, int | None]:
+    """Return the group and the priority of the call, or else those of the parent. Raises FleetBehind."""
+    if call.group is not None or call.priority is not None:
+        check_gate("a group or a priority", tx.features)
+    if parent is None:
+        return call.group, call.priority
+    return call.group or parent.group, parent.priority if call.priority is None else call.priority
 
 
 def _add_delay(now: Instant, ms: int | None) -> Instant | None:

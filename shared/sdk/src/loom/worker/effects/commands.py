@@ -118,6 +118,8 @@ class BeginChild:
     on_parent_close: Close
     scope: Scope
     exact_version: bool  # the workflow asked for this version, so an existing child must have it
+    group: str | None
+    priority: int | None
 
     @property
     def digested(self) -> Any:
@@ -148,6 +150,8 @@ class BeginChild:
             delay_ms=self.delay_ms,
             timeout_ms=self.timeout_ms,
             exact_version=self.exact_version,
+            group=self.group,
+            priority=self.priority,
         )
 
 

@@ -3,15 +3,15 @@
 -- Locking: inserts in the order of the names, and waits for a transaction that inserts the same one.
 
 DO $$ BEGIN
-    CREATE TYPE event_store.start_call_v4 AS (
+    CREATE TYPE event_store.start_call_v5 AS (
         namespace text COLLATE "C", execution_id text COLLATE "C", incarnation bigint, workflow text, code_version text,
         queue text, payload text, delay_ms bigint, timeout_ms bigint, batch_id text, digest text, traceparent text,
-        types text, subject text
+        types text, subject text, "group" text, priority integer
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.start_v4(p_calls event_store.start_call_v4[]) RETURNS TABLE (item integer)
+CREATE OR REPLACE FUNCTION event_store.start_v5(p_calls event_store.start_call_v5[]) RETURNS TABLE (item integer)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
 DECLARE
@@ -27,14 +27,15 @@ BEGIN
         INSERT INTO heads AS h (
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
             workflow, code_version, queue, not_before, deadline_at, root, claims_without_progress, log_bytes,
-            created_at, status_at, traceparent, replay, delay_ms, subject
+            created_at, status_at, traceparent, replay, delay_ms, subject, "group", priority
         ) SELECT
             namespace, execution_id, incarnation, incarnation, 1, queue IS NULL, 0, 'pending', 1, false,
             workflow, code_version, queue, now + delay_ms, now + timeout_ms, incarnation, 0, size_of(payload, types),
-            now, now, traceparent, rules, delay_ms, subject
+            now, now, traceparent, rules, delay_ms, subject, "group", nullif(priority, 0)
           FROM unnest(p_calls) AS given
          WHERE (SELECT head FROM heads WHERE namespace = given.namespace AND execution_id = given.execution_id) IS NULL
            AND (subject IS NULL OR (SELECT 'replay-5' = ANY (features) FROM store))
+           AND ("group" IS NULL AND priority IS NULL OR (SELECT 'flow-control' = ANY (features) FROM store))
          ORDER BY namespace, execution_id
         ON CONFLICT (namespace, execution_id) DO NOTHING
         RETURNING h, head, incarnation

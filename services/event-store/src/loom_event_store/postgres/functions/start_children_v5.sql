@@ -4,17 +4,18 @@
 -- from the parent.
 
 DO $$ BEGIN
-    CREATE TYPE event_store.new_child_v4 AS (
+    CREATE TYPE event_store.new_child_v5 AS (
         id text, incarnation bigint, key text, workflow text, code_version text,
         queue text, -- null for the parent's queue
         delay_ms bigint, timeout_ms bigint, on_parent_close text, scope text, input_digest text,
         batch_id text, digest text, started text, -- of CHILD_STARTED in the parent's log, with its payload
         described text, payload text, -- the first event of the child's log, before and after the name of its queue
-        types text
+        types text,
+        "group" text, priority integer -- null for those of the parent
     );
-    CREATE TYPE event_store.start_children_call_v4 AS (
+    CREATE TYPE event_store.start_children_call_v5 AS (
         namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text,
-        children event_store.new_child_v4[],
+        children event_store.new_child_v5[],
         room bigint, -- how many events the parent's log may have
         open_max bigint, -- how many of its children may be open
         traceparent text,
@@ -23,7 +24,7 @@ DO $$ BEGIN
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.start_children_v4(p_calls event_store.start_children_call_v4[])
+CREATE OR REPLACE FUNCTION event_store.start_children_v5(p_calls event_store.start_children_call_v5[])
 RETURNS TABLE (item integer, first_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
@@ -44,7 +45,7 @@ $$;
 -- Start the children of one call, whose parent is locked. Returns the sequence of the first and the work that
 -- waits for the parent, or no row.
 CREATE OR REPLACE FUNCTION event_store.add_children(
-    p_head bigint, given event_store.start_children_call_v4, generation bigint
+    p_head bigint, given event_store.start_children_call_v5, generation bigint
 ) RETURNS TABLE (first_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE AS $$
 DECLARE
@@ -63,7 +64,7 @@ BEGIN
             (SELECT head FROM heads WHERE namespace = parent.namespace AND execution_id = new.id),
             (SELECT seq FROM events WHERE head = parent.head AND batch_id = new.batch_id),
             (SELECT edge FROM edge_named(parent.head, parent.incarnation, new.key))
-         ) > 0
+         ) > 0 OR num_nonnulls(new."group", new.priority) > 0 AND (SELECT 'flow-control' <> ALL (features) FROM store)
     ) OR given.open_max < n + (
         SELECT count(*) FROM edges
          WHERE parent_head = parent.head AND parent_incarnation = parent.incarnation AND status = 'open'
@@ -79,11 +80,13 @@ BEGIN
         INSERT INTO heads AS h (
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
             workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
-            claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms, subject
+            claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms, subject,
+            "group", priority
         ) SELECT
             parent.namespace, id, incarnation, incarnation, 1, own_queue IS NULL, 0, 'pending', 1, false,
             workflow, code_version, own_queue, now + delay_ms, now + timeout_ms, parent.head, parent.incarnation, key,
-            parent.root, 0, size_of(first_event, types), now, now, given.traceparent, rules, delay_ms, parent.subject
+            parent.root, 0, size_of(first_event, types), now, now, given.traceparent, rules, delay_ms, parent.subject,
+            coalesce("group", parent."group"), nullif(coalesce(priority, parent.priority), 0)
           FROM children
         RETURNING h, head, incarnation
     ), logged AS (
