@@ -9,13 +9,8 @@ import pytest
 import loom
 from loom.client.event_store import HttpEventStore
 from loom.errors import AlreadyDecided, Forbidden, Unanswered
-from loom.kernel import calls as c
-from loom.kernel.decisions import needing
 from loom.stores.memory import MemoryEventStore
 from loom.worker.approvals import Decided
-from loom_conformance.approvals import FOR_DECISION, start_asking
-from loom_conformance.harness import Harness
-from loom_conformance.waits import message
 from loom_event_store import app, longpolls
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.access.judge import Allowance, Caller
@@ -119,15 +114,3 @@ async def test_a_caller_at_another_event_store_is_woken_by_a_hint(monkeypatch):
             assert [await execution.ask("double", number) for number in (1, 2, 3)] == [2, 4, 6]
             with pytest.raises(Unanswered):
                 await execution.ask("double", 0)
-
-
-async def test_older_approvals_hide_no_wait_for_a_message_among_the_needs(subject, monkeypatch):
-    """Only so many heads are read for each kind of need."""
-    monkeypatch.setattr(needing, "LOOKED_MAX", 1)
-    harness = Harness(subject, "needs")
-    await (await start_asking(harness)).park(FOR_DECISION)
-    await (await start_asking(harness)).park(FOR_DECISION, message("paid"))
-
-    needs = await subject.store.ask(c.ListNeeds())
-
-    assert [need.code for need in needs.items] == ["approval", "message"]

@@ -196,6 +196,7 @@ SCANNED = {
     "oldest_approvals": ("approvals USING INDEX approvals_oldest",),  # which only has open ones; up to a limit
     "numbers_in_all": ("watched", "logs", "kept"),  # rows that another step has found
     "count_ended": ("found",),
+    "trouble_groups": ("found", "shown"),
     "workflows": ("page", "ranked"),
 }
 

@@ -4,21 +4,18 @@ import re
 import shlex
 from html import unescape
 
-import pytest
-
 from loom.kernel.parks import Message, MessageWait
 from tests.fixtures.cli.shell import Shell
 from tests.system.console.test_pages import address, read
 
 
-@pytest.mark.parametrize("is_home", [True, False])
-async def test_a_suggested_send_reaches_this_server_and_resumes_the_execution(harness, http, is_home):
+async def test_a_suggested_send_reaches_this_server_and_resumes_the_execution(harness, http):
     """It names the key of the message, whose name would be an option."""
     driver = harness.start_parked(MessageWait(id="w1", message=Message(name="-paid", key="a b")))
     shell = Shell()
     shell.store = harness.store
 
-    (line,) = re.findall("<code>loom (send .*?)</code>", await read(http, "/console" if is_home else address(driver)))
+    (line,) = re.findall("<code>loom (send .*?)</code>", await read(http, address(driver)))
     sent = await shell(*shlex.split(unescape(line)))
 
     assert "resumes" in sent.err

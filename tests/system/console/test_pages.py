@@ -10,7 +10,6 @@ from loom.client.status import encode_status
 from loom.errors import Stale
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.decisions.needing import LOOKED_MAX
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.kernel.drivers import (
     LEASE_MS,
@@ -21,7 +20,6 @@ from tests.fixtures.kernel.drivers import (
     event,
     message,
     operator,
-    timer,
 )
 from tests.fixtures.kernel.reasons import EXAMPLES
 
@@ -78,46 +76,6 @@ async def test_console_explains_a_parent_by_its_blocked_child(harness: StoreHarn
 
     assert 'waits for its child approval, which has waited 0ms for the message "approved".' in words(page)
     assert page.index(address(held_up)) < page.index("Reasons")
-
-
-async def test_console_home_lists_executions_that_need_attention(
-    harness: StoreHarness, http: httpx.AsyncClient
-) -> None:
-    """Blocked, without a worker, overdue, without a message: each has a sentence, a count and the oldest executions."""
-    assert "Nothing needs you" in words(await read(http, "/console"))
-    for _ in range(7):
-        harness.start_parked(message("approved"))
-        harness.clock.advance(1_000)
-    harness.start_parked(operator("the code has changed"))
-    harness.start(workflow="nightly")
-    harness.start_parked(timer(delay_ms=5_000))
-    harness.start_parked(timer(delay_ms=3_600_000))
-    harness.start_owned()
-    harness.clock.advance(20_000)
-
-    page = await read(http, "/console")
-
-    text = words(page)
-    assert "10 need attention" in text
-    assert "1 execution of w is blocked: the code has changed" in text
-    assert "1 execution of nightly@0 has no worker on the queue default" in text
-    assert "1 execution should have woken up by now" in text
-    assert '7 executions wait for the message "approved"' in text
-    assert "In shop, longest wait 27s: e-1, " in text
-    assert "and 2 more" in text
-    assert "No action needed: 1 running or next in a queue, 1 sleeping." in text
-    assert page.index("is-blocked") < page.index("is-no-worker") < page.index("is-timer-overdue")
-
-
-def test_console_home_reads_a_limited_number_of_executions(harness: StoreHarness) -> None:
-    """It costs the same beside a hundred thousand executions."""
-    for _ in range(LOOKED_MAX + 1):
-        harness.start_parked(message("approved"))
-
-    (need,) = harness.do(c.ListNeeds()).items
-
-    assert (need.count, need.more, len(need.oldest)) == (LOOKED_MAX, True, 5)
-    assert need.text == '500+ executions wait for the message "approved"'
 
 
 async def test_console_lists_late_writes_under_the_owner_that_sent_them(

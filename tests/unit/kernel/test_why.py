@@ -156,15 +156,12 @@ def test_why_and_needs_ask_for_an_upgrade_if_all_workers_are_too_old_for_the_rep
     assert (need.code, need.text) == ("no-worker", f"1 execution needs an upgraded worker: {outdated}")
 
 
-def test_why_and_needs_name_all_messages_that_would_end_the_park() -> None:
+def test_why_names_all_messages_that_would_end_the_park() -> None:
     """An operator may send any of them."""
     harness = StoreHarness()
     driver = harness.start_owned()
     driver.park(message("upgrade", "7"), message("cancel"))
 
     explained = harness.do(c.ReadWhy(namespace=driver.ref.namespace, execution_id=driver.ref.execution_id))
-    (need,) = harness.do(c.ListNeeds()).items
 
     assert explained.sentence.endswith('for the message "upgrade" with key 7 or "cancel".')
-    assert need.text == '1 execution waits for the message "upgrade" or "cancel"'
-    assert (need.message, need.key) == ("upgrade", "7")

@@ -428,6 +428,23 @@ async def _list_needs(harness: Harness) -> c.ListNeeds:
     return c.ListNeeds()
 
 
+@makes(c.ListNamespaceNeeds)
+async def _list_namespace_needs(harness: Harness) -> c.ListNamespaceNeeds:
+    return c.ListNamespaceNeeds(namespace=harness.namespace)
+
+
+@makes(c.ListFailures)
+async def _list_failures(harness: Harness) -> c.ListFailures:
+    await (await harness.start_owned()).end("EXECUTION_FAILED", {"type": "CardDeclined", "message": "no funds"})
+    return c.ListFailures(namespace=harness.namespace, limit=1)
+
+
+@makes(c.ListFailed)
+async def _list_failed(harness: Harness) -> c.ListFailed:
+    (group,) = (await harness.store.ask(await _list_failures(harness))).items
+    return c.ListFailed(namespace=harness.namespace, cause=group.cause, limit=1)
+
+
 @makes(c.ListQueues)
 async def _list_queues(harness: Harness) -> c.ListQueues:
     return c.ListQueues()

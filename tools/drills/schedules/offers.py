@@ -46,6 +46,8 @@ UNCOMPARED = {
     "list_due": "covers every namespace",
     "list_workflows": "has the times of polls, which are recorded beside the calls",
     "list_needs": "covers every namespace",
+    "list_namespace_needs": "depends on polls, which are recorded beside the calls",
+    "list_failures": "lacks the causes that another query is storing at that moment",
     "list_queues": "covers every namespace",
     "audit_next": "covers every namespace",
 }
@@ -447,6 +449,21 @@ def describe_workflows(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def list_workflows(scenario: Scenario) -> Iterator[Any]:
     yield c.ListWorkflows(namespace=scenario.namespace)
+
+
+@_offer
+def list_namespace_needs(scenario: Scenario) -> Iterator[Any]:
+    yield c.ListNamespaceNeeds(namespace=scenario.namespace)
+
+
+@_offer
+def list_failures(scenario: Scenario) -> Iterator[Any]:
+    yield c.ListFailures(namespace=scenario.namespace)
+
+
+@_offer
+def list_failed(scenario: Scenario) -> Iterator[Any]:
+    yield c.ListFailed(namespace=scenario.namespace, cause="unknown")
 
 
 @_offer

@@ -16,11 +16,13 @@ from loom.kernel.change import Change, Refusal, RemoveRows, Write, WriteTombston
 from loom.kernel.decisions.sweeping import Looked, Unmet
 from loom.kernel.heads import RefusalRow
 from loom.kernel.limits import Limits
+from loom.kernel.troubles import Sorted, Trouble
 from loom.kernel.wellformed import check_wellformed
 from loom_event_store.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
 
 RECORD_WAIT_S = 0.2
 AUDIT_ATTEMPTS = 5
+SORTING_ROUNDS = 3  # for one query; further troubles are left to the next
 
 A = TypeVar("A")
 
@@ -58,6 +60,10 @@ class SqlEventStore:
         """Store the cursor, and those rows that follow their stored version. Return the heads of these."""
 
     @abstractmethod
+    async def _write_troubles(self, troubles: tuple[Trouble, ...]) -> None:
+        """Store the causes of those rows that haven't changed since they were read."""
+
+    @abstractmethod
     async def _write_refusals(self, due: dict[RefusalKey, RefusalRow]) -> None:
         """Add the counts to the stored rows, and keep only the newest rows of each head."""
 
@@ -71,6 +77,8 @@ class SqlEventStore:
             found: A = await self._answer(call)
             if isinstance(found, Noted):
                 return await self._remember(call, found)
+            if isinstance(found, Sorted):
+                return await self._sort(call, found)
             if isinstance(found, c.Ownership):
                 return replace(found, refusals=self._refusals.add_pending(found.head, found.refusals))
             if isinstance(found, Looked) and found.unmet:
@@ -100,6 +108,15 @@ class SqlEventStore:
                 return noted.answer
             noted = cast(Noted[A], await self._answer(call))
         raise Busy(f"other audits changed the same rows {AUDIT_ATTEMPTS} times in a row")
+
+    async def _sort(self, call: c.Query[A], found: A | Sorted[A]) -> A:
+        """Store the causes that a query has found, and answer it again. A database that can't write still answers."""
+        with suppress(Contended):
+            for _ in range(SORTING_ROUNDS):
+                if isinstance(found, Sorted):
+                    await self._write_troubles(found.rows)
+                    found = await self._answer(call)
+        return found.answer if isinstance(found, Sorted) else found
 
     async def _judge(self, unmet: tuple[Unmet, ...]) -> None:
         with suppress(Contended):  # the next sweep judges them again

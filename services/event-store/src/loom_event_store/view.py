@@ -20,8 +20,8 @@ from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom_event_store import rows
-from loom_event_store.audits import SqlAuditView
 from loom_event_store.rows import GREATEST, Row
+from loom_event_store.troubles import SqlTroubleView, range_of
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
 
@@ -29,7 +29,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView(SqlAuditView):
+class SqlView(SqlTroubleView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod
@@ -104,20 +104,12 @@ class SqlView(SqlAuditView):
 
     # Executions that need attention.
 
-    def blocked_heads(self, limit: int) -> tuple[Head, ...]:
-        return self._all("blocked", rows.head_from, limit=limit)
-
-    def without_message(self, limit: int) -> tuple[Head, ...]:
-        return self._all("without_message", rows.head_from, limit=limit)
-
-    def queues(self, limit: int) -> tuple[tuple[Namespace, str], ...]:
-        return self._all("queues", lambda row: (Namespace(row["namespace"]), row["queue"]), limit=limit)
+    def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
+        wanted = {**range_of(namespace), "limit": limit}
+        return self._all("queues", lambda row: (Namespace(row["namespace"]), row["queue"]), **wanted)
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
         return self._all("list_unclaimed", rows.head_from, namespace=namespace, queue=queue, now=now, limit=limit)
-
-    def count_in_progress(self, now: Instant, limit: int) -> tuple[int, int, int]:
-        return self._first("going_on", lambda row: (row[0], row[1], row[2]), now=now, limit=limit) or (0, 0, 0)
 
     # The log.
 
@@ -223,8 +215,8 @@ class SqlView(SqlAuditView):
             )
         return self._all("open_approvals_of", rows.approval_from, head=head, after=after, limit=limit, now=now)
 
-    def oldest_approvals(self, limit: int, now: Instant) -> tuple[Approval, ...]:
-        return self._all("oldest_approvals", rows.approval_from, limit=limit, now=now)
+    def oldest_approvals(self, namespace: Namespace | None, limit: int, now: Instant) -> tuple[Approval, ...]:
+        return self._all("oldest_approvals", rows.approval_from, namespace=namespace, limit=limit, now=now)
 
     # Meta and transcripts.
 

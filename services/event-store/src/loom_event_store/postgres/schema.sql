@@ -307,6 +307,24 @@ CREATE TABLE event_store.repairs (
     PRIMARY KEY (head, repair)
 );
 
+-- A row for each execution that has failed and wasn't rerun, or is blocked (`loom.kernel.troubles`).
+-- Two triggers on `heads` add and remove the rows. The migration of this table has them.
+CREATE TABLE event_store.troubles (
+    head        bigint PRIMARY KEY,
+    incarnation bigint NOT NULL,
+    seq         bigint NOT NULL, -- of the park that blocks it, or 0
+    namespace   text COLLATE "C" NOT NULL,
+    cause       text COLLATE "C", -- this and the other columns are null until a query has sorted the row
+    workflow    text COLLATE "C",
+    status      text COLLATE "C", -- failed or blocked
+    at          bigint,
+    is_child    boolean,
+    origin      text -- JSON
+);
+CREATE INDEX troubles_unsorted ON event_store.troubles (namespace, head) WHERE cause IS NULL;
+CREATE INDEX troubles_by_time ON event_store.troubles (namespace, cause, at, head) WHERE cause IS NOT NULL;
+CREATE INDEX troubles_listed ON event_store.troubles (cause, head) WHERE cause IS NOT NULL;
+
 CREATE TABLE event_store.outbox (
     id          bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     head        bigint  NOT NULL,

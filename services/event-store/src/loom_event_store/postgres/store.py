@@ -20,6 +20,7 @@ from loom.kernel.decisions.sweeping import Unmet
 from loom.kernel.heads import RefusalRow
 from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
+from loom.kernel.troubles import Trouble
 from loom_event_store import rows
 from loom_event_store.audits import audit_row
 from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
@@ -38,6 +39,7 @@ from loom_event_store.postgres.turns import Turns
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
 from loom_event_store.postgres.view import PostgresView, Unread
 from loom_event_store.sql_store import SqlEventStore
+from loom_event_store.troubles import trouble_row
 from loom_servicekit.database.postgres import Connection, Database, open_pool
 from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.settings import Pooler
@@ -163,6 +165,9 @@ class PostgresEventStore(SqlEventStore):
         lane, cursor = noted.cursor or (None, None)
         given = {"rows": json.dumps(list(map(audit_row, noted.rows))), "lane": lane, "cursor": cursor}
         return await self._ask(lambda at: at.all("write_audits", rows.id_from, **given))
+
+    async def _write_troubles(self, troubles: tuple[Trouble, ...]) -> None:
+        await self._ask(lambda at: at.run("sort_troubles", rows=json.dumps(list(map(trouble_row, troubles)))))
 
     async def _write_refusals(self, due: dict[RefusalKey, RefusalRow]) -> None:
         async def work(connection: Connection) -> None:

@@ -12,8 +12,9 @@ SELECT * FROM own.approvals
  ORDER BY number LIMIT :limit;
 
 -- name: oldest_approvals
--- of all namespaces, without their long texts
+-- of one namespace or with null of all, without their long texts
 SELECT number, head, namespace, execution_id, incarnation, chain, workflow, key, 'null' AS show, '{}' AS schema, "by",
        NULL AS problem, status, requested_at, expires_at, closed_at, decision, decided_by, batch_id
   FROM own.approvals WHERE status = 'open' AND (expires_at IS NULL OR expires_at > :now)
+   AND namespace = coalesce(:namespace, namespace)
  ORDER BY number LIMIT :limit;

@@ -23,14 +23,14 @@ SELECT status, (SELECT count(*) FROM (
   FROM known;
 
 -- name: queues
--- one index lookup for each queue, to the head that has been in it longest
+-- one index lookup for each queue, to the head that has been in it longest; in the namespaces from :first to :last
 WITH RECURSIVE firsts (head) AS (
     SELECT (SELECT head FROM own.heads
-             WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND namespace >= ''
+             WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND namespace BETWEEN :first AND :last
              ORDER BY namespace, queue, status_at, head LIMIT 1)
     UNION ALL
     SELECT (SELECT next.head FROM own.heads AS next
-             WHERE next.status IN ('pending', 'running') AND next.queue IS NOT NULL
+             WHERE next.status IN ('pending', 'running') AND next.queue IS NOT NULL AND next.namespace <= :last
                AND (next.namespace, next.queue) > (heads.namespace, heads.queue)
              ORDER BY next.namespace, next.queue, next.status_at, next.head LIMIT 1)
       FROM firsts JOIN own.heads AS heads ON heads.head = firsts.head

@@ -58,6 +58,10 @@ class SqliteView(SqlView):
         with self._statements.replacing_bad_text():  # or one damaged payload would stop the audit of all others
             return super().wanted_events(wanted)
 
+    def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        with self._statements.replacing_bad_text():
+            return super().last_failures(heads)
+
     def _read_awaited(self, wanted: list[EdgeKey]) -> tuple[Edge, ...]:
         return self._all("awaited_edges", rows.edge_from, wanted=encode(wanted))
 

@@ -22,6 +22,7 @@ from loom.kernel.heads import RefusalRow
 from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import encode
+from loom.kernel.troubles import Trouble
 from loom.tracing import current, current_length
 from loom_event_store import rows
 from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RefusalKey
@@ -30,6 +31,7 @@ from loom_event_store.sql_store import SqlEventStore
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
 from loom_event_store.sqlite.writes import apply, write_audit
+from loom_event_store.troubles import trouble_row
 from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, open_file, read_features, read_migrations
 
@@ -118,6 +120,13 @@ class SqliteEventStore(SqlEventStore):
             return [row.head for row in noted.rows if write_audit(at.statements, row, is_forced=False)]
 
         return await self._write(work, flush=False)
+
+    async def _write_troubles(self, troubles: tuple[Trouble, ...]) -> None:
+        def work(at: Snapshot) -> None:
+            for trouble in troubles:
+                at.statements.run("sort_trouble", **trouble_row(trouble))
+
+        await self._write(work, flush=False)
 
     async def _write_refusals(self, due: dict[RefusalKey, RefusalRow]) -> None:
         def work(at: Snapshot) -> None:

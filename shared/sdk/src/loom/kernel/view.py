@@ -16,6 +16,7 @@ from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, P
 from loom.kernel.parks import Edge, EdgeStatus
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
+from loom.kernel.troubles import TroubleView
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +46,7 @@ class StoreRow:
     database: str | None = None  # `postgres` or `sqlite`
 
 
-class View(AuditView, Protocol):
+class View(AuditView, TroubleView, Protocol):
     """Read access to a store, without waiting.
 
     Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take
@@ -245,20 +246,11 @@ class View(AuditView, Protocol):
 
     # Executions that need action: never more than `limit`, those that have waited longest first.
 
-    def blocked_heads(self, limit: int) -> tuple[Head, ...]:
-        """Return heads parked on an operator."""
+    def oldest_approvals(self, namespace: Namespace | None, limit: int, now: Instant) -> tuple[Approval, ...]:
+        """Return approvals that are open at `now`, with None of all. Their `show` and `schema` may be left out."""
 
-    def without_message(self, limit: int) -> tuple[Head, ...]:
-        """Return heads parked on a message."""
-
-    def oldest_approvals(self, limit: int, now: Instant) -> tuple[Approval, ...]:
-        """Return approvals of all namespaces that are open at `now`. Their `show` and `schema` may be left out."""
-
-    def queues(self, limit: int) -> tuple[tuple[Namespace, str], ...]:
+    def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
         """Return the queues with running or waiting executions, ordered by namespace and name."""
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
         """Return heads of the queue that could be claimed at `now`."""
-
-    def count_in_progress(self, now: Instant, limit: int) -> tuple[int, int, int]:
-        """Count, each up to `limit`, executions in queues, those that sleep, and those parked on children."""

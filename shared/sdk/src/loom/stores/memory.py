@@ -14,7 +14,7 @@ from loom.clock import Clock, SystemClock
 from loom.errors import LoomError
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval, list_wanted
+from loom.kernel.approvals import Approval
 from loom.kernel.audit_rows import Noted
 from loom.kernel.change import (
     ROWS_KEPT,
@@ -64,20 +64,20 @@ from loom.kernel.hints import Envelope
 from loom.kernel.kinds import TERMINAL_KINDS, kind_of
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
-from loom.kernel.parks import ChildWait, Edge, GroupWait, MessageWait, OperatorWait, Wait, children_of
+from loom.kernel.parks import Edge, children_of
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom.kernel.wellformed import check_wellformed
-from loom.stores.memory_audits import AuditRows
+from loom.stores.memory_troubles import TroubleRows
 from loom.stores.memory_workflows import list_known
 from loom.tracing import current, current_length
 
 A = TypeVar("A")
 
 
-class Rows(AuditRows):
+class Rows(TroubleRows):
     """The tables as dicts, with the methods of the kernel's `View`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -123,9 +123,6 @@ class Rows(AuditRows):
     def head_of(self, incarnation: Incarnation) -> Head | None:
         head = self.incarnations.get(incarnation)
         return None if head is None else self.heads[head]
-
-    def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]:
-        return {incarnation: head for incarnation in incarnations if (head := self.head_of(incarnation)) is not None}
 
     def event(self, head: int, seq: Sequence) -> Event | None:
         events = self.log[head]
@@ -192,8 +189,9 @@ class Rows(AuditRows):
         rows = (row for row in self.approval_rows.values() if row.namespace == namespace and head in (None, row.head))
         return tuple(islice((row for row in rows if row.number > after and row.is_open(now)), limit))
 
-    def oldest_approvals(self, limit: int, now: Instant) -> tuple[Approval, ...]:
-        return tuple(islice((row for row in self.approval_rows.values() if row.is_open(now)), limit))
+    def oldest_approvals(self, namespace: Namespace | None, limit: int, now: Instant) -> tuple[Approval, ...]:
+        rows = (row for row in self.approval_rows.values() if namespace in (None, row.namespace))
+        return tuple(islice((row for row in rows if row.is_open(now)), limit))
 
     def open_children(self, parent: ExecutionRef) -> int:
         return sum(not edge.ended for edge in self.edges_of_parent(parent))
@@ -421,23 +419,13 @@ class Rows(AuditRows):
                     if edge := self.edges.get((seen.parent, key)):
                         self.edges[seen.parent, key] = replace(edge, judged=True)
 
-    def blocked_heads(self, limit: int) -> tuple[Head, ...]:
-        return self._longest(limit, self._parked_on(OperatorWait))
-
-    def without_message(self, limit: int) -> tuple[Head, ...]:
-        return self._longest(limit, (head for head in self._parked_on(MessageWait) if list_wanted(head.waits)))
-
-    def queues(self, limit: int) -> tuple[tuple[Namespace, str], ...]:
-        return tuple(sorted({(head.namespace, head.queue) for head in self._list_queued() if head.queue}))[:limit]
+    def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
+        heads = (head for head in self._list_queued() if namespace in (None, head.namespace))
+        return tuple(sorted({(head.namespace, head.queue) for head in heads if head.queue}))[:limit]
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
         there = (head for head in self._list_queued() if (head.namespace, head.queue) == (namespace, queue))
         return self._longest(limit, (head for head in there if _is_free(head, now)))
-
-    def count_in_progress(self, now: Instant, limit: int) -> tuple[int, int, int]:
-        sleeping = [head for head in self.heads.values() if head.status is Status.PARKED and (head.wake_at or 0) > now]
-        parents = list(self._parked_on(ChildWait, GroupWait))
-        return min(len(self._list_queued()), limit), min(len(sleeping), limit), min(len(parents), limit)
 
     def list_for_polls(self) -> Iterable[Head]:
         """Return at least the heads that are pending or running."""
@@ -446,11 +434,6 @@ class Rows(AuditRows):
     def _list_queued(self) -> list[Head]:
         queued = (Status.PENDING, Status.RUNNING)
         return [head for head in self.heads.values() if head.status in queued and head.queue is not None]
-
-    def _parked_on(self, *kinds: type[Wait]) -> Iterator[Head]:
-        for head in self.heads.values():
-            if head.status is Status.PARKED and any(isinstance(wait, kinds) for wait in head.waits):
-                yield head
 
     def _longest(self, limit: int, heads: Iterable[Head]) -> tuple[Head, ...]:
         return tuple(sorted(heads, key=lambda head: (head.status_at, head.row_id))[:limit])

@@ -110,21 +110,3 @@ SELECT heads.* FROM own.metas JOIN own.heads USING (head)
    AND (:ended_before::bigint IS NULL
         OR ended_at < :ended_before AND status IN ('completed', 'failed', 'cancelled', 'continued'))
  ORDER BY head DESC LIMIT :limit;
-
--- name: blocked
-SELECT * FROM own.heads WHERE status = 'parked' AND waits @? '$[*].operator' ORDER BY status_at, head LIMIT :limit;
-
--- name: without_message
--- the message of a decision has no name
-SELECT * FROM own.heads WHERE status = 'parked' AND waits @? '$[*].message' AND waits @? '$[*].message.name ? (@ != "")'
- ORDER BY status_at, head LIMIT :limit;
-
--- name: going_on
--- executions in queues, asleep, and parked on children; counts up to :limit of each
-SELECT (SELECT count(*) FROM (
-            SELECT 1 FROM own.heads WHERE status IN ('pending', 'running') AND queue IS NOT NULL LIMIT :limit) AS queued),
-       (SELECT count(*) FROM (
-            SELECT 1 FROM own.heads WHERE status = 'parked' AND wake_at > :now LIMIT :limit) AS asleep),
-       (SELECT count(*) FROM (
-            SELECT 1 FROM own.heads
-             WHERE status = 'parked' AND waits @? '$[*] ? (exists(@.child) || exists(@.group))' LIMIT :limit) AS parents);

@@ -99,29 +99,5 @@ ON CONFLICT (head) DO UPDATE SET
     lease_ms = excluded.lease_ms, delay_ms = excluded.delay_ms, rules = excluded.rules, subject = excluded.subject,
     "group" = excluded."group", priority = excluded.priority;
 
--- name: blocked
-SELECT * FROM heads INDEXED BY heads_blocked
- WHERE status = 'parked' AND instr(waits, '"operator":') AND status_at >= 0
- ORDER BY status_at, head LIMIT :limit;
-
--- name: without_message
-SELECT * FROM heads INDEXED BY heads_without_message
- WHERE status = 'parked' AND instr(waits, '"message":') AND status_at >= 0
-   AND instr(replace(waits, '"message":{"name":""', ''), '"message":') -- the message of a decision has no name
- ORDER BY status_at, head LIMIT :limit;
-
--- name: going_on
--- executions in queues, asleep, and parked on children; counts up to :limit of each
-SELECT (SELECT count(*) FROM (
-            SELECT 1 FROM heads INDEXED BY heads_runnable
-             WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND namespace >= '' LIMIT :limit)),
-       (SELECT count(*) FROM (
-            SELECT 1 FROM heads INDEXED BY heads_overdue
-             WHERE status = 'parked' AND wake_at IS NOT NULL AND wake_at > :now LIMIT :limit)),
-       (SELECT count(*) FROM (
-            SELECT 1 FROM heads INDEXED BY heads_awaiting_children
-             WHERE status = 'parked' AND (instr(waits, '"child":') OR instr(waits, '"group":')) AND head > 0
-             LIMIT :limit));
-
 -- name: head_named
 SELECT * FROM own.heads WHERE namespace = :namespace AND execution_id = :execution_id;

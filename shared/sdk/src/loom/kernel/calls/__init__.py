@@ -16,6 +16,7 @@ from loom.kernel.calls.ending import *
 from loom.kernel.calls.expiring import *
 from loom.kernel.calls.explaining import *
 from loom.kernel.calls.exporting import *
+from loom.kernel.calls.failing import *
 from loom.kernel.calls.fleet import *
 from loom.kernel.calls.keeping import *
 from loom.kernel.calls.listing import *

@@ -1,21 +1,21 @@
-"""List the executions that need action, in all namespaces. It reads a limited number of heads."""
+"""List the executions that need action. It reads a limited number of rows, however many executions there are."""
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from loom.ids import Instant
+from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.approvals import list_wanted
 from loom.kernel.audits.examination import read_row
 from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
-from loom.kernel.heads import Head
+from loom.kernel.decisions.failing import OLDEST_SHOWN, add_sorted, read_failures
+from loom.kernel.heads import Head, Status
 from loom.kernel.limits import Limits
-from loom.kernel.parks import OperatorWait, TimerWait
-from loom.kernel.prose.events import format_block
-from loom.kernel.prose.reasons import format_messages, format_need, format_others
+from loom.kernel.parks import TimerWait
+from loom.kernel.prose.needs import format_need, format_others
+from loom.kernel.troubles import Sorted, is_troubled
 from loom.kernel.view import View
 from loom.kernel.why import explain_approval
 
@@ -23,49 +23,88 @@ LOOKED_MAX = 500
 """How many heads are read for each kind of need, and for each queue."""
 
 QUEUES_MAX = 50
-GROUPS_MAX = 50
-OLDEST_SHOWN = 5
-COUNTED_MAX = 10_000
+GROUPS_MAX = 50  # of failures, and of all other needs
 GRACE_MS = 10_000  # a timer that should have fired longer ago than this is overdue
+FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
+"""A group of failures is a need for this long after its latest one, which covers a weekend. Blocks don't expire."""
 
 Needing = tuple[Head, c.Reason]
 
 
-def list_needs(view: View, call: c.ListNeeds, limits: Limits) -> c.Needs:
-    """Group the executions by the action that they need. Findings of the audit come first."""
-    now = view.now()
+def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Limits) -> c.Needs | Sorted[c.Needs]:
+    """Group the executions by the action that they need. Findings of the audit come first, then blocks and failures."""
+    now, namespace = view.now(), call.namespace if isinstance(call, c.ListNamespaceNeeds) else None
+    failures = read_failures(view, namespace, None, GROUPS_MAX)
     kinds = (
-        _find_audited(view),
-        _find_blocked(view),
-        _find_without_worker(view, now),
-        _find_overdue(view, now),
-        _find_without_decision(view, now),
-        _find_without_message(view),
+        list(_find_audited(view, namespace)),
+        list(_find_without_worker(view, namespace, now)),
+        list(_find_overdue(view, namespace, now)),
+        list(_find_without_decision(view, namespace, now)),
     )
-    needs = [need for kind in kinds for need in _group(kind)]
-    running, sleeping, parents = view.count_in_progress(now, COUNTED_MAX)
-    unclaimed = sum(need.count for need in needs if need.code in ("no-worker", "quarantined"))
-    others = format_others(running - unclaimed, sleeping, parents, bound=COUNTED_MAX)
-    return c.Needs(now=now, items=tuple(needs[:GROUPS_MAX]), others=others)
+    seen: set[int] = set()
+    findings, *waits = [list(_group(kind, seen)) for kind in kinds]
+    troubles = [_need_for_failures(group) for group in failures.items if _is_need(group, now)]
+    items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
+    needs = c.Needs(
+        now=now,
+        items=items,
+        others=format_others(_count_others(view, namespace, now, seen, items)),
+        other_failures=tuple(group for group in failures.items if not _is_need(group, now)),
+        is_partial=failures.is_partial,
+    )
+    return add_sorted(view, namespace, needs)
 
 
-def _group(found: Iterable[Needing]) -> Iterator[c.Need]:
-    """Yield a need for each namespace and reason, the largest first."""
+def _is_need(group: c.FailureGroup, now: Instant) -> bool:
+    return group.status == "blocked" or (not group.is_child and now - group.last_at < FAILURE_NEEDS_MS)
+
+
+def _need_for_failures(group: c.FailureGroup) -> c.Need:
+    return c.Need(
+        code=group.status,
+        text=group.text,
+        namespace=group.namespace,
+        workflow=group.workflow,
+        count=group.count,
+        more=group.more,
+        since=group.first_at,
+        oldest=group.oldest,
+        failure=group,
+    )
+
+
+def _count_others(
+    view: View, namespace: Namespace | None, now: Instant, seen: set[int], needs: Iterable[c.Need]
+) -> dict[str, tuple[int, bool]]:
+    """Count by kind the executions that are in no need, and return with each number whether there may be more."""
+    namespaces = view.namespaces() if namespace is None else (namespace,)
+    stuck = {(need.namespace, need.queue, need.workflow) for need in needs if need.more}
+    counts: dict[str, tuple[int, bool]] = {}
+    for statuses in ((Status.PENDING, Status.RUNNING), (Status.PARKED,)):
+        found = view.in_progress(namespaces, statuses, Instant(now - GRACE_MS), LOOKED_MAX)
+        free = (each for each in found if each.kind != "queued" or each[1:4] not in stuck)
+        kinds = Counter(each.kind for each in free if each.kind and each.head not in seen)
+        counts |= {kind: (count, len(found) == LOOKED_MAX) for kind, count in kinds.items()}
+    return counts
+
+
+def _group(found: list[Needing], seen: set[int]) -> Iterator[c.Need]:
+    """Yield a need for each namespace and reason, the largest first. Skip the heads in `seen`, and add the others."""
     groups: defaultdict[tuple[str, ...], list[Needing]] = defaultdict(list)
-    looked = 0
     for head, reason in found:
-        looked += 1
-        groups[_need_of(head, reason)].append((head, reason))
+        if head.row_id not in seen:
+            seen.add(head.row_id)
+            groups[_need_of(head, reason)].append((head, reason))
     for group in sorted(groups.values(), key=len, reverse=True):
-        yield _need(group, more=looked >= LOOKED_MAX)
+        yield _need(group, more=len(found) >= LOOKED_MAX)
 
 
 def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
     """Return the key of a group: executions with the same one need the same."""
     match reason.code:
-        case "blocked" | "approval":
+        case "approval":
             return head.namespace, head.workflow, reason.detail or ""
-        case "message" | "finding":
+        case "finding":
             return head.namespace, reason.detail or ""
         case "no-worker" | "quarantined":
             return head.namespace, head.queue or "", head.workflow_key
@@ -79,9 +118,8 @@ def _need(group: list[Needing], *, more: bool) -> c.Need:
         code=reason.code,
         text=format_need(head, reason, count=len(group), more=more),
         namespace=head.namespace,
-        workflow=head.workflow if reason.code in ("blocked", "approval", "no-worker", "quarantined") else None,
+        workflow=head.workflow if reason.code in ("approval", "no-worker", "quarantined") else None,
         queue=head.queue if reason.code in ("no-worker", "quarantined") else None,
-        message=reason.message,
         key=reason.key,
         count=len(group),
         more=more,
@@ -90,39 +128,26 @@ def _need(group: list[Needing], *, more: bool) -> c.Need:
     )
 
 
-def _find_audited(view: View) -> Iterator[Needing]:
-    for subject in view.subjects(view.numbers_with_findings(None, 0, LOOKED_MAX)):
+def _find_audited(view: View, namespace: Namespace | None) -> Iterator[Needing]:
+    for subject in view.subjects(view.numbers_with_findings(namespace, 0, LOOKED_MAX)):
         if subject.head is not None and (findings := read_row(subject).findings):
             yield subject.head, c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
 
 
-def _find_blocked(view: View) -> Iterator[Needing]:
-    for head in view.blocked_heads(LOOKED_MAX):
-        for wait in head.waits:
-            if isinstance(wait, OperatorWait):
-                yield head, c.Reason(code="blocked", since=head.status_at, detail=format_block(wait.operator))
-                break
-
-
-def _find_without_decision(view: View, now: Instant) -> Iterator[Needing]:
+def _find_without_decision(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
     """Yield each execution with an open approval once, whether it is parked or runs a step in another branch."""
-    approvals = view.oldest_approvals(LOOKED_MAX, now)
+    approvals = view.oldest_approvals(namespace, LOOKED_MAX, now)
     heads = view.heads_of(approval.incarnation for approval in approvals) if approvals else {}
     for approval in approvals:
-        if head := heads.pop(approval.incarnation, None):
+        if (head := heads.pop(approval.incarnation, None)) and not is_troubled(head):
             yield head, explain_approval(approval)
 
 
-def _find_without_message(view: View) -> Iterator[Needing]:
-    for head in view.without_message(LOOKED_MAX):
-        if wanted := list_wanted(head.waits):
-            first, names = wanted[0], format_messages((message.name, None) for message in wanted)
-            yield head, c.Reason(code="message", since=head.status_at, message=first.name, key=first.key, detail=names)
-
-
-def _find_overdue(view: View, now: Instant) -> Iterator[Needing]:
+def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
     before = Instant(now - GRACE_MS)
     for head in view.due("overdue", 0, LOOKED_MAX, before):
+        if namespace not in (None, head.namespace) or is_troubled(head):
+            continue
         if head.wake_at is not None and head.wake_at <= before and any(isinstance(w, TimerWait) for w in head.waits):
             yield head, c.Reason(code="timer-overdue", since=head.wake_at)
 
@@ -132,13 +157,13 @@ def _is_full(view: View, head: Head, now: Instant) -> bool:
     return head.quarantined_at is None and view.busy(head, now) > 0
 
 
-def _find_without_worker(view: View, now: Instant) -> Iterator[Needing]:
+def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> Iterator[Needing]:
     """Yield executions that no worker polls for. They gather at the front of their queue, because others are claimed.
 
     Quarantined ones need a worker that asks for such executions, so they have another code.
     """
     reasons: dict[tuple[str, str | None, str, int, bool], c.Reason | None] = {}
-    for namespace, queue in view.queues(QUEUES_MAX):
+    for namespace, queue in view.queues(QUEUES_MAX, wanted):
         for head in view.list_unclaimed(namespace, queue, now, LOOKED_MAX):
             key = (namespace, queue, head.workflow_key, head.replay, head.quarantined_at is not None)
             if key not in reasons:

@@ -49,6 +49,8 @@ class Commands:
                 return commands.format("resume", execution.execution_id)
             case "failed" if isinstance(execution, Head) and execution.is_rerunnable:
                 return commands.format("rerun", execution.execution_id, with_parent=execution.parent_key is not None)
+            case "failed" if isinstance(reason, Need):
+                return commands.format("rerun", execution.execution_id)
             case "approval":
                 return commands.format("decide", execution.execution_id, reason.key or "", "DECISION")
             case "message":

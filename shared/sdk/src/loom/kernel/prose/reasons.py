@@ -58,7 +58,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "circle":
             return f"can never continue, because these executions wait for each other: {reason.detail}"
         case "no-worker" if reason.count:
-            return f"has waited {past} for a worker: {_format_outdated(head, reason.count)}"
+            return f"has waited {past} for a worker: {format_outdated(head, reason.count)}"
         case "no-worker":
             return f"has waited {past} for a worker: none polls the queue {head.queue} for {head.workflow_key}"
         case "workers-full":
@@ -105,7 +105,8 @@ def _format_pollers(workers: int) -> str:
     return "1 worker polls" if workers == 1 else f"{workers} workers poll"
 
 
-def _format_outdated(head: Head, workers: int) -> str:
+def format_outdated(head: Head, workers: int) -> str:
+    """Describe the workers that poll for the execution, but are too old for it."""
     polls = f"{_format_pollers(workers)} the queue {head.queue} for {head.workflow_key}"
     return f"{polls}, but with a version of Loom that is too old for replay rules {head.replay}"
 
@@ -223,45 +224,3 @@ def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> st
 def _key_of(parent: Cause, child: Cause) -> str:
     leading = (reason.key for reason in parent.reasons if reason.execution == child.head.ref)
     return next(leading, None) or child.head.execution_id
-
-
-# --- executions that need action --------------------------------------------------------------------------------------
-
-
-def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
-    """Describe how many executions need the same action. `head` and `reason` are those of any one of them."""
-    number = f"{count:,}{'+' if more else ''} execution{'s' if count > 1 or more else ''}"
-    one = count == 1 and not more
-    match reason.code:
-        case "blocked":
-            return f"{number} of {head.workflow} {'is' if one else 'are'} blocked: {reason.detail}"
-        case "finding":
-            return f"{number} {'has' if one else 'have'} an open finding of the audit: {reason.detail}"
-        case "message":
-            return f"{number} wait{'s' if one else ''} for the message {reason.detail}"
-        case "approval":
-            by = f" by {reason.detail}" if reason.detail else ""
-            return f"{number} of {head.workflow} wait{'s' if one else ''} for an approval{by}"
-        case "no-worker" if reason.count:
-            return f"{number} {'needs' if one else 'need'} an upgraded worker: {_format_outdated(head, reason.count)}"
-        case "no-worker":
-            return f"{number} of {head.workflow_key} {'has' if one else 'have'} no worker on the queue {head.queue}"
-        case "quarantined":
-            quarantined = f"{number} of {head.workflow_key} {'is' if one else 'are'} quarantined"
-            return f"{quarantined}, and no worker on the queue {head.queue} takes such executions"
-        case _:
-            return f"{number} should have woken up by now: check the timers service"
-
-
-def format_others(running: int, sleeping: int, parents: int, *, bound: int) -> str:
-    """Describe how many executions continue by themselves. A number that has reached `bound` may be greater."""
-    counts = [
-        f"{number:,}{'+' if number >= bound else ''} {what}"
-        for number, what in (
-            (running, "running or next in a queue"),
-            (sleeping, "sleeping"),
-            (parents, "waiting for children"),
-        )
-        if number > 0
-    ]
-    return "No action needed: " + ", ".join(counts) + "." if counts else "No other executions are in progress."

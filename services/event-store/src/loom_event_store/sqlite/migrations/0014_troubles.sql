@@ -1,0 +1,31 @@
+-- A row for each execution that has failed and wasn't rerun, or is blocked (`loom.kernel.troubles`).
+CREATE TABLE troubles (
+    head        INTEGER PRIMARY KEY,
+    incarnation INTEGER NOT NULL,
+    seq         INTEGER NOT NULL, -- of the park that blocks it, or 0
+    namespace   TEXT NOT NULL,
+    cause       TEXT, -- this and the other columns are null until a query has sorted the row
+    workflow    TEXT,
+    status      TEXT, -- failed or blocked
+    at          INTEGER,
+    is_child    INTEGER,
+    origin      TEXT -- JSON
+) STRICT;
+CREATE INDEX troubles_unsorted ON troubles (namespace, head) WHERE cause IS NULL;
+CREATE INDEX troubles_by_time ON troubles (namespace, cause, at, head) WHERE cause IS NOT NULL;
+CREATE INDEX troubles_listed ON troubles (cause, head) WHERE cause IS NOT NULL;
+
+CREATE TRIGGER heads_troubled AFTER UPDATE OF status ON heads
+WHEN (OLD.status = 'failed' OR NEW.status = 'failed' OR instr(OLD.waits, '"operator":') OR instr(NEW.waits, '"operator":'))
+ AND (OLD.incarnation, OLD.status, OLD.status_at, OLD.park_seq, OLD.waits, OLD.rerun_as, OLD.workflow) IS NOT
+     (NEW.incarnation, NEW.status, NEW.status_at, NEW.park_seq, NEW.waits, NEW.rerun_as, NEW.workflow)
+BEGIN
+    DELETE FROM troubles WHERE head = NEW.head;
+    INSERT INTO troubles (head, incarnation, seq, namespace)
+    SELECT NEW.head, NEW.incarnation, coalesce(NEW.park_seq, 0), NEW.namespace
+     WHERE NEW.status = 'failed' AND NEW.rerun_as IS NULL OR NEW.status = 'parked' AND instr(NEW.waits, '"operator":');
+END;
+
+INSERT INTO troubles (head, incarnation, seq, namespace)
+SELECT head, incarnation, coalesce(park_seq, 0), namespace FROM heads
+ WHERE status = 'failed' AND rerun_as IS NULL OR status = 'parked' AND instr(waits, '"operator":');

@@ -1,0 +1,89 @@
+"""The kernel's `TroubleView` over the statements of `troubles.sql`, and the rows of the table `troubles`."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict
+
+from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace
+from loom.kernel.events import Event
+from loom.kernel.heads import Head, Status
+from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ, Origin
+from loom.kernel.troubles import InProgress, Trouble, TroubleGroup
+from loom_event_store import rows
+from loom_event_store.audits import SqlAuditView
+from loom_event_store.rows import Parameters, Row
+
+FIRST_NAME, LAST_NAME = "", "\x7f"  # all namespaces lie between them
+
+
+class SqlTroubleView(SqlAuditView):
+    """The part of `SqlView` that answers what needs action. Lists are passed as JSON."""
+
+    def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        wanted = {"heads": json.dumps(heads), "searched": EVENTS_SEARCHED, "limit": FAILURES_READ}
+        logs: dict[int, list[Event]] = {}
+        for head, event in self._all("last_failures", lambda row: (row["head"], rows.event_from(row)), **wanted):
+            logs.setdefault(head, []).append(event)
+        return logs
+
+    def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        return self._all("unsorted", rows.head_from, **range_of(namespace), limit=limit)
+
+    def abandoned(self, incarnations: tuple[Incarnation, ...]) -> tuple[Incarnation, ...]:
+        return self._all("abandoned", lambda row: Incarnation(row[0]), incarnations=json.dumps(incarnations))
+
+    def trouble_groups(
+        self, namespace: Namespace | None, workflow: str | None, counted_max: int, limit: int
+    ) -> tuple[TroubleGroup, ...]:
+        wanted = {**range_of(namespace), "workflow": workflow, "counted_max": counted_max, "limit": limit}
+        return self._all("trouble_groups", _group_from, **wanted)
+
+    def oldest_troubled(self, groups: tuple[tuple[Namespace, str], ...], limit: int) -> dict[str, list[ExecutionRef]]:
+        oldest: dict[str, list[ExecutionRef]] = {}
+        for cause, execution in self._all("oldest_troubled", _oldest_from, groups=json.dumps(groups), limit=limit):
+            oldest.setdefault(cause, []).append(execution)
+        return oldest
+
+    def troubled(self, namespace: Namespace, cause: str, before: int, limit: int) -> tuple[Head, ...]:
+        return self._all("troubled", rows.head_from, namespace=namespace, cause=cause, before=before, limit=limit)
+
+    def in_progress(
+        self, namespaces: tuple[Namespace, ...], statuses: tuple[Status, ...], overdue_at: Instant, limit: int
+    ) -> tuple[InProgress, ...]:
+        lists = {"namespaces": json.dumps(namespaces), "statuses": json.dumps(statuses)}
+        return self._all(
+            "in_progress",
+            lambda row: InProgress(*(row[name] for name in InProgress._fields)),
+            **lists,
+            overdue_at=overdue_at,
+            limit=limit,
+        )
+
+
+def trouble_row(trouble: Trouble) -> Parameters:
+    """Return the columns of a sorted row."""
+    return {**rows.plain_row(trouble), "origin": json.dumps(asdict(trouble.origin))}
+
+
+def range_of(namespace: Namespace | None) -> dict[str, str]:
+    """Return the parameters for one namespace, or with None for all."""
+    return {"first": namespace or FIRST_NAME, "last": namespace or LAST_NAME}
+
+
+def _group_from(row: Row) -> TroubleGroup:
+    origin = json.loads(row["origin"])
+    newest = Trouble(
+        **{name: row[name] for name in ("head", "seq", "namespace", "workflow", "status", "at", "cause")},
+        incarnation=Incarnation(row["incarnation"]),
+        is_child=bool(row["is_child"]),
+        origin=Origin(**{**origin, "through": tuple(origin["through"])}),
+    )
+    return TroubleGroup(newest, row["size"], row["first_at"])
+
+
+def _oldest_from(row: Row) -> tuple[str, ExecutionRef]:
+    named = Namespace(row["namespace"]), ExecutionId(row["execution_id"])
+    return row["cause"], ExecutionRef(
+        namespace=named[0], execution_id=named[1], incarnation=Incarnation(row["incarnation"])
+    )

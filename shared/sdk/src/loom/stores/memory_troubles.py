@@ -1,0 +1,86 @@
+"""The part of the store in memory that answers what needs action. It sorts its troubles anew for each query."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+from itertools import islice
+
+from loom.ids import ExecutionRef, Incarnation, Instant, Namespace
+from loom.kernel.approvals import list_wanted
+from loom.kernel.events import Event
+from loom.kernel.heads import Head, Status
+from loom.kernel.kinds import EventKind
+from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ
+from loom.kernel.parks import ChildWait, GroupWait, MessageWait
+from loom.kernel.troubles import InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
+from loom.stores.memory_audits import AuditRows
+
+
+class TroubleRows(AuditRows):
+    """The methods of `TroubleView`. `Rows` inherits them."""
+
+    def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]:
+        return {each: self.heads[self.incarnations[each]] for each in incarnations if each in self.incarnations}
+
+    def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        searched = {head: reversed(self.log[head][-EVENTS_SEARCHED:]) for head in heads}
+        return {head: list(islice(filter(_may_be_failure, log), FAILURES_READ)) for head, log in searched.items()}
+
+    def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        return ()
+
+    def abandoned(self, incarnations: tuple[Incarnation, ...]) -> tuple[Incarnation, ...]:
+        children = {edge.child.incarnation for edge in self.edges.values() if edge.on_parent_close == "abandon"}
+        return tuple(children.intersection(incarnations))
+
+    def trouble_groups(
+        self, namespace: Namespace | None, workflow: str | None, counted_max: int, limit: int
+    ) -> tuple[TroubleGroup, ...]:
+        every = self._sort(namespace).values()
+        groups = [TroubleGroup(rows[-1], min(len(rows), counted_max), rows[0].at) for rows in every]
+        groups.sort(key=lambda each: (each.newest.is_child, each.newest.status, -each.newest.at, -each.newest.head))
+        return tuple(group for group in groups if workflow in (None, group.newest.workflow))[:limit]
+
+    def oldest_troubled(self, groups: tuple[tuple[Namespace, str], ...], limit: int) -> dict[str, list[ExecutionRef]]:
+        rows = {namespace: self._sort(namespace) for namespace in dict(groups)}
+        return {cause: [self.heads[row.head].ref for row in rows[name][cause][:limit]] for name, cause in groups}
+
+    def troubled(self, namespace: Namespace, cause: str, before: int, limit: int) -> tuple[Head, ...]:
+        numbers = sorted((row.head for row in self._sort(namespace)[cause] if row.head < before), reverse=True)
+        return tuple(self.heads[number] for number in numbers[:limit])
+
+    def in_progress(
+        self, namespaces: tuple[Namespace, ...], statuses: tuple[Status, ...], overdue_at: Instant, limit: int
+    ) -> tuple[InProgress, ...]:
+        heads = (head for head in self.heads.values() if head.namespace in namespaces and head.status in statuses)
+        return tuple(
+            InProgress(head.row_id, head.namespace, head.queue, head.workflow, _read_kind(head, overdue_at))
+            for head in islice(heads, limit)
+        )
+
+    def _sort(self, namespace: Namespace | None) -> dict[str, list[Trouble]]:
+        """Return the rows by cause, oldest first."""
+        heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and is_troubled(head))
+        groups = defaultdict(list)
+        for row in sorted(sort_troubles(self, heads), key=lambda row: (row.at, row.head)):
+            groups[row.cause].append(row)
+        return groups
+
+
+def _may_be_failure(event: Event) -> bool:
+    if event.kind == EventKind.CHILD_OUTCOME:
+        return '"failed"' in event.payload
+    return event.kind in (EventKind.EXECUTION_FAILED, EventKind.STEP_FAILED)
+
+
+def _read_kind(head: Head, overdue_at: Instant) -> str | None:
+    if head.status is not Status.PARKED:
+        return None if head.queue is None else "queued"
+    messages = sum(isinstance(wait, MessageWait) for wait in head.waits)
+    is_overdue = head.wake_at is not None and head.wake_at <= overdue_at
+    if is_troubled(head) or is_overdue or messages > len(list_wanted(head.waits)):
+        return None
+    if any(isinstance(wait, ChildWait | GroupWait) for wait in head.waits):
+        return "parent"
+    return "listening" if messages else "sleeping"
