@@ -10,7 +10,7 @@ import pytest
 from loom import acting
 from loom.ids import ANY, ExecutionId, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.parks import Timer, TimerWait
+from loom.kernel.parks import Message, MessageWait, Timer, TimerWait
 from tests.integration.event_store.test_never_a_fault import open_store
 
 ID: dict[str, Any] = {"namespace": Namespace("orders"), "execution_id": ExecutionId("o-1")}
@@ -38,3 +38,21 @@ async def test_events_of_an_operators_call_name_the_operator(
         log = await store.ask(c.ReadEvents(**ID))
 
     assert [event.actor for event in log.events] == [None, None, "ada", "ada"]
+
+
+@pytest.mark.parametrize("body", ["memory", "sqlite", "postgres"])
+async def test_a_start_and_a_message_name_their_operator(
+    body: str, tmp_path: Path, request: pytest.FixtureRequest
+) -> None:
+    """The console's buttons make these calls in an operator's name."""
+    async with open_store(body, tmp_path, Random(5), request) as store:
+        acting.set_operator("ada")
+        await store.ask(c.Start(**ID, workflow="order", batch_id="start"))
+        acting.set_operator(None)
+        wait = MessageWait(id="paid", message=Message(name="paid"))
+        await store.ask(c.Park(**ID, incarnation=ANY, batch_id="park", waits=(wait,)))
+        acting.set_operator("bob")
+        await store.ask(c.Send(**ID, chain=ANY, message_id="m", name="paid"))
+        log = await store.ask(c.ReadEvents(**ID))
+
+    assert [event.actor for event in log.events] == ["ada", None, "bob", "bob"]

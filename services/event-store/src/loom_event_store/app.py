@@ -11,6 +11,7 @@ from loom_event_store.backlogs import BacklogWatch
 from loom_event_store.clients import routes as clients
 from loom_event_store.clients.backend import Backend
 from loom_event_store.console import routes as console
+from loom_event_store.console.actions import routes as actions
 from loom_event_store.console.links import PAGES
 from loom_event_store.end_hints import EndHints
 from loom_event_store.forwarding import Forwarder
@@ -62,7 +63,7 @@ def build_service(
             *clients.add_routes(backend, routes(store, settings.limits, polls, on_write)),
             *(forwarder.routes if forwards else ()),
         ),
-        routers=(console.router(store),),
+        routers=(console.router(store), actions.router(backend)),
         background=(
             polls,
             ends,

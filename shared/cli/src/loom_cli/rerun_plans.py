@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from argparse import Namespace
-from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -14,8 +13,8 @@ from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.heads import Head
 from loom.kernel.raw_json import encode
-from loom.kernel.reruns.entries import name_in
 from loom.kernel.reruns.previews import SUPERSEDED
+from loom.kernel.reruns.wording import SUMMARY_COLUMNS, summarize_rerun
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom_cli.exits import Exit
@@ -106,22 +105,9 @@ async def _list_failed(store: EventStore, args: Namespace) -> list[Head]:
 
 def _tabulate(families: Sequence[Family]) -> TableBlock:
     rows = tuple(
-        (
-            each.call.execution_id,
-            each.result.start_at or "the end",
-            str(len(each.preview.kept)),
-            str(len(each.preview.again)),
-            _count_names(each.preview.behind),
-        )
-        for family in families
-        for each in family
+        (each.call.execution_id, *summarize_rerun(each.result, each.preview)) for family in families for each in family
     )
-    return TableBlock(("execution", "starts at", "kept", "again", "behind the cut"), rows)
-
-
-def _count_names(effects: Sequence[c.PastEffect]) -> str:
-    counts = Counter(name_in(effect.id) for effect in effects)
-    return ", ".join(name if count == 1 else f"{count:,} of {name}" for name, count in counts.items()) or "-"
+    return TableBlock(("execution", *SUMMARY_COLUMNS), rows)
 
 
 async def apply_many(store: EventStore, families: Sequence[Family], rate: float, output: Output) -> Exit:

@@ -9,7 +9,7 @@ from loom.client.payloads.converter import Packed
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
 from loom.client.values import Values
 from loom.errors import Invalid
-from loom.kernel import calls as c
+from loom.kernel.reruns.wording import EFFECT_COLUMNS, format_counts, format_start, list_effects
 from loom.reruns import DryReplay
 from loom.stores.event_store import EventStore
 from loom_cli import rerun_plans
@@ -20,8 +20,6 @@ from loom_cli.inputs import json_text
 from loom_cli.output import Block, FieldsBlock, Output, TableBlock
 from loom_cli.resuming import read_rate
 from loom_cli.targets import Targets, declare_codec, format_file_error, load_codec
-
-SHOWN_MAX = 20  # effects of each group; --json has all
 
 _FOR_ONE = {"start_at": "--from", "new_id": "--as", "result": "--result"}
 _FOR_MANY = {"workflow": "--workflow", "since": "--since"}
@@ -133,35 +131,13 @@ def _format_preview(planned: Planned) -> Iterator[Block]:
     call, result, preview = planned.call, planned.result, planned.preview
     fields = (
         ("rerun", call.execution_id + (f", as the fork {call.new_id}" if call.new_id else "")),
-        ("starts at", f"{result.start_at or 'the end'} (cut at event {result.cut} of {result.last_seq})"),
-        ("effects", f"{len(preview.kept)} kept, {len(preview.again)} again, {len(preview.behind)} behind the cut"),
+        ("starts at", format_start(result)),
+        ("effects", format_counts(preview)),
         *(("note", note) for note in preview.notes),
     )
     yield FieldsBlock(fields)
-    groups = (("kept", preview.kept), ("again", preview.again), ("behind", preview.behind))
-    if rows := tuple(row for name, effects in groups for row in _list_rows(name, effects, call)):
-        yield TableBlock(("rerun", "what", "old run", "new run"), rows)
-
-
-def _list_rows(group: str, effects: Sequence[c.PastEffect], call: c.Rerun) -> Iterator[tuple[str, ...]]:
-    for effect in effects[:SHOWN_MAX]:
-        yield group, f"{effect.type} {effect.id}", effect.status, _format_future(group, effect, call)
-    if len(effects) > SHOWN_MAX:
-        yield group, f"{len(effects) - SHOWN_MAX:,} more", "", ""
-
-
-def _format_future(group: str, effect: c.PastEffect, call: c.Rerun) -> str:
-    if group == "kept" and effect.type == "child" and effect.status in ("failed", "cancelled") and call.keep_children:
-        return "isn't started anew"
-    if group == "kept":
-        return "doesn't happen again"
-    if effect.type == "message":
-        return "is unread again"
-    if group == "behind":
-        return "isn't undone, and happens again if the workflow gets there"
-    if effect.type == "child":
-        return "starts anew"
-    return f"runs again, with {'its old' if effect.keeps_key else 'a new'} idempotency key"
+    if rows := tuple(list_effects(preview, keeps_children=call.keep_children)):
+        yield TableBlock(EFFECT_COLUMNS, rows)
 
 
 def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:

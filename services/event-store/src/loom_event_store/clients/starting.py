@@ -71,7 +71,7 @@ def _read_start(request: ClientRequest) -> c.Start:
     key = request.get(KEY) or secrets.token_hex(16)
     return c.Start(
         namespace=request.namespace,
-        execution_id=ExecutionId(request.get(ID) or _derive_id(workflow, key)),
+        execution_id=ExecutionId(request.get(ID) or derive_id(workflow, key)),
         batch_id=key,
         workflow=workflow,
         code_version=version or None,
@@ -85,7 +85,7 @@ def _read_start(request: ClientRequest) -> c.Start:
     )
 
 
-def _derive_id(workflow: str, key: str) -> str:
+def derive_id(workflow: str, key: str) -> str:
     """Return the id that `Client.start` derives. If ids can't contain the name, the digest tells workflows apart."""
     prefix = _NOT_IN_IDS.sub("_", workflow)[: NEW_ID.longest - 17]
     return f"{prefix}-{digest_value(key if prefix == workflow else [workflow, key])[:16]}"

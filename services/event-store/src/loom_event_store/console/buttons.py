@@ -42,7 +42,7 @@ class Verb:
 
 START = Verb("start", "Start", c.Start, "primary")
 SEND = Verb("send", "Send a message", c.Send)
-DECIDE = Verb("decide", "Decide", c.Decide, "primary")
+DECIDE = Verb("decide", "Decide", c.Decide)
 RERUN = Verb("rerun", "Rerun", c.Rerun, "primary")
 RESUME = Verb("resume", "Resume", c.Resume, "primary")
 CANCEL = Verb("cancel", "Cancel", c.Cancel)
@@ -109,7 +109,7 @@ class Buttons:
 
 def show_row(*buttons: Node) -> Node:
     """Return the buttons side by side, or None if the reader may press none."""
-    return div(".buttons")[buttons] if any(buttons) else None
+    return div(".actions")[buttons] if any(buttons) else None
 
 
 def _label_for_all(verb: Verb) -> str:

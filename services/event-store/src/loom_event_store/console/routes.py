@@ -13,7 +13,7 @@ from starlette.responses import Response
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
-from loom_event_store.console import execution, home, listing
+from loom_event_store.console import approvals, execution, home, listing
 from loom_event_store.console.links import HOME, PAGES, section_of
 from loom_event_store.console.navigation import locate_jump, read_namespaces, show_framed, show_namespaces
 from loom_event_store.console.visit import MakePage, Visit
@@ -48,6 +48,7 @@ MAKERS: dict[str, MakePage] = {
     "/console/home/{namespace}": _home,
     "/console/executions/{namespace}": _listing,
     "/console/executions/{namespace}/{execution_id}": _execution,
+    "/console/approvals/{namespace}": approvals.make_page,
 }
 """A page needs the scope `read` in the namespace of its path, or in all of them if the path names none."""
 

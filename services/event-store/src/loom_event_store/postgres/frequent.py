@@ -9,6 +9,7 @@ from typing import Any
 
 import asyncpg
 
+from loom import acting
 from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.decisions.starting import VERSION_SEEN_MS
@@ -36,6 +37,8 @@ class FrequentCalls:
 
     async def make(self, call: Any) -> Any:
         """Make the call and return its response, or None if the kernel must decide."""
+        if isinstance(call, c.Start | c.Send) and acting.current_operator() is not None:
+            return None  # their functions don't record the actor
         prepared: FunctionCall[Any] | None
         if isinstance(call, c.Append):
             prepared = prepare_append(call, self._limits)

@@ -26,6 +26,7 @@ from loom_servicekit.access.keys import PREFIX, KeyFile
 from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.access.tokens import Tokens
 from loom_servicekit.http.headers import read_header
+from loom_servicekit.http.origins import refuse_other_origins
 from loom_servicekit.http.problems import format_path
 from loom_servicekit.settings import SettingsError
 
@@ -35,7 +36,7 @@ Endpoint = TypeVar("Endpoint", bound=Callable[..., Any])
 OnError = Callable[[LoomError, Request], Response]
 
 COOKIE = "loom_key"
-"""The cookie that keeps a browser's key. It counts only for GET requests."""
+"""The cookie that keeps a browser's key. It counts for a GET, and for a POST below `/console`."""
 SCOPES, ANYWHERE = "x-any-scope-of", "x-in-any-namespace"
 SCHEME = {"key": {"type": "http", "scheme": "bearer", "description": "An API key, or a token of an identity provider"}}
 _BURST_S = 2
@@ -179,9 +180,21 @@ def admit_scope(caller: Caller | None, scope: Scope, namespace: str) -> None:
         raise
 
 
+async def refuse_forgery(request: Request) -> None:
+    """Raise Forbidden if a page of another origin posts to a page that has a scope, even without access control."""
+    if request.method != "GET" and request.scope["endpoint"].need.scope is not None:
+        refuse_other_origins(request.scope["headers"])
+
+
+def locate_caller(request: Request) -> Caller | None:
+    """Return the caller of an admitted request, or None without access control."""
+    caller: Caller | None = request.scope.get(_CALLER)
+    return caller
+
+
 def allows(request: Request, scope: Scope, namespace: str) -> bool:
     """Return whether the caller has any of `scope` in a namespace. Without access control every caller has."""
-    caller: Caller | None = request.scope.get(_CALLER)
+    caller = locate_caller(request)
     return caller is None or bool(caller.scope_in(namespace) & scope)
 
 
@@ -209,7 +222,7 @@ def _presented_in(scope: ASGIScope) -> str:
     scheme, _, presented = authorization.decode("latin-1").partition(" ")
     if scheme.lower() == "bearer":
         return presented.strip()
-    if scope["method"] == "GET":
+    if scope["method"] == "GET" or (scope["method"] == "POST" and scope["path"].startswith("/console/")):
         try:
             kept = SimpleCookie(read_plain_cookies(scope)).get(COOKIE)
         except CookieError:

@@ -9,7 +9,10 @@ from loom_servicekit.http.headers import Headers, read_header
 def refuse_other_origins(headers: Headers) -> None:
     """Raise Forbidden if a page of another origin has caused the request. Another port is another origin."""
     if not _is_own(headers):
-        raise Forbidden("a page of another origin can't send this request: send it from that page's own server")
+        raise Forbidden(
+            "a page of another origin can't send this request: send it from that page's own server. "
+            "If the page is Loom's own, use HTTPS or let your proxy pass on the header Host"
+        )
 
 
 def _is_own(headers: Headers) -> bool:

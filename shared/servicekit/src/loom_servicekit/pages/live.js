@@ -118,6 +118,7 @@
     }
   });
 
+  document.addEventListener("commands", ({ target }) => correctCommands(target));
   correctCommands(document);
   if (pulse) {
     document.addEventListener("selectionchange", show);

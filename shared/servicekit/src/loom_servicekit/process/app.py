@@ -11,7 +11,7 @@ from fastapi import APIRouter, Depends, FastAPI
 from starlette.responses import JSONResponse
 
 from loom_servicekit.access.cookies import PlainCookies
-from loom_servicekit.access.gate import Gate, document_needs, needs
+from loom_servicekit.access.gate import Gate, document_needs, needs, refuse_forgery
 from loom_servicekit.api import batches
 from loom_servicekit.api.dispatcher import ApiRequests, Dispatcher
 from loom_servicekit.api.document import build_document
@@ -47,7 +47,7 @@ def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate |
         redoc_url=None,
         redirect_slashes=False,  # its addresses would leave a proxy's path prefix
         lifespan=_lifespan(life),
-        dependencies=[] if gate is None else [Depends(gate.admit_page)],
+        dependencies=[Depends(refuse_forgery), *([] if gate is None else [Depends(gate.admit_page)])],
         telemetry=_SPANS_ARE_OURS,
     )
     app.state.life = life

@@ -1,0 +1,103 @@
+"""A request to the page of a button, and the calls that it makes in its reader's name."""
+
+from __future__ import annotations
+
+import hashlib
+import logging
+import secrets
+from typing import TypeVar
+from urllib.parse import parse_qsl
+
+from starlette.datastructures import ImmutableMultiDict
+from starlette.requests import Request
+from starlette.responses import Response
+
+from loom import acting
+from loom.errors import Gone, Invalid, TooLarge
+from loom.ids import ExecutionId, Incarnation
+from loom.kernel import calls as c
+from loom.kernel.heads import Head
+from loom.kernel.raw_json import encode
+from loom.wire.paths import BY_CALL
+from loom_event_store.clients.backend import Backend
+from loom_event_store.console.links import EXECUTIONS
+from loom_event_store.console.visit import Visit
+from loom_servicekit.access.gate import admit_call, admit_scope, locate_caller
+from loom_servicekit.http.addresses import redirect
+
+A = TypeVar("A")
+
+audit = logging.getLogger("loom.audit")
+
+NONCE, SEEN = "nonce", "seen"
+"""The hidden fields of a form: a random text, and each thing that the page has shown, whose name begins so."""
+NOBODY = "console"  # the actor on a server without keys
+FIELDS_MAX = 1_000
+
+
+class Press:
+    """The request, with its `query` and the `form` in its body. The constructor raises Invalid or TooLarge.
+
+    `actor` is the name that the store records with each change.
+    """
+
+    def __init__(self, backend: Backend, request: Request, body: bytes) -> None:
+        self._backend = backend
+        self.visit = Visit(backend.store, request)
+        self.namespace, self.query, self.commands = self.visit.namespace, self.visit.query, self.visit.commands
+        self.form = _parse_form(body, backend.limits.json_bytes)
+        self.caller = locate_caller(request)
+        self.actor = NOBODY if self.caller is None else self.caller.name
+        self.nonce: str = self.form.get(NONCE) or secrets.token_hex(16)
+
+    async def ask(self, call: c.Call[A], /) -> A:
+        """Make a call, after the checks of its REST route."""
+        path = BY_CALL[type(call)]
+        admit_scope(self.caller, path.scope, getattr(call, "namespace", self.namespace))
+        admit_call(self.caller, call, {})
+        if isinstance(call, c.Query) or getattr(call, "dry_run", False):
+            return await self._backend.store.ask(call)
+        acting.set_operator(self.actor)
+        try:
+            answer = await self._backend.ask(call)
+        finally:
+            acting.set_operator(None)  # without a gate, nothing else resets it
+        target = getattr(call, "execution_id", None) or self.query.get("name")
+        audit.info("%s %a in %s by %a, in the console", path.name, target, self.namespace, self.actor)
+        return answer
+
+    @property
+    def idempotency_key(self) -> str:
+        """The same for a double click or a reload, and another for a new page or other values in its form."""
+        typed = [self.nonce, *(item for item in self.form.multi_items() if not item[0].startswith(SEEN))]
+        return hashlib.sha256(encode(typed).encode()).hexdigest()[:32]
+
+    def require(self, name: str) -> str:
+        """Return a parameter of the query. Raises Invalid if it is missing."""
+        if not self.query.get(name):
+            raise Invalid(f"the address has no {name}: use a button of the console")
+        return self.query[name]
+
+    async def read_head(self, execution_id: str, seen: Incarnation | None = None) -> Head:
+        """Return the head that has this id now. Raises Gone unless it is the run that the reader has `seen`."""
+        head = await self.ask(c.ReadHead(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
+        if seen not in (None, head.incarnation):
+            raise Gone(f"{execution_id} has a later run than the one that you saw")
+        return head
+
+    def address_of(self, execution_id: str) -> str:
+        """Return the address of an execution's page."""
+        return f"{EXECUTIONS}/{self.namespace}/{execution_id}"
+
+    def go_to(self, address: str) -> Response:
+        """Return the response that leads to a page, so that a reload only reads."""
+        return redirect(self.visit.request.scope["raw_path"], address, 303)
+
+
+def _parse_form(body: bytes, bytes_max: int) -> ImmutableMultiDict[str, str]:
+    if len(body) > bytes_max:
+        raise TooLarge(f"the form has more than {bytes_max} bytes: use the command")
+    try:
+        return ImmutableMultiDict(parse_qsl(body.decode(), True, errors="strict", max_num_fields=FIELDS_MAX))
+    except ValueError:
+        raise Invalid("the body isn't a form of the console: use one of its buttons") from None

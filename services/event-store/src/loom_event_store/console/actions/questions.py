@@ -1,0 +1,110 @@
+"""The page that asks before an action: what will happen, a form, the buttons that confirm, and the `loom` command."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from dataclasses import dataclass
+
+from htpy import Element, Node, a, button, div, form, input, p, td, tr
+from starlette.responses import Response
+
+from loom.errors import LoomError
+from loom_event_store.console.actions.press import NONCE, SEEN, Press
+from loom_event_store.console.buttons import ACTIONS, Verb
+from loom_event_store.console.forms.controls import Controls
+from loom_event_store.console.forms.fields import Field
+from loom_event_store.console.forms.typed import Mistyped
+from loom_event_store.console.navigation import show_framed
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import show_card, show_command, show_header, show_table
+
+READABLE = "The server has no codec, so it stores these values as readable data."
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """A button that confirms. It adds `name` with its `value` to the form."""
+
+    label: str
+    look: str = "primary"
+    name: str | None = None
+    value: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Question:
+    """The parts of the page. Without `choices` there is nothing to confirm, and `text` has the reason.
+
+    `shown` is the subject of the action, with hidden fields that pin it. `back` is the address for "no".
+    """
+
+    title: str
+    text: Node
+    back: str
+    shown: Node = None
+    fields: Sequence[Field] = ()
+    note: Node = None
+    choices: Sequence[Choice] = ()
+    commands: Sequence[str] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Action:
+    """The two halves of a button. `ask` only reads. If `act` raises a LoomError, the reader is asked again."""
+
+    verb: Verb
+    ask: Callable[[Press], Awaitable[Question]]
+    act: Callable[[Press], Awaitable[Response]]
+
+
+async def show_question(press: Press, verb: Verb, question: Question, error: LoomError | None = None) -> Response:
+    """Return the page, with the error of the last try and everything that was typed."""
+    controls = Controls({**press.query, **press.form}, error.faults if isinstance(error, Mistyped) else {})
+    commands_at = f"{ACTIONS}/{press.namespace}/{verb.name}/commands?{press.visit.request.url.query}"
+    asking = form(method="post", autocomplete="off", data_commands=commands_at if question.fields else None)[
+        input(type="hidden", name=NONCE, value=press.nonce),
+        None if error is None else _show_problem(error),
+        question.shown,
+        [controls.show(field) for field in question.fields],
+        question.note and p(".hint")[question.note],
+        _show_choices(question.choices, question.back),
+    ]
+    commands = div("#commands", tabindex="0", role="group", aria_label="Commands")[map(show_command, question.commands)]
+    content = show_card(None, asking), bool(question.commands) and show_card("In a terminal", commands)
+    return await show_sheet(press, question.title, question.text, content, error.status if error else 200)
+
+
+def _show_problem(error: LoomError) -> Element:
+    """After an outage the call may have been made."""
+    text = f"{error.detail}. Press again: it won't act twice." if error.retryable else f"Not done: {error.detail}."
+    return p(".notice.tone-bad", role="alert")[text]
+
+
+def _show_choices(choices: Sequence[Choice], back: str) -> Element:
+    return div(".actions")[
+        len(choices) > 1 and button(disabled=True, hidden=True),  # so that Enter in a field doesn't choose the first
+        [button(class_=each.look, name=each.name, value=each.value)[each.label] for each in choices],
+        a(".button", href=back)["Go back"],
+    ]
+
+
+async def show_sheet(press: Press, title: str, about: Node, content: Node, status: int = 200) -> Response:
+    """Return a page of an action. It isn't live, because it must keep showing what the reader confirms."""
+    page = Page(title=title, main=[div(".sheet")[show_header(title, about=about), content]])
+    return await show_framed(page, press.visit, status)
+
+
+def pin(seen: str, name: str = SEEN) -> Node:
+    """Return the hidden field with which the form names what its reader has seen."""
+    return input(type="hidden", name=name, value=seen)
+
+
+def show_tick(press: Press, seen: str, label: str) -> Node:
+    """Return the checkbox of one of several subjects. After an error, only those stay ticked that were."""
+    is_ticked = not press.form or seen in press.form.getlist(SEEN)
+    return input(type="checkbox", name=SEEN, value=seen, checked=is_ticked, aria_label=f"Include {label}")
+
+
+def show_rows(label: str, columns: Iterable[str], rows: Iterable[Iterable[Node]]) -> Element:
+    """Return a table with these cells."""
+    return show_table(label, [each.capitalize() for each in columns], (tr[[td[cell] for cell in row]] for row in rows))

@@ -1,0 +1,207 @@
+"""The actions that apply to one execution and to a group alike: send, cancel, terminate, resume and rerun."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from dataclasses import dataclass, replace
+from typing import Any, ClassVar
+
+from htpy import Node, p
+
+from loom.client.values import Values
+from loom.errors import IllegalTransition
+from loom.ids import ExecutionId, Incarnation, Sequence, lenient_dataclass
+from loom.kernel import calls as c
+from loom.kernel.heads import Head
+from loom.kernel.parks import OperatorWait
+from loom.kernel.prose.events import why_blocked
+from loom.kernel.raw_json import NULL
+from loom.kernel.reruns import wording
+from loom.kernel.reruns.previews import SUPERSEDED, explain_served
+from loom_event_store.console import buttons
+from loom_event_store.console.actions.press import Press
+from loom_event_store.console.actions.questions import READABLE, show_rows
+from loom_event_store.console.forms.fields import Field
+from loom_event_store.console.forms.typed import locate_value, read_value
+from loom_servicekit.pages.parts import show_facts, show_status
+
+REASON = Field(name="reason", label="Reason", kind="line", hint="The event log keeps it.")
+NAME = Field(name="name", label="Name", kind="line", is_required=True, hint="As in ctx.receive.")
+KEY = Field(name="key", label="Key", kind="line")
+PAYLOAD = Field(name="payload", label="Payload", kind="json", hint='Such as {"paid": true}, or "a text" in quotes.')
+
+
+@lenient_dataclass
+class Seen:
+    """A run as a page has shown it. `seq`: its park for a resume, and its last event for a rerun."""
+
+    execution_id: ExecutionId
+    incarnation: Incarnation
+    seq: Sequence | None = None
+    wait: str | None = None
+    cut: Sequence | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Prospect:
+    """The consequences for one run: in `cells` for a group, and in `details` for itself.
+
+    `doubt`: why it shouldn't be treated as one of many.
+    """
+
+    seen: Seen
+    cells: tuple[Node, ...] = ()
+    details: Node = None
+    doubt: str | None = None
+
+
+class Treatment(ABC):
+    """An action on a run. `title` and `done` have a place for its subject. `columns` name the cells of a prospect."""
+
+    verb: ClassVar[buttons.Verb]
+    title: ClassVar[str]
+    text: ClassVar[str]
+    done: ClassVar[str]
+    look: ClassVar[str] = "primary"
+    note: ClassVar[str | None] = None
+    fields: ClassVar[tuple[Field, ...]] = ()
+    columns: ClassVar[tuple[str, ...]] = ()
+
+    async def foresee(self, press: Press, head: Head) -> Prospect:
+        """Return the consequences, and change nothing. Raises a LoomError if the action doesn't apply to this run."""
+        if head.ended:
+            raise IllegalTransition(f"{head.execution_id} has already ended with status {head.status}")
+        return Prospect(Seen(execution_id=head.execution_id, incarnation=head.incarnation))
+
+    @abstractmethod
+    async def apply(self, press: Press, seen: Seen) -> None:
+        """Make the call. It fails if the id has another run by now, and a repeat has no second effect."""
+
+    @abstractmethod
+    def format_command(self, press: Press, execution_id: str) -> str:
+        """Return the `loom` command, with the values that were typed so far."""
+
+
+class Send(Treatment):
+    verb, title, done = buttons.SEND, "Send a message to {}", "Sent the message to {}"
+    text = "The message waits in the inbox until the workflow receives it. After that you can't take it back."
+    fields, note = (NAME, KEY, PAYLOAD), READABLE
+
+    async def apply(self, press: Press, seen: Seen) -> None:
+        head = await press.read_head(seen.execution_id, seen.incarnation)
+        call = c.Send(
+            **_address(press, seen),
+            chain=head.chain,
+            message_id=f"{press.idempotency_key} by {press.actor}"[:_ID_CHARS],  # the inbox has no actor
+            name=_read_text(press, NAME) or "",
+            key=_read_text(press, KEY),
+            payload=await Values(press.ask, press.namespace).write(read_value(PAYLOAD, press.form) or NULL),
+        )
+        await press.ask(call)
+
+    def format_command(self, press: Press, execution_id: str) -> str:
+        words = _read_text(press, NAME) or "NAME", *filter(None, [locate_value(PAYLOAD, press.form)])
+        return press.commands.format("send", execution_id, *words, key=_read_text(press, KEY))
+
+
+class Cancel(Treatment):
+    verb, title, done, look = buttons.CANCEL, "Cancel {}", "Requested the cancellation of {}", "primary danger"
+    text = "The workflow can clean up, and then ends. If that takes too long, Loom terminates it. You can't undo this."
+    fields = (REASON,)
+
+    async def apply(self, press: Press, seen: Seen) -> None:
+        head = await press.read_head(seen.execution_id, seen.incarnation)
+        reason = _read_text(press, REASON)
+        await press.ask(
+            c.Cancel(**_address(press, seen), chain=head.chain, reason=reason, batch_id=press.idempotency_key)
+        )
+
+    def format_command(self, press: Press, execution_id: str) -> str:
+        return press.commands.format("cancel", execution_id, reason=_read_text(press, REASON))
+
+
+class Terminate(Treatment):
+    verb, title, done, look = buttons.TERMINATE, "Terminate {}", "Terminated {}", "primary danger"
+    text = "The execution ends at once, and its workflow can't clean up. You can't undo this."
+    fields = (REASON,)
+
+    async def apply(self, press: Press, seen: Seen) -> None:
+        await press.ask(c.Terminate(**_address_run(press, seen), reason=_read_text(press, REASON)))
+
+    def format_command(self, press: Press, execution_id: str) -> str:
+        return press.commands.format("terminate", execution_id, reason=_read_text(press, REASON))
+
+
+class Resume(Treatment):
+    verb, title, done = buttons.RESUME, "Resume {}", "Resumed {}"
+    text = "A worker tries again. Deploy your fix first, or the execution will be blocked again."
+    columns = ("blocked because",)
+
+    async def foresee(self, press: Press, head: Head) -> Prospect:
+        wait = next((each.id for each in head.waits if isinstance(each, OperatorWait)), None)
+        if wait is None:
+            raise IllegalTransition(f"{head.execution_id} is {head.display_status}, not blocked")
+        seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation, seq=head.park_seq, wait=wait)
+        return Prospect(seen, (why_blocked(head.waits),), p(".notice.tone-wanted")[why_blocked(head.waits)])
+
+    async def apply(self, press: Press, seen: Seen) -> None:
+        await press.ask(c.Resume(**_address_run(press, seen), park_seq=seen.seq or Sequence(0), wait=seen.wait))
+
+    def format_command(self, press: Press, execution_id: str) -> str:
+        return press.commands.format("resume", execution_id)
+
+
+class Rerun(Treatment):
+    verb, title, done = buttons.RERUN, "Rerun {}", "Reran {}"
+    text = "A new run keeps the results before the cut, and goes on from there. Loom undoes nothing behind the cut."
+    note = "To start at another step, or to keep results behind the cut, use the command with --from or --code."
+    columns = wording.SUMMARY_COLUMNS
+
+    async def foresee(self, press: Press, head: Head) -> Prospect:
+        seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation)
+        result = await press.ask(c.Rerun(**_address(press, seen), incarnation=seen.incarnation, dry_run=True))
+        preview = result.preview
+        assert preview is not None, "a dry run has a preview"
+        parentless = (SUPERSEDED, explain_served(head.execution_id.rpartition("~c")[0]))
+        return Prospect(
+            replace(seen, seq=result.last_seq, cut=result.cut),
+            wording.summarize_rerun(result, preview),
+            _show_preview(result, preview),
+            next((note for note in preview.notes if note in parentless), None),
+        )
+
+    async def apply(self, press: Press, seen: Seen) -> None:
+        await press.ask(c.Rerun(**_address_run(press, seen), last_seq=seen.seq, cut=seen.cut))
+
+    def format_command(self, press: Press, execution_id: str) -> str:
+        return press.commands.format("rerun", execution_id, yes=True)
+
+
+TREATMENTS = (Send(), Cancel(), Terminate(), Resume(), Rerun())
+
+_ID_CHARS = 200
+_TONES = {"kept": "good", "again": "again", "behind": "wanted"}
+
+
+def _show_preview(result: c.RerunResult, preview: c.RerunPreview) -> Node:
+    rows: list[tuple[Node, ...]] = [
+        (show_status(group, _TONES[group]), *others) for group, *others in wording.list_effects(preview)
+    ]
+    return (
+        show_facts({"Starts at": wording.format_start(result), "Effects": wording.format_counts(preview)}),
+        [p(".notice.tone-wanted")[f"Note: {note}."] for note in preview.notes],
+        rows and show_rows("Effects", wording.EFFECT_COLUMNS, rows),
+    )
+
+
+def _address(press: Press, seen: Seen) -> dict[str, Any]:
+    return {"namespace": press.namespace, "execution_id": seen.execution_id}
+
+
+def _address_run(press: Press, seen: Seen) -> dict[str, Any]:
+    return {**_address(press, seen), "incarnation": seen.incarnation, "batch_id": press.idempotency_key}
+
+
+def _read_text(press: Press, field: Field) -> str | None:
+    """The address may have filled the field in."""
+    return (press.form or press.query).get(field.name) or None

@@ -1,0 +1,149 @@
+"""The page of open approvals, with those that ask the same question side by side."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from functools import partial
+
+from htpy import Element, Node, a, div, p, pre, td, tr
+from starlette.requests import Request
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
+from loom.kernel.prose.events import shorten
+from loom.kernel.raw_json import NULL, RawJson, split_members
+from loom_event_store.console.buttons import DECIDE, Buttons, show_row
+from loom_event_store.console.links import APPROVALS, EXECUTIONS, section_of, show_lines, workflow_of
+from loom_event_store.console.visit import Visit
+from loom_servicekit.access.gate import allows, locate_caller
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import (
+    show_card,
+    show_empty,
+    show_facts,
+    show_header,
+    show_pager,
+    show_table,
+    show_time,
+)
+
+ANSWERS = {"true": ("Approve", "primary"), "false": ("Deny", "danger")}
+"""The label and the look of the button for each decision of a yes-or-no question."""
+MEMBERS_SHOWN, CHARS_SHOWN = 6, 120  # of an approval in the list; the page that asks has all
+_SUFFIX = re.compile(r"(@[0-9]+)?(~[0-9]+)?\Z")  # with which a key differs from its name
+
+
+async def make_page(visit: Visit) -> Page:
+    """Return the oldest open approvals of the namespace."""
+    cursor = visit.query.get("cursor") or None
+    page = await visit.store.ask(c.ListApprovals(namespace=visit.namespace, cursor=cursor))
+    now = (await visit.store.ask(c.ReadStore())).now or Instant(0)
+    questions = defaultdict[object, list[Approval]](list)
+    for approval in page.items:
+        questions[identify_question(approval)].append(approval)
+    empty = show_empty("No approval waits for a decision", "Workflows ask with ctx.approval.", icon="Approvals")
+    links = {"Oldest": cursor and section_of(APPROVALS, visit.namespace)}
+    links["Newer"] = page.cursor and section_of(APPROVALS, visit.namespace, cursor=page.cursor)
+    main = (
+        show_header("Approvals", about="Decisions that workflows wait for, oldest first."),
+        [_show_question(visit, alike, now) for alike in questions.values()] or show_card(None, empty),
+        show_pager(links),
+        show_lines("approvals", visit.commands.format("approvals")),
+    )
+    return Page(title="Approvals", main=main, here=APPROVALS, live=True)
+
+
+def identify_question(approval: Approval) -> object:
+    """Return a value that is equal for approvals which the same people can answer with one decision."""
+    return approval.workflow, _name(approval), approval.schema, approval.by
+
+
+def is_yes_or_no(approval: Approval) -> bool:
+    """Return whether the decision is true or false."""
+    return split_members(approval.schema)["type"] == '"boolean"'
+
+
+def may_decide(request: Request, approval: Approval) -> bool:
+    """Return whether the store would accept the reader. Without keys it believes any name."""
+    caller = locate_caller(request)
+    is_listed = caller is None or not approval.by or caller.name in approval.by
+    return is_listed and allows(request, DECIDE.scope, approval.namespace)
+
+
+def show_approval(approval: Approval, now: Instant) -> Element:
+    """Return everything about an approval."""
+    facts: dict[str, Node] = {
+        "Execution": _link(approval),
+        "Workflow": approval.workflow,
+        "Who may decide": _format_by(approval),
+        "Asked": show_time(approval.requested_at, now),
+        "Expires": "never" if approval.expires_at is None else show_time(approval.expires_at, now),
+    }
+    details = {name: pre[_format_value(value, 2)] for name, value in _split(approval.show).items()}
+    return div(".approval")[details and show_facts(details), _show_problem(approval), show_facts(facts)]
+
+
+def _show_question(visit: Visit, alike: Sequence[Approval], now: Instant) -> Element:
+    first, is_mine = alike[0], may_decide(visit.request, alike[0])
+    place = {"id": first.execution_id, "key": first.key, "alike": visit.query.get("cursor", "")}
+    for_all = Buttons(visit.request).link(DECIDE, first.namespace, f"Decide all {len(alike)}", **place)
+    title = _name(first), " in ", a(href=workflow_of(first.namespace, first.workflow))[first.workflow]
+    columns = ["Execution", "Details", "Who may decide", "Asked", "Expires", *[">Decision"] * is_mine]
+    rows = (_show_row(each, now, is_mine and _show_answers(visit, each)) for each in alike)
+    return show_card(title, show_table(_name(first), columns, rows), actions=is_mine and len(alike) > 1 and for_all)
+
+
+def _show_row(approval: Approval, now: Instant, answers: Node) -> Element:
+    return tr(".approval", id=f"approval-{approval.number}")[
+        td(".nowrap")[_link(approval)],
+        td[_show_briefly(approval.show), _show_problem(approval)],
+        td[_format_by(approval)],
+        td[show_time(approval.requested_at, now)],
+        td[show_time(approval.expires_at, now)],
+        answers and td(".number")[answers],
+    ]
+
+
+def _show_briefly(show: RawJson) -> Element:
+    members = list(_split(show).items())
+    details = {name[:CHARS_SHOWN]: shorten(_format_value(each), CHARS_SHOWN) for name, each in members[:MEMBERS_SHOWN]}
+    return show_facts(details | ({"and": f"{len(members) - MEMBERS_SHOWN:,} more"} if members[MEMBERS_SHOWN:] else {}))
+
+
+def _show_answers(visit: Visit, approval: Approval) -> Node:
+    link = partial(Buttons(visit.request).link, DECIDE, approval.namespace, id=approval.execution_id, key=approval.key)
+    if not is_yes_or_no(approval):
+        return show_row(link())
+    return show_row(*(link(label, decision=answer) for answer, (label, _) in ANSWERS.items()))
+
+
+def _show_problem(approval: Approval) -> Node:
+    return (
+        approval.problem and p(".notice.tone-wanted")[f"The workflow refused an earlier decision: {approval.problem}"]
+    )
+
+
+def _split(show: RawJson) -> dict[str, RawJson]:
+    """Return the members of an object, or any other value as the only one."""
+    return {} if show in (NULL, "{}") else split_members(show) if show.startswith("{") else {"details": show}
+
+
+def _format_value(value: RawJson, indent: int | None = None) -> str:
+    form = value.parse()
+    return form if isinstance(form, str) else json.dumps(form, indent=indent, ensure_ascii=False)
+
+
+def _link(approval: Approval) -> Element:
+    return a(href=f"{EXECUTIONS}/{approval.namespace}/{approval.execution_id}")[approval.execution_id]
+
+
+def _name(approval: Approval) -> str:
+    return _SUFFIX.sub("", approval.key) or approval.key
+
+
+def _format_by(approval: Approval) -> str:
+    return ", ".join(approval.by) or "anybody"

@@ -1,0 +1,125 @@
+"""The fields of a form, made from a JSON Schema. A schema may be any JSON, and its unknown parts are typed as JSON."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any, Literal
+from urllib.parse import quote
+
+from loom.kernel.arguments import UNCHECKED
+from loom.kernel.raw_json import NULL, RawJson
+
+FIELDS_MAX = 200  # further objects are typed as JSON, because models within models multiply
+DEPTH_MAX = 8  # of objects and references
+
+Kind = Literal["text", "line", "integer", "number", "choice", "json", "object"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Field:
+    """A control, or with the kind `object` a group of `members`. `name` is its name in the form.
+
+    `schema` has its bounds. It is empty if a validator of the workflow may accept more than the schema says.
+    """
+
+    name: str
+    label: str
+    kind: Kind
+    hint: str = ""
+    is_required: bool = False
+    is_nullable: bool = False
+    choices: tuple[RawJson, ...] = ()
+    members: Mapping[str, Field] = field(default_factory=dict)
+    schema: Mapping[str, Any] = field(default_factory=dict)
+
+    def walk(self) -> Iterator[Field]:
+        """Yield this field and all below it."""
+        yield self
+        for member in self.members.values():
+            yield from member.walk()
+
+
+def make_field(name: str, label: str, schema: Any) -> Field:
+    """Return the required field for a value of this schema."""
+    return _Maker(_read(schema, "$defs", dict)).make(
+        Field(name=name, label=label, kind="json", is_required=True), schema
+    )
+
+
+@dataclass(slots=True)
+class _Maker:
+    definitions: dict[str, Any]
+    count: int = 0
+
+    def make(self, blank: Field, schema: Any, within: tuple[str, ...] = (), *, is_checked: bool = True) -> Field:
+        """Fill in the JSON field `blank`. `within` has the references above it, and an empty text for each object."""
+        self.count += 1
+        if not isinstance(schema, dict) or len(within) > DEPTH_MAX:
+            return blank
+        blank = replace(blank, hint=blank.hint or _read(schema, "description", str))
+        is_checked = is_checked and not schema.get(UNCHECKED)
+        match schema:
+            case {"$ref": str(reference)} if reference not in within:
+                target = self.definitions.get(reference.removeprefix("#/$defs/"))
+                return self.make(blank, target, (*within, reference), is_checked=is_checked)
+            case {"anyOf": [only, {"type": "null"}] | [{"type": "null"}, only]}:
+                return self.make(replace(blank, is_nullable=True), only, (*within, ""), is_checked=is_checked)
+            case {"anyOf": [{"type": "number"}, {"type": "string"}, *rest]} if rest in _NULLS:
+                return replace(blank, kind="line", is_nullable=bool(rest))  # a Decimal, which only a text keeps exact
+            case {"type": "object", "properties": dict(members)} if self.count + len(members) <= FIELDS_MAX:
+                made = {
+                    key: self.make(_make_member(blank, key, schema), part, (*within, ""), is_checked=is_checked)
+                    for key, part in members.items()
+                }
+                return replace(blank, kind="object", members=made)
+        return _make_single(replace(blank, schema=schema if is_checked else {}), schema)
+
+
+_NULLS: tuple[list[Any], ...] = ([], [{"type": "null"}])
+
+
+def _make_member(parent: Field, key: str, schema: dict[str, Any]) -> Field:
+    name = f"{parent.name}/{quote(key, safe='', errors='replace')}"
+    return Field(name=name, label=key, kind="json", is_required=key in _read(schema, "required", list))
+
+
+def _make_single(blank: Field, schema: dict[str, Any]) -> Field:
+    match schema:
+        case {"const": value}:
+            return _make_choice(blank, [value])
+        case {"enum": [_, *_] as values}:
+            return _make_choice(blank, values)
+        case {"type": "boolean"}:
+            return _make_choice(blank, [True, False])
+        case {"type": "string", "format": str(format)}:
+            return replace(blank, kind="line", hint=blank.hint or _EXAMPLES.get(format, ""))
+        case {"type": "string"}:
+            return replace(blank, kind="text")
+        case {"type": "integer" | "number" as kind}:
+            return replace(blank, kind=kind)
+        case {"type": "array"}:
+            return replace(blank, hint=blank.hint or "A list, in square brackets.")
+    return blank
+
+
+_EXAMPLES = {
+    "date": "A date, such as 2030-01-31.",
+    "date-time": "A date and time, such as 2030-01-31T09:00:00Z.",
+    "time": "A time, such as 09:00:00.",
+    "duration": "A duration, such as PT1H30M.",
+    "uuid": "A UUID.",
+}
+
+
+def _make_choice(blank: Field, values: list[Any]) -> Field:
+    try:
+        choices = (*map(RawJson.of, values), *[NULL] * blank.is_nullable)
+    except ValueError:  # a number is too large for a float
+        return blank
+    return replace(blank, kind="choice", choices=tuple(dict.fromkeys(choices)))
+
+
+def _read(schema: Any, keyword: str, kind: type[Any]) -> Any:
+    found = schema.get(keyword) if isinstance(schema, dict) else None
+    return found if isinstance(found, kind) else kind()

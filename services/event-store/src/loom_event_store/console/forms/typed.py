@@ -1,0 +1,113 @@
+"""The JSON value that somebody has typed into a form. An empty optional field is left out, so it gets its default."""
+
+from __future__ import annotations
+
+import json
+import math
+import re
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import NoReturn
+
+from loom.errors import Invalid
+from loom.kernel.limits import Limits
+from loom.kernel.raw_json import NULL, RawJson, encode
+from loom.kernel.schemas import why_unfit
+from loom.wire.scanner import depth_of
+from loom_event_store.console.forms.fields import DEPTH_MAX, Field
+
+_NUMBERS = {
+    "integer": (re.compile(r"[+-]?[0-9]{1,4000}"), "a whole number, such as 12"),
+    "number": (re.compile(r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([eE][+-]?[0-9]{1,3})?"), "a number, such as 12.5"),
+}
+_JSON_DEPTH_MAX = Limits().depth_carried - DEPTH_MAX
+
+
+class Mistyped(Invalid):
+    """Fields are missing or invalid. `faults` has a sentence for each of their names."""
+
+    def __init__(self, faults: Mapping[str, str]) -> None:
+        super().__init__("correct the marked field" + "s" * (len(faults) > 1))
+        self.faults = faults
+
+
+def read_value(field: Field, typed: Mapping[str, str]) -> RawJson | None:
+    """Return the field's value, or None if it is optional and empty. Raises Mistyped, or Invalid for a stray field."""
+    known = {each.name for each in field.walk() if each.kind != "object"}
+    for name, text in typed.items():
+        if text and name.partition("/")[0] == field.name and name not in known:
+            raise Invalid(f"the schema has changed, and the field {name} is gone: check the form, and send it again")
+    faults: dict[str, str] = {}
+    value = _read(field, typed, faults)
+    if faults:
+        raise Mistyped(faults)
+    return value
+
+
+def locate_value(field: Field, typed: Mapping[str, str]) -> RawJson | None:
+    """Return the field's value, or None while it has none that is valid."""
+    try:
+        return read_value(field, typed)
+    except Invalid:
+        return None
+
+
+def _read(field: Field, typed: Mapping[str, str], faults: dict[str, str]) -> RawJson | None:
+    is_empty = not any(_read_text(each, typed) for each in field.walk())
+    if is_empty and not field.is_required:
+        return None
+    if is_empty and field.is_nullable:
+        return NULL
+    if field.kind == "object":
+        values = {key: _read(member, typed, faults) for key, member in field.members.items()}
+        return RawJson("{" + ",".join(f"{RawJson.of(key)}:{value}" for key, value in values.items() if value) + "}")
+    try:
+        return _convert(field, _read_text(field, typed))
+    except ValueError as error:
+        faults[field.name] = f"{field.label} {error}"
+        return None
+
+
+def _read_text(field: Field, typed: Mapping[str, str]) -> str:
+    """Browsers send each line break as CR LF. Spaces only count in a text."""
+    text = typed.get(field.name, "").replace("\r\n", "\n")
+    return text if field.kind in ("text", "line") else text.strip()
+
+
+def _convert(field: Field, text: str) -> RawJson:
+    """Raises ValueError with the rest of a sentence about the field."""
+    if not text:
+        raise ValueError("is required")
+    if field.kind == "json":
+        return _check_json(text)
+    if field.kind == "choice":
+        if text not in field.choices:
+            raise ValueError("must be one of the choices")
+        return RawJson(text)
+    value = _convert_number(field.kind, text) if field.kind in _NUMBERS else encode(text)
+    if fault := why_unfit(field.schema, value.parse(), ""):
+        raise ValueError(fault.strip())
+    return value
+
+
+def _convert_number(kind: str, text: str) -> RawJson:
+    pattern, wanted = _NUMBERS[kind]
+    if not pattern.fullmatch(text) or (kind == "number" and not math.isfinite(float(text))):
+        raise ValueError(f"must be {wanted}")
+    return RawJson(Decimal(text))  # with all its digits
+
+
+def _check_json(text: str) -> RawJson:
+    if depth_of(text) > _JSON_DEPTH_MAX:
+        raise ValueError(f"nests deeper than {_JSON_DEPTH_MAX}: flatten it")
+    try:
+        json.loads(text, parse_int=str, parse_constant=_refuse_constant)
+    except json.JSONDecodeError as error:
+        raise ValueError(
+            f"isn't valid JSON at line {error.lineno}, column {error.colno}. A text needs double quotes"
+        ) from None
+    return RawJson(text)
+
+
+def _refuse_constant(name: str) -> NoReturn:
+    raise ValueError(f"isn't valid JSON, which has no {name}")

@@ -1,0 +1,489 @@
+"""The buttons of the console, pressed without a browser. Each guard has a mutant at the end."""
+
+import logging
+import shlex
+from contextlib import AsyncExitStack
+from dataclasses import replace
+from types import SimpleNamespace
+from urllib.parse import urlencode
+
+import pytest
+
+from loom.ids import ANY
+from loom.kernel import calls as c
+from loom.kernel.kinds import EventKind as K
+from loom.kernel.raw_json import RawJson
+from loom_event_store.console import listing
+from loom_event_store.console.actions import groups, press, routes, treatments
+from loom_servicekit.access import gate
+from tests.fixtures.cli.shell import Shell
+from tests.fixtures.console_forms import browse, make_app, open_sheet, write_keys
+from tests.fixtures.kernel.drivers import StoreHarness, event, message, operator
+from tests.fixtures.mutant import always_true, no_op
+from tests.fixtures.patches import patch_function
+
+HOSTILE = "<img src=x onerror=alert(1)>'\"$(reboot)"
+SCOPES = {
+    "ada": "read,start,send,operate,decide",
+    "reader": "read",
+    "shopper": "read,start",
+    "sender": "send",
+    "stranger": "read,start,send,operate,decide:other",
+}
+
+
+@pytest.fixture(scope="module")
+def servers(tmp_path_factory):
+    """Return an application with keys and one without, over a store that each test replaces."""
+    file, store = tmp_path_factory.mktemp("buttons") / "keys", SimpleNamespace()
+    keys = write_keys(file, **SCOPES)
+    return SimpleNamespace(store=store, keys=keys, guarded=make_app(store, file), dev=make_app(store))
+
+
+@pytest.fixture
+async def desk(servers):
+    """Return a harness, and clients of its store: one for each key, and `dev` for the server without keys."""
+    harness = StoreHarness()
+    servers.store.ask = harness.store.ask
+    async with AsyncExitStack() as stack:
+        opened = {name: browse(servers.guarded, key) for name, key in servers.keys.items()} | {
+            "dev": browse(servers.dev)
+        }
+        clients = {name: await stack.enter_async_context(client) for name, client in opened.items()}
+        yield SimpleNamespace(harness=harness, **clients)
+
+
+def ask(http, verb, **query):
+    """Open the page of an action."""
+    return open_sheet(http, f"/console/actions/shop/{verb}", **query)
+
+
+def ask_group(http, verb, **filters):
+    """Open the page of an action on a group."""
+    return ask(http, verb, group=urlencode(filters))
+
+
+def start_failed(harness, id):
+    """Return a failed execution."""
+    driver = harness.start_owned(id=id)
+    driver.fail()
+    return driver
+
+
+def start_asking(harness, id, schema=None, **members):
+    """Return an execution that asks for the approval `refund`."""
+    driver = harness.start_owned(id=id)
+    question = {"key": "refund", "schema": schema or {"type": "boolean"}, "show": {"cents": 900}, **members}
+    driver.append(event(K.EXECUTION_APPROVAL_REQUESTED, question))
+    return driver
+
+
+def rerun(harness, id):
+    """Rerun the execution from elsewhere."""
+    harness.do(c.Rerun(namespace="shop", execution_id=id, incarnation=ANY))
+
+
+def read_head(harness, id):
+    """Return the head that has this id now."""
+    return harness.do(c.ReadHead(namespace="shop", execution_id=id))
+
+
+def read_log(harness, id):
+    """Return the events of the newest run."""
+    return harness.do(c.ReadEvents(namespace="shop", execution_id=id)).events
+
+
+def read_all(harness):
+    """Return all heads with their inboxes."""
+    heads = harness.do(c.ListExecutions(namespace="shop")).items
+    return [(head, harness.do(c.ReadInbox(namespace="shop", execution_id=head.execution_id))) for head in heads]
+
+
+def describe(harness, schema):
+    """Publish the schema of a workflow, and return its name."""
+    harness.poll()
+    (known,) = harness.do(c.ListWorkflows(namespace="shop")).items
+    described = c.WorkflowDescription(
+        workflow=known.workflow, code_version=known.code_version, input_schema=schema and RawJson.of(schema)
+    )
+    harness.do(c.DescribeWorkflows(namespace="shop", queue="default", items=(described,)))
+    return known.workflow
+
+
+async def open_each_action(desk, http):
+    """Return the page of each action with what to type into it. All are about different executions."""
+    harness = desk.harness
+    workflow = describe(harness, None)
+    for id in ("send", "cancel", "terminate", "resume"):
+        harness.start_owned(id=id).park(operator())
+    start_failed(harness, "rerun")
+    start_asking(harness, "decide")
+    return {
+        "start": (await ask(http, "start", workflow=workflow), {"id": "start", "input": "[1]"}),
+        "send": (await ask(http, "send", id="send"), {"name": "paid"}),
+        "decide": (await ask(http, "decide", id="decide", key="refund"), {}),
+        **{verb: (await ask(http, verb, id=verb), {}) for verb in ("cancel", "terminate", "resume", "rerun")},
+    }
+
+
+async def test_each_button_acts_once_and_names_who_pressed_it(desk):
+    """A double click or a reload sends the same form again."""
+    actions = await open_each_action(desk, desk.ada)
+
+    for sheet, typed in actions.values():
+        assert (await sheet.press(typed=typed)).status == 200
+    after = read_all(desk.harness)
+    for sheet, typed in actions.values():
+        assert (await sheet.press(typed=typed)).status == 200
+
+    assert read_all(desk.harness) == after
+    assert {id: read_log(desk.harness, id)[-1].actor for id in actions if id != "send"} == dict.fromkeys(
+        actions.keys() - {"send"}, "ada"
+    )
+    (sent,) = desk.harness.do(c.ReadInbox(namespace="shop", execution_id="send")).items
+    assert sent.message_id.endswith(" by ada")
+
+
+async def test_the_audit_log_has_each_press_and_no_question(desk, caplog):
+    """Also if the scope isn't an operator's."""
+    driver = desk.harness.start_parked(message())
+    caplog.set_level(logging.INFO, "loom.audit")
+
+    sheet = await ask(desk.shopper, "cancel", id=driver.head.execution_id)
+    assert caplog.messages == []
+    await sheet.press()
+
+    assert caplog.messages == [f"cancel '{driver.head.execution_id}' in shop by 'shopper', in the console"]
+
+
+async def test_keys_without_the_scope_change_nothing(desk):
+    """They send the forms that an operator got."""
+    actions = await open_each_action(desk, desk.ada)
+    before = read_all(desk.harness)
+
+    for verb, (sheet, typed) in actions.items():
+        assert (await sheet.press(typed=typed, to=desk.reader)).status == 403
+        assert (await sheet.press(typed=typed, to=desk.stranger)).status == 404
+        assert (await desk.reader.get(sheet.url)).status_code == 403
+        if verb not in ("start", "cancel"):
+            assert (await sheet.press(typed=typed, to=desk.shopper)).status == 403
+
+    assert read_all(desk.harness) == before
+
+
+async def test_a_key_that_may_only_read_sees_no_button(desk):
+    """An operator sees them on the same page."""
+    start_asking(desk.harness, "a")
+
+    assert (await open_sheet(desk.ada, "/console/approvals/shop")).links.keys() == {"Approve", "Deny"}
+    assert (await open_sheet(desk.reader, "/console/approvals/shop")).links == {}
+
+
+async def test_a_key_that_may_not_read_learns_nothing_from_a_form(desk):
+    """After an error the page would show the execution."""
+    desk.harness.start_owned(id="a")
+    sheet = await ask(desk.ada, "send", id="a")
+
+    assert (await sheet.press(typed={"name": "paid"}, to=desk.sender)).status == 403
+    assert desk.harness.do(c.ReadInbox(namespace="shop", execution_id="a")).items == ()
+
+
+async def test_pages_of_other_origins_change_nothing(desk):
+    """Also without keys. Another port of the same host is the same site, so the browser sends the cookie."""
+    actions = await open_each_action(desk, desk.ada)
+    before = read_all(desk.harness)
+
+    for sheet, typed in actions.values():
+        for headers in ({"Sec-Fetch-Site": "same-site"}, {"Origin": "http://loom:81"}, {"Origin": "null"}):
+            for http in (desk.ada, desk.dev):
+                assert (await sheet.press(typed=typed, headers=headers, to=http)).status == 403
+
+    assert read_all(desk.harness) == before
+    assert "frame-ancestors 'none'" in (await desk.ada.get(sheet.url)).headers["content-security-policy"]
+
+
+async def test_the_cookie_changes_nothing_outside_the_console(desk):
+    """Only the pages of the console are checked for forgery before the gate."""
+    desk.harness.start_owned(id="a")
+
+    assert (await desk.ada.post("/v1/namespaces/shop/executions/a/cancel")).status_code == 401
+
+
+async def test_no_button_acts_on_a_later_run(desk):
+    """A rerun keeps the id and the chain, and asks again for its approvals."""
+    harness, sheets = desk.harness, []
+    driver = start_asking(harness, "a")
+    driver.park(operator())
+    for verb in ("send", "cancel", "terminate", "resume", "rerun", "decide"):
+        sheets.append(await ask(desk.ada, verb, id="a", key="refund"))
+    rerun(harness, "a")
+    before = read_all(harness)
+
+    for sheet in sheets:
+        assert "Not done" in (await sheet.press(typed={"name": "paid"})).text
+
+    assert read_all(harness) == before
+
+
+async def test_a_rerun_fails_if_the_log_has_grown_since_its_preview(desk):
+    """It is the same run, and blocked again."""
+    driver = desk.harness.start_parked(operator())
+    sheet = await ask(desk.ada, "rerun", id=driver.head.execution_id)
+    driver.resume("operator")
+    driver.claim().park(operator())
+
+    asked_again = await sheet.press()
+
+    assert "preview the rerun again" in asked_again.text
+    assert read_head(desk.harness, driver.head.execution_id).rerun_of is None
+
+
+async def test_the_command_does_what_the_button_would(desk):
+    """It follows the form, and hostile text stays one word."""
+    driver = desk.harness.start_parked(message("-paid", key=HOSTILE))
+    shell = Shell()
+    shell.store = desk.harness.store
+    sheet = await ask(desk.dev, "send", id=driver.head.execution_id, name="-paid", key=HOSTILE)
+
+    failed = await sheet.press(typed={"payload": "{"})
+    sent = await shell(*shlex.split(sheet.commands[0])[1:])
+
+    assert failed.commands == sheet.commands
+    assert "<img" not in failed.html
+    assert "resumes" in sent.err
+
+
+# --- groups -----------------------------------------------------------------------------------------------------------
+
+
+async def test_a_group_is_the_ticked_executions_and_reports_each_failure(desk):
+    """One is unticked, one was rerun from elsewhere, and one has failed since."""
+    harness = desk.harness
+    for id in ("a", "b", "c"):
+        start_failed(harness, id)
+    sheet = await ask_group(desk.ada, "rerun", status="failed")
+    sheet.fields = [field for field in sheet.fields if '"c"' not in field[1]]
+    start_failed(harness, "late")
+    rerun(harness, "b")
+
+    report = await sheet.press()
+
+    assert "Reran 1 execution" in report.text
+    assert "b has another incarnation now" in report.text
+    assert [read_head(harness, id).link for id in ("a", "b", "c", "late")] == [2, 2, 1, 1]
+
+
+async def test_a_large_group_is_done_in_portions_as_it_was_when_asked(desk):
+    """An old execution that fails later isn't a part of it."""
+    harness = desk.harness
+    old = harness.start_owned(id="old")
+    ids = [start_failed(harness, f"f{number}").head.execution_id for number in range(2 * listing.PAGE + 1)]
+    sheet = await ask_group(desk.ada, "rerun", status="failed")
+    harness.clock.advance(1)
+    old.fail()
+
+    first = await sheet.press("Rerun these and all older ones")
+    last = await (await first.press()).press()
+
+    assert f"Reran {listing.PAGE} executions" in first.text
+    assert f"Reran {len(ids)} executions" in last.text
+    assert "old it became failed after you were asked" in last.text
+    assert last.buttons == {}
+    assert {read_head(harness, id).link for id in ids} == {2}
+    assert read_head(harness, "old").link == 1
+
+
+async def test_a_portion_that_is_sent_again_sends_no_message_twice(desk):
+    """Its executions may have left the group, so that it reaches into the next portion."""
+    harness = desk.harness
+    drivers = [harness.start_parked(message("other")) for _ in range(2 * listing.PAGE + 1)]
+    sheet = await ask_group(desk.ada, "send", status="parked")
+    first = await sheet.press("Send to these and all older ones", {"name": "paid"})
+    await (await first.press()).press()
+    drivers[1].terminate()
+
+    await first.press()
+
+    assert len(harness.do(c.ReadInbox(**drivers[0].at)).items) == 1
+
+
+async def test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcome(desk):
+    """The parent's rerun starts them anew, so their work would be done twice."""
+    parent = desk.harness.start_owned(id="parent")
+    child = parent.start_child("k")
+    child.fail()
+    parent.fail()
+
+    sheet = await ask_group(desk.ada, "rerun", status="failed", scope="all")
+
+    assert [shlex.split(line)[2] for line in sheet.commands] == ["parent"]
+    assert "its parent parent no longer waits for it" in sheet.text
+
+
+@pytest.mark.parametrize("filters", [{}, {"status": "faild"}])
+async def test_a_group_needs_a_status(desk, filters):
+    """A misspelt one must not mean every execution."""
+    desk.harness.start_owned()
+
+    assert "a group needs a status" in (await ask_group(desk.ada, "terminate", workflow="w", **filters)).text
+
+
+# --- approvals --------------------------------------------------------------------------------------------------------
+
+
+async def test_who_decides_second_sees_who_was_first(desk):
+    """That isn't an error."""
+    start_asking(desk.harness, "a")
+    mine, theirs = [await ask(http, "decide", id="a", key="refund") for http in (desk.ada, desk.dev)]
+    await theirs.press("Deny", {"by": "grace"})
+    desk.harness.clock.advance(4_000)
+
+    late = await mine.press("Approve")
+
+    assert late.status == 200
+    assert "denied by grace 4s ago" in late.text
+
+
+async def test_only_listed_people_get_the_buttons_of_an_approval(desk):
+    """Others read who may decide."""
+    start_asking(desk.harness, "a", by=["cfo"])
+
+    assert (await open_sheet(desk.ada, "/console/approvals/shop")).links == {}
+    assert "Only cfo may decide this, and you are ada" in (await ask(desk.ada, "decide", id="a", key="refund")).text
+
+
+async def test_several_approvals_with_the_same_question_get_one_decision(desk):
+    """Another question stays open, and so does one that was asked since."""
+    schema = {"type": "object", "properties": {"code": {"type": "string"}, "cents": {"type": "integer"}}}
+    for id in ("a", "b"):
+        start_asking(desk.harness, id, schema, show={HOSTILE: HOSTILE}, problem=HOSTILE)
+    start_asking(desk.harness, "other")
+    approvals = await open_sheet(desk.ada, "/console/approvals/shop")
+    sheet = await approvals.follow("Decide all 2")
+    start_asking(desk.harness, "late", schema)
+
+    report = await sheet.press(typed={"decision/code": "007"})
+
+    assert "Decided 2 approvals" in report.text
+    assert "<img" not in approvals.html + sheet.html
+    assert read_log(desk.harness, "b")[-1].payload.parse()["decision"] == {"code": "007"}
+    assert [each.execution_id for each in desk.harness.do(c.ListApprovals(namespace="shop")).items] == ["other", "late"]
+
+
+# --- starts -----------------------------------------------------------------------------------------------------------
+
+
+async def test_an_error_in_the_form_of_a_start_keeps_what_was_typed(desk):
+    """Text stays text, and an empty optional field is left out."""
+    members = {"note": {"type": "string"}, "cents": {"type": "integer"}, "days": {"type": "integer"}}
+    workflow = describe(desk.harness, {"type": "object", "properties": members, "required": ["cents"]})
+    sheet = await ask(desk.ada, "start", workflow=workflow)
+    typed = {"id": "a", "arguments/note": "\r\n007\r\n</textarea>"}
+
+    failed = await sheet.press(typed={**typed, "arguments/cents": "9,50"})
+    await failed.press(typed={**typed, "arguments/cents": "950"})
+
+    assert failed.status == 400
+    assert "cents must be a whole number" in failed.text
+    assert ("arguments/cents", "9,50") in failed.fields
+    assert ">\n\r\n007\r\n&lt;/textarea&gt;</textarea>" in failed.html
+    assert read_log(desk.harness, "a")[0].payload.parse()["input"] == {"note": "\n007\n</textarea>", "cents": 950}
+
+
+async def test_arguments_as_json_are_checked_like_those_of_the_rest_route(desk):
+    """A misspelt name starts nothing."""
+    workflow = describe(desk.harness, {"type": "object", "properties": {"cents": {}}, "additionalProperties": False})
+    sheet = await (await ask(desk.ada, "start", workflow=workflow)).follow("write the arguments as JSON")
+
+    assert "did you mean cents?" in (await sheet.press(typed={"input": '{"cent": 1}'})).text
+    assert read_all(desk.harness) == []
+
+
+@pytest.mark.parametrize("body", [b"", b"\xff", b"seen=%ff", b"seen=[]", b"seen={}", b"a=1&" * 2_000])
+async def test_a_body_that_is_no_form_of_the_console_changes_nothing(desk, body):
+    """It gets an error, not a fault."""
+    actions = await open_each_action(desk, desk.dev)
+    del actions["start"]  # which needs no field
+    before = read_all(desk.harness)
+
+    assert {(await desk.dev.post(sheet.url, content=body)).status_code for sheet, _ in actions.values()} == {400}
+    assert read_all(desk.harness) == before
+
+
+# --- mutants ----------------------------------------------------------------------------------------------------------
+
+
+def wrap(owner, name, wrong):
+    """Return the patch that gives `wrong` the right function as its first argument."""
+    right = getattr(owner, name)
+    return patch_function(name, lambda *args, **named: wrong(right, *args, **named), owner)
+
+
+def with_call(kind, **members):
+    """Return the patch that changes these members of each call of a kind."""
+    return wrap(
+        press.Press,
+        "ask",
+        lambda right, self, call: right(self, replace(call, **members) if type(call) is kind else call),
+    )
+
+
+def with_key(make):
+    """Return the patch that makes idempotency keys with this function."""
+    return patch_function("idempotency_key", property(make), press.Press)
+
+
+MUTANTS = {
+    "any origin": (patch_function("refuse_other_origins", no_op, gate), test_pages_of_other_origins_change_nothing),
+    "the cookie everywhere": (
+        wrap(gate, "_presented_in", lambda right, scope: right({**scope, "method": "GET"})),
+        test_the_cookie_changes_nothing_outside_the_console,
+    ),
+    "questions for readers": (patch_function("admit_scope", no_op, routes), test_keys_without_the_scope_change_nothing),
+    "calls without their scopes": (
+        patch_function("admit_scope", no_op, press, routes),
+        test_a_key_that_may_not_read_learns_nothing_from_a_form,
+    ),
+    "buttons for readers": (
+        wrap(gate, "locate_caller", lambda right, request: None),
+        test_a_key_that_may_only_read_sees_no_button,
+    ),
+    "no actor": (
+        patch_function("set_operator", no_op, press.acting),
+        test_each_button_acts_once_and_names_who_pressed_it,
+    ),
+    "a new key for each press": (
+        with_key(lambda self: press.secrets.token_hex(16)),
+        test_each_button_acts_once_and_names_who_pressed_it,
+    ),
+    "a key for each portion": (
+        with_key(lambda self: f"at-{self.form.get(groups.CURSOR)}-{self.form.get(groups.EXTENT)}"),
+        test_a_portion_that_is_sent_again_sends_no_message_twice,
+    ),
+    "any run of a chain": (
+        wrap(press.Press, "read_head", lambda right, self, id, seen=None: right(self, id)),
+        test_no_button_acts_on_a_later_run,
+    ),
+    "any run to terminate": (with_call(c.Terminate, incarnation=ANY), test_no_button_acts_on_a_later_run),
+    "any preview": (
+        with_call(c.Rerun, last_seq=None, cut=None),
+        test_a_rerun_fails_if_the_log_has_grown_since_its_preview,
+    ),
+    "later members": (
+        patch_function("_check_unchanged", always_true, groups),
+        test_a_large_group_is_done_in_portions_as_it_was_when_asked,
+    ),
+    "children without a parent": (
+        patch_function("explain_served", no_op, treatments),
+        test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcome,
+    ),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+async def test_a_broken_guard_is_noticed(desk, name):
+    """The test of the guard fails."""
+    patch, test = MUTANTS[name]
+
+    with patch(), pytest.raises(AssertionError):
+        await test(desk)
