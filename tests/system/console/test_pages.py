@@ -148,7 +148,7 @@ async def test_console_shows_the_status_and_tags_that_a_workflow_has_set(
     assert re.findall(r'"console/executions/shop/([^"]+)"', listed) == [driver.ref.execution_id]
     assert "3 of 5" in words(listed)
     assert 'Own status: {"shipped":3,"of":5}' in words(page)
-    assert "Tags: express" in words(page)
+    assert 'href="console/executions/shop?tag=express">express<' in page
     assert "Own status" not in words(await read(http, address(other)))
 
 

@@ -63,7 +63,7 @@ def build_service(
             *clients.add_routes(backend, routes(store, settings.limits, polls, on_write)),
             *(forwarder.routes if forwards else ()),
         ),
-        routers=(console.router(store), actions.router(backend)),
+        routers=(console.router(store, settings.trace_url), actions.router(backend)),
         background=(
             polls,
             ends,

@@ -23,7 +23,8 @@ class EventStoreSettings:
     `data`: the folder of the SQLite file. Not used if `db_url` is set, the URL of a Postgres database for the
     application's role. `db_pooler`: the mode of the pooler in front of that database. `dev`: require no API key, on
     loopback only. `bodies_bytes`: the size of all request bodies in memory at the same time. `retention_url`: the
-    service to which retention's calls are forwarded.
+    service to which retention's calls are forwarded. `trace_url`: the address of Jaeger for the console's links, or
+    that of a trace in another viewer, with `{trace_id}` in it.
     """
 
     host: str = "127.0.0.1"
@@ -32,6 +33,7 @@ class EventStoreSettings:
     db_url: DatabaseUrl | None = field(default=None, repr=False)
     db_pooler: Pooler = "session"
     retention_url: ServiceUrl | None = None
+    trace_url: ServiceUrl | None = None
     kafka: KafkaSettings = field(default_factory=KafkaSettings)
     access: AccessSettings = field(default_factory=AccessSettings)
     tracing: TracingSettings = field(default_factory=TracingSettings)

@@ -138,8 +138,9 @@ class ArchivedExecution:
             case c.ReadEvents(from_seq=first, limit=limit):
                 start = bisect_left(self.events, first, key=lambda event: event.seq)
                 return c.Log(events=tuple(self.events[start : start + limit]), last_seq=self.head.last_seq)
-            case c.ReadChildren(after=None, limit=limit):
-                return c.Children(items=tuple(self.edges[:limit]))
+            case c.ReadChildren(after=after, limit=limit):
+                start = 0 if after is None else [edge.child_key for edge in self.edges].index(after) + 1
+                return c.Children(items=tuple(self.edges[start : start + limit]))
             case c.ReadMeta():
                 return self.meta
             case c.ReadValue(digest=digest):

@@ -18,11 +18,15 @@ from loom.kernel.prose.events import format_wait
 from loom.kernel.prose.times import show_duration, show_instant, show_second
 from loom.kernel.raw_json import encode
 from loom.kernel.records import Meta
+from loom.kernel.timeline.folding import Timeline
+from loom.kernel.timeline.groups import Group, arrange, sort_by_task
+from loom.kernel.timeline.present import list_rows
+from loom.kernel.timeline.rows import Row
 from loom.stores.event_store import EventStore
 from loom_cli.archived import choose_source
 from loom_cli.command import Command, Session, declare_execution, declare_server
 from loom_cli.exits import Exit
-from loom_cli.logs import events_table, read_ending, read_slice
+from loom_cli.logs import events_table, iterate_slice, read_ending, read_slice, timeline_table
 from loom_cli.output import Block, FieldsBlock, TableBlock
 from loom_cli.waiting import WaitResult
 
@@ -120,10 +124,13 @@ def counts_table(found: c.Counts) -> TableBlock:
 # --- show -------------------------------------------------------------------------------------------------------------
 
 
+CHILDREN_SHOWN = 100
+
+
 def _declare_show(parser: ArgumentParser) -> None:
     declare_execution(parser)
     parser.add_argument("--last", type=int, default=100, metavar="N", help="show the newest N events (default: 100)")
-    parser.add_argument("--all", action="store_true", help="show all events")
+    parser.add_argument("--all", action="store_true", help="show all steps, children and events")
 
 
 async def _show(args: Namespace, session: Session) -> Exit:
@@ -138,11 +145,17 @@ async def _show(args: Namespace, session: Session) -> Exit:
         children = await _read_children(store, head)
         ending = await read_ending(store, head)
         meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
+        rows, now = ([], 0) if session.output.json else await _read_rows(store, head, children)
+    lines = sort_by_task(rows) if args.all else arrange(rows)
     blocks: list[Block] = [format_head(head, meta)]
     if children:
-        blocks.append(children_table(children))
+        blocks.append(children_table(children if args.all else _choose_children(children)))
+    if rows:
+        blocks.append(timeline_table(lines, min(head.created_at, rows[0].began_at), now))
     blocks.append(events_table(events, head.created_at))
     session.output.result({"head": head, "meta": meta, "children": children, "events": events}, *blocks)
+    if any(isinstance(line, Group) for line in lines):
+        session.output.note("similar steps and children are folded; use --all to see each")
     if first > 1:
         session.output.note(f"{first - 1} earlier events not shown; use --all to see them")
     return WaitResult(head=head, last_event=ending).exit
@@ -150,7 +163,26 @@ async def _show(args: Namespace, session: Session) -> Exit:
 
 async def _read_children(store: EventStore, head: Head) -> tuple[Edge, ...]:
     call = c.ReadChildren(namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation)
-    return (await store.ask(call)).items
+    edges: list[Edge] = []
+    while page := (await store.ask(replace(call, after=edges[-1].child_key if edges else None))).items:
+        edges += page
+    return tuple(edges)
+
+
+def _choose_children(edges: tuple[Edge, ...]) -> Iterable[Edge]:
+    """Return all children if they are few, and otherwise the first ones, beginning with those that have failed."""
+    if len(edges) <= CHILDREN_SHOWN:
+        return edges
+    return sorted(edges, key=lambda edge: (edge.status != "failed", edge.status == "completed"))[:CHILDREN_SHOWN]
+
+
+async def _read_rows(store: EventStore, head: Head, children: Iterable[Edge]) -> tuple[list[Row], int]:
+    """Return the rows of the whole log, and the time at which open ones end."""
+    timeline = Timeline()
+    async for event in iterate_slice(store, head, 1, head.last_seq):
+        timeline.add(event)
+    now = head.ended_at or (await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))).now
+    return list_rows(timeline, head, now, children), now
 
 
 def format_head(head: Head, meta: Meta | None = None) -> FieldsBlock:

@@ -13,7 +13,9 @@ from starlette.responses import Response
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
-from loom_event_store.console import approvals, execution, home, listing
+from loom_event_store.console import approvals, home, listing
+from loom_event_store.console.execution import log, overview, steps, values
+from loom_event_store.console.folded_logs import FoldedLogs
 from loom_event_store.console.links import HOME, PAGES, section_of
 from loom_event_store.console.navigation import locate_jump, read_namespaces, show_framed, show_namespaces
 from loom_event_store.console.visit import MakePage, Visit
@@ -37,31 +39,31 @@ async def _listing(visit: Visit) -> Page:
     )
 
 
-async def _execution(visit: Visit) -> Page:
-    limit = execution.EVENTS_MAX if "more" in visit.query else execution.EVENTS_SHOWN
-    call = c.ReadStory(namespace=visit.namespace, execution_id=visit.execution_id, limit=limit)
-    return execution.show_execution(await visit.store.ask(call), visit.server)
-
-
 MAKERS: dict[str, MakePage] = {
     "/console": _home,
     "/console/home/{namespace}": _home,
     "/console/executions/{namespace}": _listing,
-    "/console/executions/{namespace}/{execution_id}": _execution,
+    "/console/executions/{namespace}/{execution_id}": overview.make_overview,
+    "/console/executions/{namespace}/{execution_id}/steps": steps.make_steps_page,
+    "/console/executions/{namespace}/{execution_id}/steps/{seq}": steps.make_step_page,
+    "/console/executions/{namespace}/{execution_id}/log": log.make_log_page,
+    "/console/executions/{namespace}/{execution_id}/log/{seq}": log.make_event_page,
+    "/console/executions/{namespace}/{execution_id}/values/{digest}": values.make_value_page,
     "/console/approvals/{namespace}": approvals.make_page,
 }
 """A page needs the scope `read` in the namespace of its path, or in all of them if the path names none."""
 
 
-def router(store: EventStore) -> APIRouter:
+def router(store: EventStore, trace_url: str | None = None) -> APIRouter:
     """Return the routes of the console. They aren't part of the API."""
     routes = APIRouter(include_in_schema=False)
+    logs = FoldedLogs()
 
     def add(path: str, respond: Callable[[Visit], Awaitable[Response]], *, anywhere: bool = False) -> None:
         @routes.get(path)
         @needs(Scope.READ, anywhere=anywhere, on_error=show_error)
         async def read_page(request: Request) -> Response:
-            return await respond(Visit(store, request))
+            return await respond(Visit(store, request, logs=logs, trace_url=trace_url))
 
     for path, make in MAKERS.items():
         add(path, partial(_serve, make))

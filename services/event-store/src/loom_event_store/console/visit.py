@@ -12,6 +12,7 @@ from loom.ids import ExecutionId, Namespace
 from loom.kernel.prose.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
+from loom_event_store.console.folded_logs import FoldedLogs
 from loom_servicekit.access.gate import allows
 from loom_servicekit.pages.frame import Page, own_address
 
@@ -23,6 +24,8 @@ class Visit:
     store: EventStore
     request: Request
     kept: dict[str, Any] = field(default_factory=dict)
+    logs: FoldedLogs = field(default_factory=FoldedLogs)  # shared by all visits
+    trace_url: str | None = None
 
     @property
     def chosen(self) -> Namespace | None:

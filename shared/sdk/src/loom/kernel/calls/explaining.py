@@ -138,11 +138,15 @@ class Story:
 
 @strict_dataclass
 class ReadStory(Query[Story]):
-    """Read everything about one execution at once: reasons, owners, children and the last `limit` events."""
+    """Read everything about one execution at once: reasons, owners, children and the last `limit` events.
+
+    `brief`: leave out children, events and which token wrote them. The call then takes as long for any log.
+    """
 
     namespace: Namespace
     execution_id: ExecutionId
     limit: int = 100
+    brief: bool | None = None
 
 
 @lenient_dataclass

@@ -127,13 +127,22 @@ def read_story(view: View, call: c.ReadStory, limits: Limits) -> c.Story:
     head = explanation.head
     if head.status is Status.DELETED:
         return c.Story(why=explanation, records=(), children=(), events=())
+    meta = view.meta(head.row_id) or Meta()
+    if call.brief:
+        return c.Story(why=explanation, own_meta=meta, records=_read_owners(view, head), children=(), events=())
     return c.Story(
         why=explanation,
-        own_meta=view.meta(head.row_id) or Meta(),
+        own_meta=meta,
         records=_read_token_records(view, call, limits),
         children=view.children(head.ref, None, CHILDREN_MAX),
         events=view.last_events(head.row_id, call.limit),
     )
+
+
+def _read_owners(view: View, head: Head) -> tuple[c.TokenRecord, ...]:
+    grants, refusals = view.grants(head.row_id), view.refusals(head.row_id)
+    ownership = c.Ownership(token=head.token, owner=None, lease_until=None, grants=grants, refusals=refusals, writes=())
+    return list_token_records(ownership, {})
 
 
 def _read_token_records(view: View, call: c.ReadStory, limits: Limits) -> tuple[c.TokenRecord, ...]:

@@ -31,13 +31,16 @@ def format_event(event: Event) -> str:
 
 
 def format_events(events: Iterable[Event]) -> Iterator[str]:
-    """Describe each event. The end or retry of a step also mentions if an earlier owner began the step."""
+    """Describe each event and name who caused it.
+
+    The end or retry of a step also mentions if an earlier owner began the step.
+    """
     began: dict[str, Token] = {}
     for event in events:
         text, step = format_event(event), _step_of(event)
         if step is not None and began.setdefault(step, event.fence) != event.fence:
             text += f" (run again: begun under token {began[step].display})"
-        yield text
+        yield f"{text} (by {event.actor})".lstrip() if event.actor else text
 
 
 def list_running_steps(events: Iterable[Event], before: Iterable[str] = ()) -> tuple[str, ...]:
@@ -70,7 +73,7 @@ def _show_payload(event: Event) -> str:
 def _format_started(form: Mapping[str, Any]) -> str:
     parent = form.get("parent")
     workflow = WorkflowKey(form["workflow"], form["code_version"])
-    text = f"{workflow} on {form['queue'] or 'no queue'}, input {_value(form['input'])}"
+    text = f"{workflow} on {form['queue'] or 'no queue'}, input {format_value(form['input'])}"
     return text + (f", child {parent['key']} of {parent['execution_id']}" if parent else "")
 
 
@@ -110,24 +113,24 @@ def _format_message(form: Mapping[str, Any]) -> str:
     if form["name"] == DECISION:
         return f"the decision of {form['key']}"
     key = f" with key {form['key']}" if form.get("key") is not None else ""
-    return f"{form['name']}{key}: {_value(form['payload'])}"
+    return f"{form['name']}{key}: {format_value(form['payload'])}"
 
 
 def _format_approval_requested(form: Mapping[str, Any]) -> str:
     by = f", by {' or '.join(form['by'])}" if form.get("by") else ""
     within = f", within {show_duration(form['timeout_ms'])}" if form.get("timeout_ms") is not None else ""
-    return f"{form['key']}{by}{within}" + ("" if form.get("show") is None else f": {_value(form['show'])}")
+    return f"{form['key']}{by}{within}" + ("" if form.get("show") is None else f": {format_value(form['show'])}")
 
 
 def _format_approval_closed(form: Mapping[str, Any]) -> str:
     if form["status"] != "decided":
         return f"{form['key']} {'timed out' if form['status'] == 'timed-out' else 'was withdrawn'}"
     by = f" by {form['decided_by']}" if form["decided_by"] else ""
-    return f"{form['key']} was decided{by}: {_value(form['decision'])}"
+    return f"{form['key']} was decided{by}: {format_value(form['decision'])}"
 
 
 def _format_set_aside(form: Mapping[str, Any]) -> str:
-    return f"{form['name']} of event {form['event']} doesn't fit: {_format_failed(form['failure'])}"
+    return f"{form['name']} of event {form['event']} doesn't fit: {format_failure(form['failure'])}"
 
 
 def _format_child(form: Mapping[str, Any]) -> str:
@@ -135,15 +138,16 @@ def _format_child(form: Mapping[str, Any]) -> str:
 
 
 def _format_outcome(form: Mapping[str, Any]) -> str:
-    return f"{form['key']} {form['status']}: {_value(form['outcome'])}"
+    return f"{form['key']} {form['status']}: {format_value(form['outcome'])}"
 
 
 def _format_cancelled(form: Mapping[str, Any]) -> str:
     detail = form.get("detail")
-    return _by(form) + (f", {_value(detail)}" if detail is not None else "")
+    return _by(form) + (f", {format_value(detail)}" if detail is not None else "")
 
 
-def _format_failed(form: Mapping[str, Any]) -> str:
+def format_failure(form: Mapping[str, Any]) -> str:
+    """Return the type and message of a failure. Raises KeyError or TypeError if it has another form."""
     return f"{form['type']}: {form['message']}"
 
 
@@ -157,28 +161,28 @@ def _format_step_completed(form: Mapping[str, Any]) -> str:
     if form.get("type") == progress.TYPE:
         return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
     replaced = " (replaced in a rerun)" if "replaced" in form else ""
-    return str(form["command"]) + (f": {_value(form['result'])}" if "result" in form else "") + replaced
+    return str(form["command"]) + (f": {format_value(form['result'])}" if "result" in form else "") + replaced
 
 
 def _format_step_failed(form: Mapping[str, Any]) -> str:
-    return f"{form['command']}: {_format_failed(form['failure'])}"
+    return f"{form['command']}: {format_failure(form['failure'])}"
 
 
 def _format_step_retried(form: Mapping[str, Any]) -> str:
     blocks = ", waits for a resume" if form.get(blocked_steps.MEMBER) else ""
-    return f"{form['command']}, attempt {form['attempt']}{blocks}: {_format_failed(form['failure'])}"
+    return f"{form['command']}, attempt {form['attempt']}{blocks}: {format_failure(form['failure'])}"
 
 
 def _by(form: Mapping[str, Any]) -> str:
     return f"by {form['by']}" + (f": {form['reason']}" if form.get("reason") else "")
 
 
-def _value(value: Any) -> str:
+def format_value(value: Any) -> str:
+    """Return a parsed value as JSON, or a description if it only stands for a large or a coded one."""
     return _show_json(RawJson.of(value))
 
 
 def _show_json(text: RawJson) -> str:
-    """Return the value, or a description if the text only stands for a large or a coded one."""
     if reference := read_reference(text):
         return f"({reference.size:,} bytes, stored apart)"
     return "(coded)" if _CODED.fullmatch(text) else str(text)
@@ -191,7 +195,7 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.EXECUTION_RERUN: _format_rerun,
     K.EXECUTION_CANCEL_REQUESTED: _by,
     K.EXECUTION_CANCELLED: _format_cancelled,
-    K.EXECUTION_FAILED: _format_failed,
+    K.EXECUTION_FAILED: format_failure,
     K.STEP_STARTED: _format_step_started,
     K.STEP_COMPLETED: _format_step_completed,
     K.STEP_FAILED: _format_step_failed,

@@ -1,0 +1,1 @@
+"""The pages of one execution: its overview, its steps and its event log."""

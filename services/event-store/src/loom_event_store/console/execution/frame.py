@@ -1,0 +1,57 @@
+"""The parts that all pages of an execution have."""
+
+from __future__ import annotations
+
+from htpy import Element, Node, a
+
+from loom.kernel import calls as c
+from loom.kernel.guards import require_not_deleted
+from loom.kernel.heads import Head
+from loom_event_store.console.links import EXECUTIONS, address_of, link_to, listing_of
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import show_header, show_status, show_tabs
+
+OVERVIEW, STEPS, LOG = "Timeline", "All steps", "Event log"
+
+
+def make_page(head: Head, title: str, *content: Node, badge: Node = None, under: str | None = None) -> Page:
+    """Return a page below the overview. `under`: the view that lies between them."""
+    trail = [*list_trail(head), link_to(head), *([a(href=_list_views(head)[under])[under]] if under else ())]
+    main = (show_header(title, trail=trail, badge=badge), *content)
+    return Page(title=f"{title} · {head.execution_id}", main=main, here=EXECUTIONS)
+
+
+def make_view(head: Head, view: str, *content: Node) -> Page:
+    """Return one of the views between which the tabs switch."""
+    header = show_header(head.execution_id, trail=list_trail(head), badge=show_status(head.display_status))
+    return Page(title=f"{view} · {head.execution_id}", main=(header, show_views(head, view), *content), here=EXECUTIONS)
+
+
+def list_trail(head: Head) -> list[Element]:
+    """Return the links to the lists that have this execution."""
+    return [
+        a(href=listing_of(head.namespace))[head.namespace],
+        a(href=listing_of(head.namespace, workflow=head.workflow))[head.workflow],
+    ]
+
+
+def show_views(head: Head, current: str) -> Element:
+    """Return the tabs."""
+    return show_tabs("Views of the execution", _list_views(head), current)
+
+
+def _list_views(head: Head) -> dict[str, str]:
+    address = address_of(head)
+    return {OVERVIEW: address, STEPS: f"{address}/steps", LOG: f"{address}/log"}
+
+
+async def read_head(visit: Visit) -> Head:
+    """Return the head of the page's execution. Raises NotFound or Deleted."""
+    head = await visit.store.ask(c.ReadHead(namespace=visit.namespace, execution_id=visit.execution_id))
+    return require_not_deleted(head, visit.execution_id)
+
+
+def read_number(text: str | None, default: int = 1) -> int:
+    """Return the positive number in an address, or the default for any other text."""
+    return int(text) or default if text and text.isascii() and text.isdecimal() and len(text) < 10 else default

@@ -1,0 +1,130 @@
+"""The pages of the event log: the whole of it with filters, and one event."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import aclosing
+from urllib.parse import urlencode
+
+from htpy import Element, Node, a, button, code, form, input, label, option, select, td, tr
+
+from loom.errors import NotFound
+from loom.kernel.events import Event
+from loom.kernel.heads import Head
+from loom.kernel.kinds import EventKind
+from loom.kernel.prose.events import format_event, shorten
+from loom.kernel.prose.times import show_instant
+from loom.kernel.timeline.folding import TEXT_MAX
+from loom_event_store.console.execution.frame import LOG, make_page, make_view, read_head, read_number
+from loom_event_store.console.execution.relatives import link_to_trace
+from loom_event_store.console.execution.values import show_content
+from loom_event_store.console.folded_logs import read_event, read_pages, read_trace
+from loom_event_store.console.links import address_of, curl, show_lines
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import show_card, show_empty, show_facts, show_pager, show_table
+
+EVENTS_MAX = 100  # on a page
+SEARCHED_CHARS = 32 << 20  # of payloads for one page; the next page goes on from there
+
+
+async def make_log_page(visit: Visit) -> Page:
+    """Return the first events from `from` on that match the query."""
+    head, first = await read_head(visit), read_number(visit.query.get("from"))
+    filters = {name: visit.query[name] for name in ("q", "kind") if visit.query.get(name)}
+    found, last = await _search(visit, head, first, filters)
+    address = f"{address_of(head)}/log"
+    others = {
+        "First": first > 1 and 1,
+        "Previous": first > 1 and not filters and max(1, first - EVENTS_MAX),
+        "Next": last < head.last_seq and last + 1,
+        "Last": last < head.last_seq and not filters and max(1, head.last_seq - EVENTS_MAX + 1),
+    }
+    links = {
+        text: f"{address}?{urlencode(filters | {'from': str(seq)}, errors='replace')}"
+        for text, seq in others.items()
+        if seq
+    }
+    note = f"{'Searched events' if filters else 'Events'} {min(first, last):,} to {last:,} of {head.last_seq:,}"
+    card = show_card(
+        None,
+        _form(address, filters),
+        show_events(found, head) if found else show_empty("No event matches"),
+        show_pager(links, note),
+        show_lines("log", curl(visit.server, head, "/events")),
+        id="events",
+    )
+    return make_view(head, LOG, card)
+
+
+async def _search(visit: Visit, head: Head, first: int, filters: dict[str, str]) -> tuple[list[tuple[Event, str]], int]:
+    """Return a page of matching events with their texts, and the sequence of the last event that was searched."""
+    found, chars, wanted = [], 0, filters.get("q", "").casefold()
+    async with aclosing(read_pages(visit.store, head, first, 500 if filters else EVENTS_MAX)) as pages:
+        async for events in pages:
+            for event in events:
+                chars += len(event.payload)
+                if filters.get("kind", event.kind) == event.kind and wanted in _list_words(event):
+                    found.append((event, shorten(format_event(event), TEXT_MAX)))
+                if len(found) == EVENTS_MAX or chars > SEARCHED_CHARS:
+                    return found, event.seq
+    return found, head.last_seq
+
+
+def _list_words(event: Event) -> str:
+    return f"{event.kind} {event.actor or ''} {event.payload}".casefold()
+
+
+def _form(address: str, filters: dict[str, str]) -> Element:
+    return form(".filters", action=address)[
+        label["Text", input(name="q", value=filters.get("q"), placeholder="in a kind or payload")],
+        show_choice("Kind", "kind", sorted(EventKind), filters.get("kind")),
+        label["From event", input(name="from", type="number", min="1", placeholder="1")],
+        button["Filter"],
+    ]
+
+
+def show_choice(text: str, name: str, values: Iterable[str], chosen: str | None) -> Element:
+    """Return a filter with a list of values."""
+    return label[
+        text, select(name=name)[option(value="")["any"], [option(selected=each == chosen)[each] for each in values]]
+    ]
+
+
+def show_events(events: Iterable[tuple[Event, str]], head: Head) -> Element:
+    """Return a table of events with their texts."""
+    rows = (
+        tr(id=f"event-{event.seq}")[
+            td[a(href=f"{address_of(head)}/log/{event.seq}", aria_label=f"Event {event.seq}")[str(event.seq)]],
+            td(".quiet.nowrap")[show_instant(event.recorded_at)],
+            td(".quiet")[event.fence.display],
+            td[code[event.kind]],
+            td(".what")[text, event.actor and f" (by {event.actor})"],
+        ]
+        for event, text in events
+    )
+    return show_table("Events", ["Event", "Recorded", "Token", "Kind", "What"], rows)
+
+
+async def make_event_page(visit: Visit) -> Page:
+    """Return the page of the event in the path. Raises NotFound."""
+    head = await read_head(visit)
+    event = await read_event(visit.store, head, read_number(visit.request.path_params["seq"], -1))
+    if event is None:
+        raise NotFound(f"{head.execution_id} has no such event: its log has the events 1 to {head.last_seq}")
+    others = {"Previous": event.seq - 1, "Next": event.seq + 1}
+    links = {text: f"{address_of(head)}/log/{seq}" for text, seq in others.items() if 1 <= seq <= head.last_seq}
+    return make_page(head, f"Event {event.seq}", show_event(event, head, visit.trace_url), show_pager(links), under=LOG)
+
+
+def show_event(event: Event, head: Head, trace_url: str | None) -> Node:
+    """Return a card with the whole event."""
+    trace = read_trace(event)
+    facts = {
+        "Event": str(event.seq),
+        "Recorded": show_instant(event.recorded_at),
+        "Token": event.fence.display,
+        "By": event.actor,
+        "Trace": trace and link_to_trace(trace, trace_url),
+    }
+    return show_card(code[event.kind], show_facts(facts), show_content(event, head))

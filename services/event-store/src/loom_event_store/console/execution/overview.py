@@ -1,0 +1,204 @@
+"""The overview of an execution: why it waits, its timeline, its input and result, and its owners."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from htpy import Element, Node, a, code, details, div, h2, header, li, ol, p, section, span, strong, summary, td, tr
+
+from loom.client.status import read_status
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.heads import Head, RefusalRow
+from loom.kernel.kinds import EventKind as K
+from loom.kernel.prose.events import shorten
+from loom.kernel.prose.times import show_duration
+from loom.kernel.raw_json import encode
+from loom.kernel.records import Meta
+from loom.kernel.timeline.groups import arrange, format_counts
+from loom_event_store.console.buttons import Buttons
+from loom_event_store.console.execution.bars import show_timeline
+from loom_event_store.console.execution.frame import OVERVIEW, list_trail, show_views
+from loom_event_store.console.execution.log import show_events
+from loom_event_store.console.execution.relatives import read_relatives
+from loom_event_store.console.execution.values import show_failure, show_value
+from loom_event_store.console.folded_logs import VALUE_CHARS, Reading
+from loom_event_store.console.links import (
+    EXECUTIONS,
+    address_of,
+    commands_for,
+    curl,
+    link_to,
+    listing_of,
+    loom,
+    queue_of,
+    show_lines,
+    workflow_of,
+)
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import (
+    show_card,
+    show_empty,
+    show_facts,
+    show_header,
+    show_status,
+    show_table,
+    show_time,
+    tone_of,
+)
+
+STATUS_MAX = 500
+OWNERS_MAX = 10  # the latest ones; those whose writes were refused are always shown
+
+
+async def make_overview(visit: Visit) -> Page:
+    """Return the page. Raises NotFound."""
+    reading = await visit.logs.read(visit.store, visit.namespace, visit.execution_id)
+    head, why, buttons = reading.head, reading.story.why, Buttons(visit.request)
+    badge, actions = show_status(head.display_status), buttons.for_execution(head, why.reasons)
+    facts = _list_facts(head, reading.story.own_meta, why.now) | await read_relatives(visit, reading)
+    main = (
+        show_header(head.execution_id, trail=list_trail(head), badge=badge, actions=actions),
+        _headline(why, reading.story.own_meta, facts, buttons, visit.server),
+        _chain(why),
+        bool(reading.log.latest)
+        and [_timeline(reading), _values(reading), _owners(reading, visit.server), _latest(reading)],
+    )
+    return Page(title=head.execution_id, main=main, here=EXECUTIONS, live=True)
+
+
+def _headline(why: c.Why, meta: Meta, facts: dict[str, Node], buttons: Buttons, server: str) -> Element:
+    head, status = why.head, read_status(meta.meta)
+    culprit = next(cause for cause in why.explained if cause.head.ref == why.culprit)
+    return section(class_=f"card headline tone-{tone_of(head.display_status)}", id="headline")[
+        p("#why")[why.sentence],
+        why.next and p(".quiet")[why.next],
+        culprit.depth > 0 and _culprit(culprit, buttons),
+        status is not None and p("#own-status")[strong["Own status: "], code[shorten(encode(status), STATUS_MAX)]],
+        head.note and p(".note")[strong["Note: "], head.note],
+        show_facts(facts),
+        show_lines(
+            "why",
+            *(loom(server, verb, head) for verb in ("why", "show")),
+            curl(server, head, "/why"),
+            *_list_commands(culprit, server),
+        ),
+    ]
+
+
+def _culprit(culprit: c.Cause, buttons: Buttons) -> Element:
+    head = culprit.head
+    return div(".actions.culprit")[
+        p["Held up by ", a(href=address_of(head))[head.workflow], " ", show_status(head.display_status)],
+        buttons.for_execution(head, culprit.reasons),
+    ]
+
+
+def _list_commands(culprit: c.Cause, server: str) -> Iterator[str]:
+    """Yield the commands that end the wait of the execution that blocks the others."""
+    head, commands = culprit.head, commands_for(server, culprit.head)
+    return filter(None, (commands.format_remedy(head, reason, head.queue) for reason in culprit.reasons))
+
+
+def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:
+    dates = {
+        "Can be claimed": head.not_before,
+        "Timer fires": head.wake_at,
+        "Lease ends": head.lease_until if head.owner else None,
+        "Deadline": head.deadline_at,
+        "Cancel requested": head.cancel_requested_at,
+        "Terminated if still running": head.cancel_deadline,
+    }
+    tags: list[Node] = [[a(".tag", href=listing_of(head.namespace, tag=tag))[tag], " "] for tag in meta.tags]
+    return {
+        "Workflow": a(href=workflow_of(head.namespace, head.workflow))[head.workflow_key],
+        "Queue": head.queue and a(href=queue_of(head.namespace, head.queue))[head.queue],
+        "Started": show_time(head.created_at, now),
+        "Lasted": None if head.ended_at is None else show_duration(max(0, head.ended_at - head.created_at)),
+        **{name: show_time(at, now) for name, at in dates.items() if at and head.ended_at is None},
+        "Tags": tags or None,
+    }
+
+
+def _chain(why: c.Why) -> Node:
+    """Return why the execution and the children that it waits for are waiting. None if the headline says it all."""
+    if len(why.causes) < 2 and (why.causes or len(why.reasons) < 2):
+        return None
+    return _fold("reasons", "Reasons", ol(".chain")[[_cause(cause) for cause in why.explained]])
+
+
+def _cause(cause: c.Cause) -> Element:
+    return li(class_=f"depth-{cause.depth}")[
+        link_to(cause.head), " ", "; ".join(reason.text for reason in cause.reasons if reason.code != "child")
+    ]
+
+
+def _timeline(reading: Reading) -> Element:
+    work = {
+        name: format_counts(rows)
+        for kind, name in (("step", "Steps"), ("child", "Children"))
+        if (rows := [row for row in reading.rows if row.kind == kind])
+    }
+    return section(".card", id="timeline")[
+        header[
+            h2(".unseen")[OVERVIEW],
+            show_views(reading.head, OVERVIEW),
+            span(".quiet")[" · ".join(f"{name}: {counts}" for name, counts in work.items())],
+        ],
+        show_timeline(arrange(reading.rows), reading) if reading.rows else show_empty("No step yet", icon="waiting"),
+    ]
+
+
+def _values(reading: Reading) -> Element:
+    head, end, input = reading.head, reading.log.end, reading.log.start.get("input")
+    cards: list[tuple[int, str, Node]] = [(1, "Input", input and show_value(input, head, VALUE_CHARS))]
+    if end is not None and end.kind == K.EXECUTION_COMPLETED:
+        cards.append((end.seq, "Result", show_value(end.payload, head, VALUE_CHARS)))
+    elif end is not None and end.kind == K.EXECUTION_FAILED:
+        cards.append((end.seq, "Error", show_failure(end.payload, head)))
+    return div(".columns.values", id="values")[
+        [
+            show_card(name, value, actions=a(href=f"{address_of(head)}/log/{seq}")[f"Open the {name.lower()} in full"])
+            for seq, name, value in cards
+        ]
+    ]
+
+
+def _owners(reading: Reading, server: str) -> Node:
+    head, records = reading.head, reading.story.records
+    shown = [each for place, each in enumerate(records) if each.refused or len(records) - place <= OWNERS_MAX]
+    rows = (_owner(record, reading) for record in shown)
+    return bool(records) and _fold(
+        "owners",
+        "Owners",
+        show_table("Owners", ("Token", "Owner", "By", "Since", "Wrote"), rows),
+        len(shown) < len(records) and p(".quiet")["The command lists the earlier owners, too."],
+        show_lines("owners", loom(server, "ownership", head), curl(server, head, "/ownership")),
+        is_open=any(record.refused for record in records),
+    )
+
+
+def _owner(record: c.TokenRecord, reading: Reading) -> Node:
+    now, (first, last) = reading.story.why.now, reading.log.writes.get(record.token, (0, 0))
+    wrote = "nothing" if not first else f"event {first}" if first == last else f"events {first} to {last}"
+    return [
+        tr[
+            td[code[record.display]], td[record.owner or "-"], td[record.rule], td[show_time(record.at, now)], td[wrote]
+        ],
+        [tr(".tone-bad.marked")[td, td(colspan="4")[_refusal(row, now)]] for row in record.refused],
+    ]
+
+
+def _refusal(row: RefusalRow, now: Instant) -> Node:
+    times = "once" if row.count == 1 else f"{row.count:,} times"
+    current = f"{row.surface} refused {times} as {row.code}: {row.current_token.display} was current, "
+    return [current, show_time(row.last_at, now)]
+
+
+def _latest(reading: Reading) -> Element:
+    return _fold("log", "Latest events", show_events(reading.log.latest, reading.head))
+
+
+def _fold(id: str, title: str, *content: Node, is_open: bool = False) -> Element:
+    return details(".card.fold", id=id, open=is_open)[summary[h2[title]], content]

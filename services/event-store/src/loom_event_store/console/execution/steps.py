@@ -1,0 +1,95 @@
+"""The page with all rows of a timeline, and the page of one row with its events."""
+
+from __future__ import annotations
+
+from typing import get_args
+from urllib.parse import urlencode
+
+from htpy import Element, a, button, form, input, label
+
+from loom.errors import NotFound
+from loom.ids import Instant
+from loom.kernel.prose.times import show_instant
+from loom.kernel.timeline.groups import format_counts, name_group, put_failures_first, sort_by_task
+from loom.kernel.timeline.rows import Kind, Row, State, format_lasted, format_remarks, format_task
+from loom_event_store.console.execution.bars import choose_tone, show_timeline
+from loom_event_store.console.execution.frame import STEPS, make_page, make_view, read_number
+from loom_event_store.console.execution.log import show_choice, show_event
+from loom_event_store.console.folded_logs import read_event
+from loom_event_store.console.links import address_of
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import show_card, show_empty, show_facts, show_pager, show_status
+
+ROWS_MAX = 100  # on a page
+_FILTERS = ("q", "type", "state", "group")
+
+
+async def make_steps_page(visit: Visit) -> Page:
+    """Return a page of the rows that match the query, with failures first."""
+    reading = await visit.logs.read(visit.store, visit.namespace, visit.execution_id)
+    filters = {name: visit.query[name] for name in _FILTERS if visit.query.get(name)}
+    rows = put_failures_first(row for row in sort_by_task(reading.rows) if _matches(row, filters))
+    pages = max(1, -(-len(rows) // ROWS_MAX))
+    page, address = min(pages, read_number(visit.query.get("page"))), f"{address_of(reading.head)}/steps"
+    others = {"First": 1, "Previous": page - 1, "Next": page + 1, "Last": pages}
+    links = {
+        text: f"{address}?{urlencode(filters | {'page': str(other)}, errors='replace')}"
+        for text, other in others.items()
+        if other != page and 1 <= other <= pages
+    }
+    card = show_card(
+        None,
+        _form(address, filters),
+        show_timeline(rows[(page - 1) * ROWS_MAX : page * ROWS_MAX], reading) if rows else show_empty("No row matches"),
+        bool(rows) and show_pager(links, f"{format_counts(rows)}. Failures come first. Page {page:,} of {pages:,}."),
+    )
+    return make_view(reading.head, STEPS, card)
+
+
+def _matches(row: Row, filters: dict[str, str]) -> bool:
+    return (
+        filters.get("type", row.kind) == row.kind
+        and filters.get("state", row.state) == row.state
+        and ("group" not in filters or filters["group"] == name_group(row))
+        and filters.get("q", "").casefold() in f"{row.title} {row.text} {format_task(row.branch)}".casefold()
+    )
+
+
+def _form(address: str, filters: dict[str, str]) -> Element:
+    return form(".filters", action=address)[
+        label["Text", input(name="q", value=filters.get("q"), placeholder="in a name, label, result or error")],
+        label["Group", input(name="group", value=filters.get("group"), placeholder="the name of a step")],
+        show_choice("Type", "type", get_args(Kind), filters.get("type")),
+        show_choice("State", "state", get_args(State), filters.get("state")),
+        button["Filter"],
+    ]
+
+
+async def make_step_page(visit: Visit) -> Page:
+    """Return the page of the row that begins with the event in the path. Raises NotFound."""
+    reading = await visit.logs.read(visit.store, visit.namespace, visit.execution_id)
+    head, seq = reading.head, read_number(visit.request.path_params["seq"], -1)
+    row = next((row for row in reading.rows if row.seq == seq), None)
+    if row is None:
+        raise NotFound(f"no step of {head.execution_id} begins there: open it from the timeline")
+    events = [event for seq in row.seqs if (event := await read_event(visit.store, head, seq))]
+    facts = {
+        "Type": row.kind,
+        "Task": format_task(row.branch) or None,
+        "Began": show_instant(Instant(row.began_at)),
+        "Lasted": format_lasted(row, reading.until) or None,
+        "Remarks": format_remarks(row, reading.story.why.now) or None,
+    }
+    is_whole = row.failures + 2 <= len(row.seqs) + (row.ended_at is None) or not row.failures
+    earlier = a(href=f"{address_of(head)}/log?kind=STEP_RETRIED&from={row.seq}")[
+        "Earlier attempts are in the event log"
+    ]
+    return make_page(
+        head,
+        row.title,
+        show_card(None, show_facts(facts), show_timeline([row], reading, [row]), not is_whole and earlier),
+        [show_event(event, head, visit.trace_url) for event in reversed(events)],
+        badge=show_status(row.state, choose_tone(row)),
+        under=STEPS,
+    )
