@@ -177,7 +177,7 @@ async def test_console_escapes_untrusted_text(harness: StoreHarness, http: httpx
     ):
         page = await read(http, path, status)
         assert "<script>" not in page, path
-        assert re.findall(r"<script[^>]*>", page) in ([], re.findall(r'<script src="assets/live.js[^>]*>', page))
+        assert re.findall(r"<script[^>]*>", page) == re.findall(r'<script src="assets/[^>]*>', page)
 
 
 @pytest.mark.parametrize("path", ["/console", "/console/executions/shop", "/docs", "/console/executions/shop/nobody"])

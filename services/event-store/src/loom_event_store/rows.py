@@ -195,8 +195,7 @@ def numbered_meta_from(row: Row) -> tuple[int, Meta]:
 
 def filters_row(call: c.ListExecutions) -> Parameters:
     """Return the filters of a list. `by_meta`: it has only executions with a meta."""
-    by_meta = call.with_meta or call.name is not None or bool(call.tags) or call.states is not None
-    return {**plain_row(call), "by_meta": by_meta}
+    return {**plain_row(call), "by_meta": call.filters_metas}
 
 
 def report_from(row: Row) -> StepReport:

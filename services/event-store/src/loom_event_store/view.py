@@ -11,8 +11,9 @@ from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Nam
 from loom.kernel import calls as c
 from loom.kernel.approvals import Approval
 from loom.kernel.change import ForgetTombstones, ForgetValues
+from loom.kernel.decisions.listing import choose_index
 from loom.kernel.events import Event
-from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow
+from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.parks import Edge, children_of
 from loom.kernel.pins import Ties
@@ -63,8 +64,32 @@ class SqlView(SqlTroubleView):
     def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]:
         return {incarnation: head for incarnation in incarnations if (head := self.head_of(incarnation)) is not None}
 
+    def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+        index = choose_index(call)
+        if index is None:
+            return self._list_filtered(call, before, limit)
+        if (call.parent or 0) > GREATEST:  # no column holds such a number
+            return ()
+        return self._list_indexed("parent" if index == "roots" else index, call, before, limit)
+
     @abstractmethod
-    def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]: ...
+    def _list_filtered(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]: ...
+
+    def _list_indexed(self, index: str, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+        statuses = self._list(tuple(map(str, Status if call.statuses is None else sorted(set(call.statuses)))))
+        keys = {"parent": int(call.parent or 0), "statuses": statuses, "before": before, "limit": limit}
+        filters = {**rows.plain_row(call), **keys, "with_replaced": call.statuses is None}
+        return self._all(f"listed_by_{index}", rows.head_from, **filters)
+
+    def started_between(self, since: Instant, before: Instant) -> tuple[int, int] | None:
+        span = self._first("started_between", lambda row: (row[0], row[1]), since=since, before=before)
+        return None if span is None or span[0] is None else span
+
+    def newest_children(
+        self, namespace: Namespace, parents: tuple[Incarnation, ...], statuses: tuple[Status, ...], limit: int
+    ) -> tuple[Head, ...]:
+        wanted = {"parents": self._list(tuple(map(int, parents))), "statuses": self._list(tuple(map(str, statuses)))}
+        return self._all("newest_children", rows.head_from, namespace=namespace, **wanted, limit=limit)
 
     def due(self, kind: str, after: int, limit: int, before: Instant) -> tuple[Head, ...]:
         return self._all(f"due_{kind}", rows.head_from, after=after, limit=limit, before=before)
@@ -268,9 +293,9 @@ class SqlView(SqlTroubleView):
             groups.setdefault(head, []).append(item)
         return groups
 
-    def _list(self, numbers: tuple[int, ...]) -> object:
-        """Return the numbers as the database takes a list."""
-        return numbers
+    def _list(self, items: tuple[int | str, ...]) -> object:
+        """Return the items as the database takes a list."""
+        return items
 
     # Ownership, pins, hints.
 

@@ -9,10 +9,12 @@ from itertools import zip_longest
 from typing import Any
 
 from loom import ids
+from loom.client.listing import read_page
 from loom.client.status import read_status
 from loom.kernel import calls as c
 from loom.kernel.digests import chain_id
 from loom.kernel.heads import Head, Status
+from loom.kernel.moments import read_moment
 from loom.kernel.parks import Edge
 from loom.kernel.prose.events import format_wait
 from loom.kernel.prose.times import show_duration, show_instant, show_second
@@ -45,6 +47,12 @@ def _declare_list(parser: ArgumentParser) -> None:
     parser.add_argument("--workflow", help="only executions of this workflow")
     parser.add_argument("--prefix", help="only IDs that start with this text")
     parser.add_argument("--tag", action="append", help="only executions with this tag; repeatable")
+    parser.add_argument("--group", help="only executions of this group")
+    parser.add_argument("--since", metavar="TIME", help="only those started since then: 2h, or 2026-03-10T14:00 in UTC")
+    parser.add_argument("--until", metavar="TIME", help="only those started before then")
+    parser.add_argument("--roots", action="store_true", help="leave out children")
+    parser.add_argument("--parent", metavar="ID", help="only the children that this execution has started")
+    parser.add_argument("--cause", metavar="ID", help="only the failures of this group, as the console names it")
     parser.add_argument("--limit", type=int, default=50, help="maximum number of executions (default: 50)")
     parser.add_argument(
         "--counts", action="store_true", help="print the number of executions in each status instead, up to 1,000"
@@ -71,7 +79,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
 
 async def _read_heads(store: EventStore, args: Namespace) -> tuple[list[tuple[Head, Meta | None]], bool]:
     """Return the newest heads that match the arguments, with their metas, and whether there are more."""
-    filters = {"workflow": args.workflow, "id_prefix": args.prefix, "tags": tuple(args.tag or ())}
+    filters = await _read_filters(store, args)
     found: list[tuple[Head, Meta | None]] = []
     async for item in iterate_heads(store, args.namespace, args.status, page=args.limit + 1, **filters):
         if len(found) == args.limit:
@@ -80,18 +88,36 @@ async def _read_heads(store: EventStore, args: Namespace) -> tuple[list[tuple[He
     return found, False
 
 
+async def _read_filters(store: EventStore, args: Namespace) -> dict[str, Any]:
+    filters = {"workflow": args.workflow, "id_prefix": args.prefix, "tags": tuple(args.tag or ())}
+    for member, text in (("started_since", args.since), ("started_before", args.until)):
+        if text is not None:
+            filters[member] = read_moment(text, ids.Instant((await store.ask(c.ReadStore())).now or 0))
+    if args.parent is not None:
+        filters["parent"] = (
+            await store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.parent))
+        ).incarnation
+    return filters | {"group": args.group, "roots": args.roots, "cause": args.cause}
+
+
 async def iterate_heads(
-    store: EventStore, namespace: str, statuses: Iterable[str] | None, *, page: int = PAGE_MAX, **filters: Any
+    store: EventStore,
+    namespace: str,
+    statuses: Iterable[str] | None,
+    *,
+    page: int = PAGE_MAX,
+    cause: str | None = None,
+    **filters: Any,
 ) -> AsyncIterator[tuple[Head, Meta | None]]:
     """Yield the heads with these display statuses and their metas, newest first. `filters`: see ListExecutions."""
     wanted = set(statuses or ())
     stored = tuple({_STORED.get(name) or Status(name) for name in wanted}) or None
     call = c.ListExecutions(namespace=ids.Namespace(namespace), statuses=stored, limit=min(PAGE_MAX, page), **filters)
     while True:
-        found = await store.ask(call)
+        found = await read_page(store, call, cause)
         metas = found.metas or (None,) * len(found.items)  # older stores have none
         for head, meta in zip(found.items, metas, strict=True):
-            if not wanted or {head.status.value, head.display_status} & wanted:
+            if not wanted or (head.rerun_as is None and {head.status.value, head.display_status} & wanted):
                 yield head, meta
         if found.cursor is None:
             return

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 from urllib.parse import urlencode
 
@@ -25,6 +26,8 @@ PAGES = {
     APPROVALS: "Approvals",
 }
 """The sections of the navigation. Each has a page for every namespace."""
+
+_DEFAULT_KEY = re.compile(r"(?P<branch>[0-9.]+)/(?P<name>.+)/(?P<index>[0-9]+)(@[0-9]+)?")
 
 
 def section_of(section: str, namespace: str, **query: str | None) -> str:
@@ -54,8 +57,25 @@ def address_of(execution: ExecutionRef | Head) -> str:
 
 
 def link_to(execution: ExecutionRef | Head) -> Element:
-    """Return a link to the execution by its id."""
-    return a(href=address_of(execution))[execution.execution_id]
+    """Return a link to the execution, with a readable name if its head is known."""
+    name = name_of(execution) if isinstance(execution, Head) else execution.execution_id
+    return a(href=address_of(execution))[name]
+
+
+def name_of(head: Head) -> str:
+    """Return a name for people. A child's id is derived, so it is named by its root's id and its key."""
+    root = head.execution_id.partition("~")[0]
+    if head.parent_key is None or "~c" not in head.execution_id:
+        return root
+    return f"{root} / {'… / ' if head.execution_id.count('~c') > 1 else ''}{name_child(head.parent_key)}"
+
+
+def name_child(key: str) -> str:
+    """Return a child's key for people. A default key, `0.3/quote/1@1`, becomes `quote #3.2`."""
+    if not (parts := _DEFAULT_KEY.fullmatch(key)):
+        return key
+    place = [*parts["branch"].split(".")[1:], *([str(int(parts["index"]) + 1)] if parts["index"] != "0" else [])]
+    return f"{parts['name']} #{'.'.join(place)}" if place else parts["name"]
 
 
 def listing_of(namespace: str, **filters: str | None) -> str:

@@ -1,148 +1,116 @@
-"""The list of executions, with filters and pages."""
+"""The filters of the list of executions, as they stand in its address, and the search for their matches."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import asdict, dataclass
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, fields, replace
 
-from htpy import (
-    Element,
-    a,
-    button,
-    form,
-    h1,
-    input,
-    label,
-    option,
-    p,
-    select,
-    table,
-    tbody,
-    td,
-    th,
-    thead,
-    time,
-    tr,
-)
-
-from loom.ids import Namespace
+from loom.client.listing import read_page
+from loom.errors import Invalid
+from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.heads import Head, Status
-from loom.kernel.prose.times import show_duration, show_second
+from loom.kernel.moments import read_moment
 from loom.kernel.records import Meta
 from loom.stores.event_store import EventStore
-from loom_event_store.console.links import EXECUTIONS, link_to, listing_of, show_status
-from loom_servicekit.pages.frame import Page
 
 PAGE = 50
-READS_MAX = 20  # pages read to fill one, if the filter is a status that is displayed but not stored
+READS_MAX = 5  # calls to fill one page; then it stays short, and leads on
 SHOWN = {"runnable": Status.RUNNING, "blocked": Status.PARKED}
 STATUSES = (*SHOWN, *(status.value for status in Status))
+CURRENT = tuple(status for status in Status if status not in (Status.CONTINUED, Status.DELETED))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Filter:
-    """The filters that the reader chose. An empty text matches everything."""
+    """The filters that the reader chose. An empty text matches everything.
+
+    `since` and `until` limit the time of the start. `parent` is an execution's id, `cause` that of a group of
+    failures. `scope` is `roots`, or `all` with children and earlier runs.
+    """
 
     status: str = ""
     workflow: str = ""
+    group: str = ""
     tag: str = ""
     prefix: str = ""
+    since: str = ""
+    until: str = ""
+    parent: str = ""
+    cause: str = ""
+    scope: str = ""
     cursor: str = ""
 
     @classmethod
     def of(cls, query: Mapping[str, str]) -> Filter:
-        """Read the query of the address, and ignore an unknown status."""
-        status = query.get("status", "")
-        return cls(
-            status=status if status in STATUSES else "",
-            workflow=query.get("workflow", "").strip(),
-            tag=query.get("tag", "").strip(),
-            prefix=query.get("prefix", "").strip(),
-            cursor=query.get("cursor", ""),
-        )
+        """Read the query of the address. Raises Invalid for an unknown status or scope."""
+        asked = cls(**{field.name: query.get(field.name, "").strip() for field in fields(cls)})
+        for name, known in (("status", STATUSES), ("scope", ("roots", "all"))):
+            if getattr(asked, name) not in ("", *known):
+                raise Invalid(f"the {name} in the address is unknown: use one of {', '.join(known)}")
+        return asked
+
+    @property
+    def query(self) -> dict[str, str]:
+        """The filters that are set, without the cursor."""
+        return {name: value for name, value in asdict(self).items() if value and name != "cursor"}
+
+    @property
+    def is_roots(self) -> bool:
+        """Whether only roots are listed. A search also finds children, unless `scope` says otherwise."""
+        return self.scope == "roots" or self.query.keys() <= {"since", "until"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listing:
-    """A page of the list. `cursor` leads to the next page, None if this is the last."""
+    """A page of the list, with some `children` of its executions. `cursor` leads to the next page, if there is one."""
 
     namespace: Namespace
     asked: Filter
+    now: Instant
     found: tuple[tuple[Head, Meta | None], ...]
+    children: tuple[Head, ...]
     cursor: str | None
 
 
 async def read_listing(store: EventStore, namespace: Namespace, asked: Filter) -> Listing:
-    """Return the newest executions that match the filter. Raises Invalid if its cursor or a text is malformed."""
-    stored = SHOWN.get(asked.status) or (Status(asked.status) if asked.status else None)
+    """Return the newest executions that match. Raises Invalid if a filter is malformed, NotFound for its `parent`."""
+    now = Instant((await store.ask(c.ReadStore())).now or 0)
+    call = await _make_call(store, namespace, asked, now)
     found: list[tuple[Head, Meta | None]] = []
-    cursor = asked.cursor or None
+    children: list[Head] = []
     for _ in range(READS_MAX):
-        call = c.ListExecutions(
-            namespace=namespace,
-            statuses=(stored,) if stored else None,
-            workflow=asked.workflow or None,
-            id_prefix=asked.prefix or None,
-            tags=(asked.tag,) if asked.tag else (),
-            cursor=cursor,
-            limit=PAGE,
-        )
-        page = await store.ask(call)
-        found += [
-            (head, meta)
-            for head, meta in zip(page.items, page.metas, strict=True)
-            if asked.status in ("", head.status, head.display_status)
-        ]
-        cursor = page.cursor
-        if cursor is None or len(found) >= PAGE:
+        page = await read_page(store, call, asked.cause or None)
+        found += (item for item in zip(page.items, page.metas, strict=True) if _has_status(item[0], asked.status))
+        children += page.children
+        if page.cursor is None or len(found) >= PAGE:
             break
-    return Listing(namespace=namespace, asked=asked, found=tuple(found), cursor=cursor)
-
-
-def show_listing(listing: Listing) -> Page:
-    """Return the page."""
-    asked = listing.asked
-    older = {**asdict(asked), "cursor": listing.cursor}
-    main = (
-        h1["Executions in ", listing.namespace],
-        _form(listing),
-        _table(listing.found) if listing.found else p(".quiet")["No matching executions."],
-        listing.cursor and p[a(href=listing_of(listing.namespace, **older))["Older executions"]],
+        call = replace(call, cursor=page.cursor)
+    return Listing(
+        namespace=namespace, asked=asked, now=now, found=tuple(found), children=tuple(children), cursor=page.cursor
     )
-    return Page(title="Executions", main=main, here=EXECUTIONS, live=True)
 
 
-def _form(listing: Listing) -> Element:
-    asked = listing.asked
-    return form(".filters", action=listing_of(listing.namespace))[
-        label["Status ", select(name="status")[[_option(word, asked.status) for word in ("", *STATUSES)]]],
-        label["Workflow ", input(name="workflow", value=asked.workflow)],
-        label["Tag ", input(name="tag", value=asked.tag)],
-        label["Id begins with ", input(name="prefix", value=asked.prefix)],
-        button["Show"],
-    ]
+async def _make_call(store: EventStore, namespace: Namespace, asked: Filter, now: Instant) -> c.ListExecutions:
+    parent = c.ReadHead(namespace=namespace, execution_id=ExecutionId(asked.parent))
+    statuses = (SHOWN.get(asked.status) or Status(asked.status),) if asked.status else CURRENT
+    return c.ListExecutions(
+        namespace=namespace,
+        statuses=None if asked.scope == "all" and not asked.status else statuses,
+        blocked=asked.status == "blocked",
+        workflow=asked.workflow or None,
+        group=asked.group or None,
+        tags=(asked.tag,) if asked.tag else (),
+        id_prefix=asked.prefix or None,
+        started_since=read_moment(asked.since, now) if asked.since else None,
+        started_before=read_moment(asked.until, now) if asked.until else None,
+        parent=(await store.ask(parent)).incarnation if asked.parent else None,
+        roots=asked.is_roots,
+        with_children=asked.is_roots or bool(asked.parent),
+        cursor=asked.cursor or None,
+        limit=PAGE,
+    )
 
 
-def _option(word: str, chosen: str) -> Element:
-    return option(value=word, selected=word == chosen)[word or "any"]
-
-
-def _table(found: Iterable[tuple[Head, Meta | None]]) -> Element:
-    columns = ("Execution", "Status", "Workflow", "Started", "Duration", "Own status", "Note")
-    return table[
-        thead[tr[[th[name] for name in columns]]],
-        tbody[[_row(head, meta) for head, meta in found]],
-    ]
-
-
-def _row(head: Head, meta: Meta | None) -> Element:
-    return tr[
-        td[link_to(head)],
-        td[show_status(head.display_status)],
-        td[head.workflow_key],
-        td[time[show_second(head.created_at)]],
-        td[show_duration(head.ended_at - head.created_at) if head.ended_at else ""],
-        td[meta.state if meta else ""],
-        td(".note")[head.note],
-    ]
+def _has_status(head: Head, status: str) -> bool:
+    return not status or (head.rerun_as is None and status in (head.status, head.display_status))

@@ -13,7 +13,7 @@ from starlette.responses import Response
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
-from loom_event_store.console import approvals, home, listing
+from loom_event_store.console import approvals, executions, home
 from loom_event_store.console.execution import log, overview, steps, values
 from loom_event_store.console.folded_logs import FoldedLogs
 from loom_event_store.console.links import HOME, PAGES, section_of
@@ -33,16 +33,10 @@ async def _home(visit: Visit) -> Page:
     return home.show_home(found, visit.server)
 
 
-async def _listing(visit: Visit) -> Page:
-    return listing.show_listing(
-        await listing.read_listing(visit.store, visit.namespace, listing.Filter.of(visit.query))
-    )
-
-
 MAKERS: dict[str, MakePage] = {
     "/console": _home,
     "/console/home/{namespace}": _home,
-    "/console/executions/{namespace}": _listing,
+    "/console/executions/{namespace}": executions.make_page,
     "/console/executions/{namespace}/{execution_id}": overview.make_overview,
     "/console/executions/{namespace}/{execution_id}/steps": steps.make_steps_page,
     "/console/executions/{namespace}/{execution_id}/steps/{seq}": steps.make_step_page,

@@ -70,6 +70,12 @@ CREATE TABLE event_store.heads (
 -- that look for one execution, which may have been made when the table was empty (H56)
 CREATE INDEX heads_by_status ON event_store.heads (namespace, status, (-head), execution_id) WHERE head > 0;
 CREATE INDEX heads_by_workflow ON event_store.heads (namespace, workflow, status, (-head)) WHERE head > 0;
+CREATE INDEX heads_by_parent ON event_store.heads (namespace, coalesce(parent_incarnation, 0), status, (-head))
+    WHERE head > 0;
+CREATE INDEX heads_by_group ON event_store.heads (namespace, "group", status, (-head))
+    WHERE head > 0 AND "group" IS NOT NULL;
+CREATE INDEX heads_by_rerun ON event_store.heads (namespace, rerun_of, head) WHERE rerun_of IS NOT NULL;
+CREATE INDEX heads_created ON event_store.heads (created_at);
 -- list_needs: by queue, the longest wait first
 CREATE INDEX heads_runnable ON event_store.heads (namespace, queue, status_at, head)
     WHERE status IN ('pending', 'running') AND queue IS NOT NULL;

@@ -117,7 +117,7 @@ class PostgresView(SqlView):
     def now(self) -> Instant:
         return self._first("clock", lambda row: Instant(row["now"])) or Instant(0)
 
-    def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+    def _list_filtered(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
         statuses = None if call.statuses is None else tuple(map(str, call.statuses))
         filters = {**rows.filters_row(call), "statuses": statuses, "before": before, "limit": limit}
         if filters["by_meta"]:

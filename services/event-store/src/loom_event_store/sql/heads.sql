@@ -11,14 +11,15 @@ WITH RECURSIVE names (name) AS (
 SELECT name FROM names WHERE name IS NOT NULL ORDER BY name;
 
 -- name: counts
--- Up to :limit executions in each status. Oldest first, because Postgres needn't look up rows that were vacuumed since
--- they changed. With `=` it would ignore the order, and might read the table instead of the index.
+-- Up to :limit executions in each status, without replaced runs. With `=` Postgres would ignore the order, and
+-- might read the table instead of the index.
 WITH known (status) AS (
     VALUES ('pending'), ('running'), ('parked'), ('completed'), ('failed'), ('cancelled'), ('continued'), ('deleted')
 )
 SELECT status, (SELECT count(*) FROM (
            SELECT 1 FROM own.heads
             WHERE namespace = :namespace AND heads.status BETWEEN known.status AND known.status AND head > 0
+              AND rerun_as IS NULL
             ORDER BY heads.status DESC LIMIT :limit) AS found) AS count
   FROM known;
 

@@ -39,7 +39,9 @@ class SqliteView(SqlView):
     def now(self) -> Instant:
         return self._now
 
-    def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+    def _list_filtered(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+        if not (call.id_prefix or call.filters_metas or call.ended_before is not None):
+            return self._list_indexed("workflow" if call.workflow else "status", call, before, limit)
         lists = {"statuses": call.statuses, "states": call.states, "tags": call.tags}
         encoded = {name: None if items is None else encode(items) for name, items in lists.items()}
         filters = {**rows.filters_row(call), **encoded, "before": before, "limit": limit}
@@ -65,8 +67,8 @@ class SqliteView(SqlView):
     def _read_awaited(self, wanted: list[EdgeKey]) -> tuple[Edge, ...]:
         return self._all("awaited_edges", rows.edge_from, wanted=encode(wanted))
 
-    def _list(self, numbers: tuple[int, ...]) -> object:
-        return encode(numbers)
+    def _list(self, items: tuple[int | str, ...]) -> object:
+        return encode(items)
 
     def _first(self, name: str, of: From[T], /, **parameters: Any) -> T | None:
         return self._statements.first(name, of, **parameters)

@@ -7,6 +7,7 @@ import os
 import secrets
 from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
 from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals, pack_decision
@@ -16,6 +17,7 @@ from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.failures import read_failure
 from loom.client.following import Follower, StepUpdate
+from loom.client.listing import list_heads, locate_moment
 from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
@@ -502,25 +504,34 @@ class Client:
         workflow: str | None = None,
         id_prefix: str | None = None,
         limit: int | None = None,
+        group: str | None = None,
+        tags: Iterable[str] = (),
+        since: datetime | timedelta | None = None,
+        until: datetime | timedelta | None = None,
+        roots: bool = False,
+        parent: str | None = None,
+        cause: str | None = None,
     ) -> AsyncIterator[Head]:
-        """Yield executions, newest first, at most `limit`."""
-        chosen = None if statuses is None else tuple(Status(status) for status in statuses)
-        cursor, left = None, limit
-        while left is None or left > 0:
-            call = c.ListExecutions(
-                namespace=self.namespace,
-                statuses=chosen,
-                workflow=workflow,
-                id_prefix=id_prefix,
-                cursor=cursor,
-                limit=100 if left is None else min(100, left),
-            )
-            page = await self.store.ask(call)
-            for head in page.items:
-                yield head
-            left, cursor = None if left is None else left - len(page.items), page.cursor
-            if cursor is None:
-                return
+        """Yield executions, newest first, at most `limit`: `client.list(since=timedelta(hours=1))`.
+
+        `since` and `until` limit the time of the start. Each is a date with a time zone, or says how long ago. `roots`
+        leaves out children, and `parent` lists only the children that the run with this id has started. `cause` is the
+        id of a group of failures.
+        """
+        call = c.ListExecutions(
+            namespace=self.namespace,
+            statuses=None if statuses is None else tuple(Status(status) for status in statuses),
+            workflow=workflow,
+            id_prefix=id_prefix,
+            group=group,
+            tags=(tags,) if isinstance(tags, str) else tuple(tags),
+            started_since=await locate_moment(self.store, since),
+            started_before=await locate_moment(self.store, until),
+            roots=roots,
+            parent=None if parent is None else (await self.get(parent)).incarnation,
+        )
+        async for head in list_heads(self.store, call, cause, limit):
+            yield head
 
 
 class Execution(Generic[R]):

@@ -12,7 +12,7 @@ from loom.kernel.approvals import Approval
 from loom.kernel.audit_rows import AuditView
 from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
-from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow
+from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.parks import Edge, EdgeStatus
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
@@ -219,7 +219,18 @@ class View(AuditView, TroubleView, Protocol):
         """Return when the oldest hint that waits for the relay was written, or None if none waits."""
 
     def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
-        """Return the heads that the call asks for, newest first, with a `row_id` below `before`."""
+        """Return candidates for a list, newest first, with a `row_id` below `before`.
+
+        They match the filters for metas. They may fail others that `listing.choose_index` hasn't chosen.
+        """
+
+    def started_between(self, since: Instant, before: Instant) -> tuple[int, int] | None:
+        """Return the least and the greatest `row_id` of the heads created in this time, in all namespaces."""
+
+    def newest_children(
+        self, namespace: Namespace, parents: tuple[Incarnation, ...], statuses: tuple[Status, ...], limit: int
+    ) -> tuple[Head, ...]:
+        """Return the newest `limit` heads in each status that each parent has started, without replaced runs."""
 
     def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]: ...
 
@@ -229,7 +240,7 @@ class View(AuditView, TroubleView, Protocol):
     def count_ended(self, call: c.CountEnded, limit: int) -> c.EndedCount: ...
 
     def counts(self, namespace: Namespace, limit: int) -> dict[str, int]:
-        """Count up to `limit` executions in each status, including tombstones."""
+        """Count up to `limit` executions in each status, including tombstones, but not replaced runs."""
 
     def namespaces(self) -> tuple[Namespace, ...]:
         """Return the namespaces, ordered by name."""

@@ -54,12 +54,13 @@ from loom.kernel.change import (
 )
 from loom.kernel.decide import answer, decide
 from loom.kernel.decisions.claiming import claim_runnable, free, list_still_held, place_in_queue
+from loom.kernel.decisions.listing import matches
 from loom.kernel.decisions.parking import append_stamped
 from loom.kernel.decisions.repairing import overwrite
 from loom.kernel.decisions.sweeping import Looked, Unmet
 from loom.kernel.events import Event
 from loom.kernel.features import FEATURES
-from loom.kernel.heads import ENDED, LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.hints import Envelope
 from loom.kernel.kinds import TERMINAL_KINDS, kind_of
 from loom.kernel.limits import TOGETHER_MAX, Limits
@@ -357,8 +358,21 @@ class Rows(TroubleRows):
     def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
         newest_first = (head for number, head in sorted(self.heads.items(), reverse=True) if number < before)
         return tuple(
-            head for head in newest_first if _matches(head, call) and matches_meta(self.meta(head.row_id), call)
+            head for head in newest_first if matches(head, call) and matches_meta(self.meta(head.row_id), call)
         )[:limit]
+
+    def started_between(self, since: Instant, before: Instant) -> tuple[int, int] | None:
+        found = [number for number, head in self.heads.items() if since <= head.created_at < before]
+        return (min(found), max(found)) if found else None
+
+    def newest_children(
+        self, namespace: Namespace, parents: tuple[Incarnation, ...], statuses: tuple[Status, ...], limit: int
+    ) -> tuple[Head, ...]:
+        found: dict[object, list[Head]] = defaultdict(list)
+        for _, head in sorted(self.heads.items(), reverse=True):
+            if head.parent_incarnation in parents and head.status in statuses and head.rerun_as is None:
+                found[head.parent_incarnation, head.status].append(head)
+        return tuple(head for siblings in found.values() for head in siblings[:limit])
 
     def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]:
         oldest: dict[str, dict[str, Instant]] = defaultdict(dict)
@@ -392,7 +406,8 @@ class Rows(TroubleRows):
         return sorted(found, key=lambda each: (each[0], each[1].row_id))
 
     def counts(self, namespace: Namespace, limit: int) -> dict[str, int]:
-        found = Counter(head.status.value for head in self.heads.values() if head.namespace == namespace)
+        kept = (head for head in self.heads.values() if head.namespace == namespace and head.rerun_as is None)
+        found = Counter(head.status.value for head in kept)
         return {status: min(count, limit) for status, count in found.items()}
 
     def namespaces(self) -> tuple[Namespace, ...]:
@@ -718,20 +733,6 @@ def _is_free(head: Head, now: Instant) -> bool:
 def has_unread_outcome(edge: Edge) -> bool:
     """Return whether the child has ended and its parent has not read the outcome yet."""
     return edge.ended and edge.consumed_at_seq is None and not edge.ignored
-
-
-def _matches(head: Head, call: c.ListExecutions) -> bool:
-    return (
-        head.namespace == call.namespace
-        and (call.statuses is None or head.status in call.statuses)
-        and call.workflow in (None, head.workflow)
-        and (call.id_prefix is None or head.execution_id.startswith(call.id_prefix))
-        and (head.rerun_as is None or call.statuses is None or call.id_prefix is not None)
-        and (
-            call.ended_before is None
-            or (head.status in ENDED and head.ended_at is not None and head.ended_at < call.ended_before)
-        )
-    )
 
 
 def matches_meta(meta: Meta | None, call: c.ListExecutions) -> bool:

@@ -2,22 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from loom.ids import ANY, Sequence
 from loom.kernel import calls as c
 from loom.kernel.awaited import read_deciding_edges
 from loom.kernel.guards import require_found, require_live, require_not_deleted
 from loom.kernel.heads import Head, LeaderLease
 from loom.kernel.limits import Limits
-from loom.kernel.pages import fit, size_of
-from loom.kernel.raw_json import encode
-from loom.kernel.records import Meta
 from loom.kernel.view import View
 
 GREATEST = 2**63 - 1
 COUNTED_MAX = 1_000  # in each status; with more, counts would take longer in a large store than in a small one
-WHOLE_METAS = 50  # in one read, which can then have 13 MB
 
 _OfExecution = c.ReadPark | c.ReadInbox | c.ReadChildren | c.ReadOutcomes | c.ReadPins
 
@@ -108,30 +102,8 @@ def read_ownership(view: View, call: c.ReadOwnership, limits: Limits) -> c.Owner
     )
 
 
-def list_executions(view: View, call: c.ListExecutions, limits: Limits) -> c.Executions:
-    """Return a page of heads with their metas, newest first. The cursor is the `row_id` of the last one."""
-    found = view.executions(call, int(call.cursor) if call.cursor else GREATEST, call.limit + 1)
-    page = tuple(fit(_add_metas(view, found[: call.limit], whole=bool(call.include_meta)), _size_of_item))
-    cursor = str(page[-1][0].row_id) if len(found) > len(page) else None
-    return c.Executions(items=tuple(head for head, _ in page), cursor=cursor, metas=tuple(meta for _, meta in page))
-
-
-def _add_metas(view: View, heads: tuple[Head, ...], *, whole: bool) -> Iterator[tuple[Head, Meta | None]]:
-    """Yield each head with its meta. Whole metas are read a few at a time, so that a full page stops the reading."""
-    step = WHOLE_METAS if whole else max(1, len(heads))
-    for some in (heads[first : first + step] for first in range(0, len(heads), step)):
-        metas = view.metas((head.row_id for head in some), whole=whole)
-        yield from ((head, metas.get(head.row_id)) for head in some)
-
-
-def _size_of_item(item: tuple[Head, Meta | None]) -> int:
-    """Return the size of the head's waits and of the meta in bytes. All other fields are short."""
-    head, meta = item
-    return size_of(encode(head.waits) if head.waits else None) + size_of(meta.meta if meta else None)
-
-
 def count_executions(view: View, call: c.CountExecutions, limits: Limits) -> c.Counts:
-    """Count up to COUNTED_MAX executions in each status, including tombstones."""
+    """Count up to COUNTED_MAX executions in each status, including tombstones, but not replaced runs."""
     found = view.counts(call.namespace, COUNTED_MAX + 1)
     return c.Counts(
         counts={status: min(count, COUNTED_MAX) for status, count in found.items() if count},

@@ -1,0 +1,179 @@
+"""The page with the list of executions."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from htpy import Element, Node, a, button, datalist, div, form, input, label, option, p, select, span, td, tr
+
+from loom.errors import Deleted, Invalid, NotFound
+from loom.ids import Incarnation, Instant
+from loom.kernel.decisions.listing import CHILDREN_MAX
+from loom.kernel.heads import Head
+from loom.kernel.prose.events import shorten
+from loom.kernel.prose.times import show_duration
+from loom.kernel.records import Meta
+from loom_event_store.console.buttons import Buttons
+from loom_event_store.console.links import (
+    EXECUTIONS,
+    address_of,
+    listing_of,
+    name_child,
+    name_of,
+    show_lines,
+    workflow_of,
+)
+from loom_event_store.console.listing import STATUSES, Filter, Listing, read_listing
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import (
+    show_card,
+    show_command,
+    show_empty,
+    show_header,
+    show_pager,
+    show_status,
+    show_table,
+    show_time,
+)
+
+COLUMNS = ("Execution", "Status", "Workflow", "Details", ">Started", ">Duration")
+DETAIL_MAX = 80  # characters
+_FIELDS = {"workflow": "Workflow", "prefix": "Id begins with", "tag": "Tag", "group": "Group"}
+_TIMES = {"since": ("Started since", "1h, 7d or a date"), "until": ("Started before", "2026-03-10 14:00")}
+_SCOPES = {"": "best fit", "roots": "only roots", "all": "all runs"}
+
+
+async def make_page(visit: Visit) -> Page:
+    """Return the list. If the store rejects a filter, the page keeps the form and names the fault."""
+    asked = Filter.of(visit.query)
+    try:
+        listing = await read_listing(visit.store, visit.namespace, asked)
+    except (Invalid, NotFound, Deleted) as error:
+        if not asked.query:
+            raise
+        refusal = show_card(None, show_empty("This filter doesn't work", error.detail, icon="wanted"))
+        return Page(title="Executions", main=(show_header("Executions"), _form(visit, asked), refusal), here=EXECUTIONS)
+    main = (
+        show_header("Executions", about=_describe(asked), actions=_buttons(visit, listing)),
+        _form(visit, asked),
+        show_card(
+            None, show_table("Executions", COLUMNS, _list_rows(listing)) if listing.found else _empty(visit, listing)
+        ),
+        _pager(listing),
+        show_lines("list", _format_command(visit, asked)),
+    )
+    return Page(title="Executions", main=main, here=EXECUTIONS, live=True)
+
+
+def _describe(asked: Filter) -> str:
+    if asked.is_roots:
+        return "Newest first, with children below their parents."
+    return "Newest first." if asked.parent else "Newest first, including children."
+
+
+def _buttons(visit: Visit, listing: Listing) -> Node:
+    """Return the buttons for all matches. They need a status, and all executions with one cause have the same."""
+    query = listing.asked.query
+    if not listing.found:
+        return None
+    if listing.asked.cause:
+        query.setdefault("status", listing.found[0][0].display_status)
+    return Buttons(visit.request).for_group(visit.namespace, query)
+
+
+def _format_command(visit: Visit, asked: Filter) -> str:
+    filters = {name: value for name, value in asked.query.items() if name != "scope"}
+    return visit.commands.format("list", **filters, roots=asked.is_roots)
+
+
+def _form(visit: Visit, asked: Filter) -> Element:
+    """Return the filters. Those that only links can set are shown as chips, which remove them."""
+    query = asked.query
+    linked = {name: text for name, text in (("parent", "Children of"), ("cause", "Error")) if name in query}
+    chips = [
+        a(".button.small", href=listing_of(visit.namespace, **{**query, name: None}), title="Remove this filter")[
+            span(".quiet")[text], shorten(query[name], 30), " ✕"
+        ]
+        for name, text in linked.items()
+    ]
+    return form(".filters", action=listing_of(visit.namespace), aria_label="Filters")[
+        _choice("Status", "status", {"": "any", **{word: word for word in STATUSES}}, asked.status),
+        [label[text, input(name=name, value=query.get(name, ""))] for name, text in _FIELDS.items()],
+        [
+            label[text, input(name=name, value=query.get(name, ""), placeholder=hint, list="times", autocomplete="off")]
+            for name, (text, hint) in _TIMES.items()
+        ],
+        datalist("#times")[[option(value=ago) for ago in ("15m", "1h", "24h", "7d")]],
+        _choice("Children", "scope", _SCOPES, asked.scope),
+        [input(type="hidden", name=name, value=query[name]) for name in linked],
+        button(".primary")["Show"],
+        query and a(".button", href=listing_of(visit.namespace))["Clear"],
+        chips and div(".actions.chips")[chips],
+    ]
+
+
+def _choice(text: str, name: str, words: dict[str, str], chosen: str) -> Element:
+    options = [option(value=value, selected=value == chosen)[word] for value, word in words.items()]
+    return label[text, select(name=name)[options]]
+
+
+def _empty(visit: Visit, listing: Listing) -> Element:
+    if listing.cursor:
+        return show_empty("No match so far", "The search has stopped early. Older executions may match.")
+    if listing.asked.query or listing.asked.cursor:
+        return show_empty("No matching executions")
+    start = show_command(visit.commands.format("start", "WORKFLOW"))
+    return show_empty("No executions yet", p["Start one, and it appears here."], start, icon="Executions")
+
+
+def _pager(listing: Listing) -> Node:
+    namespace, query = listing.namespace, listing.asked.query
+    return show_pager(
+        {
+            "Newest": listing.asked.cursor and listing_of(namespace, **query),
+            "Older executions": listing.cursor and listing_of(namespace, **query, cursor=listing.cursor),
+        }
+    )
+
+
+def _list_rows(listing: Listing) -> Iterator[Element]:
+    children: dict[Incarnation | None, list[Head]] = defaultdict(list)
+    for child in listing.children:
+        children[child.parent_incarnation].append(child)
+    for head, meta in listing.found:
+        yield _row(head, meta, listing.now, name_of(head))
+        own = children[head.incarnation]
+        for child in own[: CHILDREN_MAX - 1]:
+            yield _row(child, None, listing.now, name_child(child.parent_key or ""), "child")
+        if len(own) == CHILDREN_MAX:
+            everyone = a(href=listing_of(head.namespace, parent=head.execution_id))["All children"]
+            yield tr(".child", id=f"more-{int(head.incarnation)}")[td(colspan=len(COLUMNS))[everyone]]
+
+
+def _row(head: Head, meta: Meta | None, now: Instant, name: str, look: str | None = None) -> Element:
+    until = head.ended_at if head.ended_at is not None else now
+    return tr(id=f"row-{int(head.incarnation)}", class_=look)[
+        td[a(".name", href=address_of(head), title=head.execution_id)[name]],
+        td[show_status("replaced" if head.rerun_as else head.display_status)],
+        td(".nowrap")[
+            a(".plain", href=workflow_of(head.namespace, head.workflow))[shorten(head.workflow, DETAIL_MAX)],
+            head.code_version != "0" and span(".quiet")["@", head.code_version],
+        ],
+        td[div(".details")[_list_details(head, meta)]],
+        td(".number.quiet")[show_time(head.created_at, now)],
+        td(class_=["number", {"quiet": not head.ended}])[show_duration(max(0, until - head.created_at))],
+    ]
+
+
+def _list_details(head: Head, meta: Meta | None) -> Iterator[Node]:
+    """Yield the group, the tags, the status that the workflow has set, and the operators' note."""
+    if head.group:
+        yield a(".tag", href=listing_of(head.namespace, group=head.group))["group ", shorten(head.group, DETAIL_MAX)]
+    for tag in meta.tags[:3] if meta else ():
+        yield a(".tag", href=listing_of(head.namespace, tag=tag))[shorten(tag, DETAIL_MAX)]
+    if meta and meta.state:
+        yield span(".quiet")[shorten(meta.state, DETAIL_MAX)]
+    if head.note:
+        yield span(".note")["Note: ", shorten(head.note, DETAIL_MAX)]

@@ -1,0 +1,55 @@
+"""Lists of executions, read page by page."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from loom.clock import ms_of
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.decisions.listing import matches
+from loom.kernel.heads import Head
+from loom.kernel.moments import instant_of
+from loom.stores.event_store import EventStore
+
+PAGE = 100
+
+
+async def read_page(store: EventStore, call: c.ListExecutions, cause: str | None) -> c.Executions:
+    """Return a page of the list. With a `cause`, it has only failures of this group, and may be short or empty."""
+    if cause is None:
+        return await store.ask(call)
+    page = await store.ask(c.ListFailed(namespace=call.namespace, cause=cause, cursor=call.cursor, limit=call.limit))
+    kept = [
+        (head, meta)
+        for head, meta in zip(page.items, page.metas, strict=True)
+        if matches(head, call) and set(call.tags) <= set(meta.tags if meta else ())
+    ]
+    return replace(page, items=tuple(head for head, _ in kept), metas=tuple(meta for _, meta in kept))
+
+
+async def list_heads(
+    store: EventStore, call: c.ListExecutions, cause: str | None, limit: int | None
+) -> AsyncIterator[Head]:
+    """Yield the heads of all pages, at most `limit`."""
+    left = limit
+    while left is None or left > 0:
+        page = await read_page(store, replace(call, limit=PAGE if left is None else min(PAGE, left)), cause)
+        for head in page.items:
+            yield head
+        if page.cursor is None:
+            return
+        left, call = None if left is None else left - len(page.items), replace(call, cursor=page.cursor)
+
+
+async def locate_moment(store: EventStore, moment: datetime | timedelta | None) -> Instant | None:
+    """Return the store's form of a date, or its time so long ago. Raises ValueError for a date without a time zone."""
+    if moment is None:
+        return None
+    if not isinstance(moment, datetime):
+        return Instant(max(0, ((await store.ask(c.ReadStore())).now or 0) - ms_of(moment)))
+    if moment.utcoffset() is None:
+        raise ValueError(f"{moment} has no time zone: add one, for example with tzinfo=datetime.UTC")
+    return instant_of(moment)

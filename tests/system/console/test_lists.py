@@ -1,0 +1,121 @@
+"""The list of executions, in the console, in `loom list` and in the client."""
+
+import re
+import shlex
+from datetime import UTC, datetime, timedelta
+from html import unescape
+
+import pytest
+
+import loom
+from loom.kernel import calls as c
+from tests.fixtures.cli.shell import Shell
+from tests.fixtures.kernel.drivers import StoreHarness
+from tests.system.console.test_pages import read, words
+
+LIST = "/console/executions/shop"
+
+
+@pytest.fixture
+def harness():
+    """Return a store with an old execution, and an hour later a parent of a group with five children."""
+    harness = StoreHarness()
+    harness.start("old")
+    harness.clock.advance(3_600_000)
+    parent = harness.start("report", group="acme").claim()
+    parent.start_child("lisbon").claim().append("EXECUTION_FAILED")
+    for key in ("paris", "turin", "ghent", "0/load/1@1"):
+        parent.start_child(key)
+    return harness
+
+
+def names(page):
+    """Return the names of the rows."""
+    return [unescape(name) for name in re.findall(r'<a class="name"[^>]*>([^<]*)', page)]
+
+
+async def test_the_list_has_a_few_children_below_each_root(http):
+    """The failed one comes first, and a link leads to all of them."""
+    page = await read(http, LIST)
+    everyone = await read(http, unescape(re.search(r'href="([^"]+)">All children', page)[1]))
+
+    assert names(page) == ["report", "lisbon", "load #2", "ghent", "old"]
+    assert len(names(everyone)) == 5
+
+
+@pytest.mark.parametrize(
+    ("query", "count"),
+    [
+        ("status=failed", 1),
+        ("status=failed&scope=roots", 0),
+        ("group=acme", 6),
+        ("since=5m&scope=all", 6),
+        ("until=5m", 1),
+        ("parent=report&status=pending", 4),
+    ],
+)
+async def test_the_command_of_a_list_finds_the_same_executions(harness, http, query, count):
+    """A search finds children, too."""
+    shell = Shell()
+    shell.store = harness.store
+
+    page = await read(http, f"{LIST}?{query}")
+    printed = await shell(*shlex.split(unescape(re.search("<code>loom (list .*?)</code>", page)[1])))
+
+    ids = re.findall(r'<a class="name" href="console/executions/shop/([^"]+)"', page)
+    assert len(ids) == count
+    assert re.findall(r"^(?:old|report)\S*", printed.out, re.MULTILINE) == ids
+
+
+async def test_the_client_has_the_same_filters(harness):
+    """A date without a time zone would mean another time on each machine."""
+    client = loom.Client(harness.store, namespace="shop")
+    now = datetime.fromtimestamp(harness.clock.now() / 1_000, UTC)
+
+    async def find(**filters):
+        return [head.parent_key or head.execution_id async for head in client.list(**filters)]
+
+    assert await find(roots=True, since=timedelta(minutes=5)) == await find(roots=True, group="acme") == ["report"]
+    assert await find(until=now) == ["old"]
+    assert await find(parent="report", statuses=["failed"]) == ["lisbon"]
+    with pytest.raises(ValueError, match="no time zone"):
+        await find(since=now.replace(tzinfo=None))
+
+
+async def test_a_cause_narrows_the_list_beside_other_filters(harness, http):
+    """The list offers to rerun them, although its address names no status."""
+    (group,) = harness.do(c.ListFailures(namespace="shop")).items
+
+    page = await read(http, f"{LIST}?cause={group.cause}&group=acme")
+
+    assert names(page) == ["report / lisbon"]
+    assert "Rerun all" in page
+    assert names(await read(http, f"{LIST}?cause={group.cause}&tag=other")) == []
+
+
+async def test_a_replaced_run_is_not_listed_as_failed(harness, http):
+    """It is listed as replaced if you ask for all runs."""
+    failed = harness.start("order").claim()
+    failed.append("EXECUTION_FAILED")
+    harness.do(c.Rerun(**failed.seen, batch_id="again"))
+
+    assert names(await read(http, f"{LIST}?status=failed&prefix=order")) == []
+    assert "replaced" in words(await read(http, f"{LIST}?scope=all"))
+    assert "replaced" not in words(await read(http, LIST))
+
+
+@pytest.mark.parametrize("query", ["since=yesterday", "parent=nobody", "workflow=order@2"])
+async def test_a_bad_filter_keeps_the_form(http, query):
+    """You can correct it there."""
+    page = await read(http, f"{LIST}?{query}")
+
+    assert "This filter doesn't work" in words(page)
+    assert f'value="{query.partition("=")[2]}"' in page
+
+
+@pytest.mark.parametrize(
+    ("text", "to"), [("old", "/old"), (" old ", "/old"), ("rep", "?prefix=rep"), ("a/b", "?prefix=a%2Fb"), ("", "")]
+)
+async def test_a_jump_leads_to_the_id_or_to_those_that_begin_with_it(http, text, to):
+    """It needs no namespace."""
+    assert (await http.get("/console/jump", params={"id": text})).headers["location"] == f"..{LIST}{to}"
