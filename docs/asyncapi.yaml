@@ -26,7 +26,8 @@ channels:
   execution-parked.v1:
     address: loom.execution-parked.v1
     description: "An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.\n\
-      \n    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n    "
+      \n    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n\n    The single kind\
+      \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    "
     messages:
       ExecutionParked:
         $ref: '#/components/messages/ExecutionParked'
@@ -189,7 +190,8 @@ components:
     ExecutionParked:
       name: dev.loom.execution-parked.v1
       summary: "An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.\n\n\
-        \    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n    "
+        \    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n\n    The single kind\
+        \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    "
       bindings:
         kafka:
           key:
@@ -374,7 +376,10 @@ components:
       description: 'An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.
 
 
-        If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.'
+        If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.
+
+
+        The single kind `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.'
       properties:
         namespace:
           title: Namespace

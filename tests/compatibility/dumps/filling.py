@@ -77,11 +77,16 @@ async def fill_store(store: Any) -> None:
 
 
 async def _fill_newer_tables(harness: Harness) -> None:
-    """Ask for an approval, describe a workflow, audit, and repair a head."""
+    """Ask for an approval, describe a workflow, run a schedule, audit, and repair a head."""
     store, asking, damaged = harness.store, await harness.start_owned(), await harness.start_parked()
     await asking.append(requested())
     description = c.WorkflowDescription(workflow=WORKFLOW, code_version="0", description="Does nothing.")
     await store.ask(c.DescribeWorkflows(namespace=Namespace("dumped"), queue="q", items=(description,)))
+    nightly = {"namespace": Namespace("dumped"), "name": "nightly"}
+    start = c.StartIfAbsent(workflow=WORKFLOW, queue="q")
+    await store.ask(c.SetSchedule(**nightly, timing=c.Timing(cron="0 3 * * *", zone="Europe/Berlin"), start=start))
+    await store.ask(c.RunSchedule(**nightly))
+    await store.ask(c.PauseSchedule(**nightly, reason="so that it stays as it is"))
     await store.ask(c.AuditNext(lane="all", limit=20))
     await damaged.release()
     await store.overwrite(damaged.ref, {"wake_at": 1}, {})

@@ -412,7 +412,14 @@ class Script:
 
 Store = MemoryEventStore | SqliteEventStore
 
-COMPARED = (frozenset(DECISIONS) | {c.ClaimRunnable, c.ListDue}) - {c.DescribeWorkflows, c.Heartbeat, c.SwitchFeature}
+OF_SCHEDULES = {
+    call for call in DECISIONS if call.__module__ == c.ScheduleState.__module__
+}  # in test_schedules_agree.py
+COMPARED = (
+    (frozenset(DECISIONS) | {c.ClaimRunnable, c.ListDue})
+    - OF_SCHEDULES
+    - {c.DescribeWorkflows, c.Heartbeat, c.SwitchFeature}
+)
 
 
 async def _outcome(answer: Awaitable[Any]) -> Any:

@@ -42,6 +42,8 @@ HERE = (
     "start_children",
     "repair",
     "rerun",
+    "fire_schedule",
+    "run_schedule",
 )
 PAIRS = tuple(combinations_with_replacement([call.name for call in calls_of_port() if call.name in HERE], 2))
 

@@ -26,6 +26,7 @@ from tests.fixtures.kernel.drivers import (
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
 
 AT: dict[str, Any] = {"namespace": SHOP, "execution_id": ExecutionId("e")}
+NAMED: dict[str, Any] = {"namespace": SHOP, "name": "nightly"}
 SEEN = AT | {"incarnation": Incarnation(1)}
 HELD = Credential(**AT, incarnation=Incarnation(1), token=Token(2), grant_secret=GrantSecret("n" * 32))
 GRANT: dict[str, Any] = {"token": Token(0), "grant_secret": GrantSecret("n" * 32), "owner": "me", "ttl_ms": 1_000}
@@ -76,6 +77,14 @@ CALLS = (
     c.AcquireLeadership(name="relay", owner="me", term=1, ttl_ms=1_000),
     c.ResignLeadership(name="relay", owner="me", term=1),
     c.DescribeWorkflows(namespace=SHOP, queue="q", items=(c.WorkflowDescription(workflow="w", code_version="0"),)),
+    c.SetSchedule(**NAMED, timing=c.Timing(cron="@daily", zone="UTC"), start=c.StartIfAbsent(workflow="w", queue="q")),
+    c.DeclareSchedules(
+        namespace=SHOP, items=(c.DeclaredSchedule(name="s", timing=c.Timing(), start=c.StartIfAbsent(workflow="w")),)
+    ),
+    c.PauseSchedule(**NAMED, reason="why"),
+    *(call(**NAMED) for call in (c.ResumeSchedule, c.DeleteSchedule, c.RunSchedule, c.StopBackfill)),
+    c.BackfillSchedule(**NAMED, since="2027-01-04", until="2027-01-05"),
+    c.FireSchedule(**NAMED, incarnation=Incarnation(1), revision=1, fault="why"),
     c.Heartbeat(instance="timers.one", role="timers", version="1", features=("redrives",)),
     c.SwitchFeature(name="redrives", on=True),
     c.ReadEvents(**AT, limit=10),

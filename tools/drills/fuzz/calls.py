@@ -10,6 +10,7 @@ from loom.client import timers as t
 from loom.ids import Instant, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES
+from loom.kernel.firing_plans import plan_firing
 from loom.kernel.raw_json import RawJson
 from loom.retention import archives, policies, sweeps
 from loom.retention import paths as r
@@ -511,6 +512,69 @@ async def _accept_findings(harness: Harness) -> c.AcceptFindings:
 @makes(c.AcceptRow)
 async def _accept_row(harness: Harness) -> c.AcceptRow:
     return c.AcceptRow(row=0, reason="left over from a restore")
+
+
+# --- schedules --------------------------------------------------------------------------------------------------------
+
+
+async def _nightly(harness: Harness) -> dict[str, Any]:
+    call = await _set_schedule(harness)
+    await harness.store.ask(call)
+    return {"namespace": call.namespace, "name": call.name}
+
+
+@makes(c.SetSchedule)
+async def _set_schedule(harness: Harness) -> c.SetSchedule:
+    timing, start = (
+        c.Timing(cron="0 3 * * *", zone="Europe/Berlin"),
+        c.StartIfAbsent(workflow=WORKFLOW, queue=harness.queue),
+    )
+    return c.SetSchedule(namespace=harness.namespace, name=mint("nightly"), timing=timing, start=start)
+
+
+@makes(c.DeclareSchedules)
+async def _declare_schedules(harness: Harness) -> c.DeclareSchedules:
+    like = await _set_schedule(harness)
+    item = c.DeclaredSchedule(name=like.name, timing=like.timing, start=like.start)
+    return c.DeclareSchedules(namespace=harness.namespace, items=(item,))
+
+
+@makes(c.BackfillSchedule)
+async def _backfill_schedule(harness: Harness) -> c.BackfillSchedule:
+    return c.BackfillSchedule(**await _nightly(harness), since="2020-01-06", until="2020-01-10")
+
+
+@makes(c.FireSchedule)
+async def _fire_schedule(harness: Harness) -> c.FireSchedule:
+    shown = await harness.store.ask(await _backfill_schedule(harness))
+    return plan_firing(shown.schedule, shown.now)
+
+
+@makes(c.ListFirings)
+async def _list_firings(harness: Harness) -> c.ListFirings:
+    named = await _nightly(harness)
+    await harness.store.ask(c.RunSchedule(**named))
+    return c.ListFirings(**named)
+
+
+@makes(c.ListSchedules)
+async def _list_schedules(harness: Harness) -> c.ListSchedules:
+    return c.ListSchedules(namespace=harness.namespace, prefix=(await _nightly(harness))["name"])
+
+
+@makes(c.ListDueSchedules)
+async def _list_due_schedules(harness: Harness) -> c.ListDueSchedules:
+    return c.ListDueSchedules(limit=1)
+
+
+def _make_for_nightly(call: type[Any]) -> None:
+    @makes(call)
+    async def make(harness: Harness) -> Any:
+        return call(**await _nightly(harness))
+
+
+for _call in (c.ReadSchedule, c.PauseSchedule, c.ResumeSchedule, c.DeleteSchedule, c.RunSchedule, c.StopBackfill):
+    _make_for_nightly(_call)
 
 
 # --- supervisor and timers --------------------------------------------------------------------------------------------

@@ -77,6 +77,12 @@ INEXPRESSIBLE_RULES = (
         r"the body is empty: send the decision",
     ),
     InexpressibleRule(
+        "a schedule whose times or options can't work",
+        "a pattern can't tell whether a cron expression, a zone or a period has any times",
+        r"/schedules\S*: (a schedule needs|an interval|the cron expression|there is no time zone"
+        r"|the start of a schedule|the times of the schedule|.* is not a date or time|\S+ has no past time)",
+    ),
+    InexpressibleRule(
         "an archive that is longer than the event log",
         "the document can't know what is stored",
         r"the log of \S+ ends at",

@@ -62,6 +62,14 @@ def _make_meeting(setting: Any, *moves: tuple[str, int]) -> Meeting:
     return Meeting(setting, tuple(Move(method, offer) for method, offer in moves))
 
 
+class NoScheduleLock(StatementHook):
+    """Schedules are read without their lock."""
+
+    async def ask(self, gated: Gated, name: str, text: str, parameters: tuple[Any, ...]) -> Any:
+        unlocked = text.replace("pg_advisory_xact_lock", "num_nulls") if name == "lock_schedules" else text
+        return await super().ask(gated, name, unlocked, parameters)
+
+
 def _drop_row_locks(text: str) -> str:
     return re.sub(r"\s+FOR UPDATE\b(?! SKIP)", "", text)
 
@@ -337,6 +345,11 @@ MUTANTS = (
         "only the last child of a set reaches its parent",
         (children_end("park_on_child"),),
         functions=partial(_replace_in, what="ended || done.head", by="ARRAY[done.head]", of="append_v4"),
+    ),
+    Mutant(
+        "a schedule without its lock",
+        (_make_meeting(scenarios.free_schedule, ("fire_schedule", 0), ("run_schedule", 0)),),
+        hook=NoScheduleLock,
     ),
     Mutant(
         "hints without the trace of their call",

@@ -10,6 +10,7 @@ from loom.ids import Credential, ExecutionId, Sequence
 from loom.kernel import calls as c
 from loom.kernel.digests import digest_of_text
 from loom.kernel.features import FEATURES
+from loom.kernel.firing_plans import plan_firing
 from loom.kernel.heads import ENDED, Status
 from loom.kernel.parks import children_of
 from loom.kernel.raw_json import RawJson
@@ -45,6 +46,7 @@ UNCOMPARED = {
     "list_namespaces": "covers every namespace",
     "list_due": "covers every namespace",
     "list_workflows": "has the times of polls, which are recorded beside the calls",
+    "list_due_schedules": "covers every namespace",
     "list_needs": "covers every namespace",
     "list_namespace_needs": "depends on polls, which are recorded beside the calls",
     "list_failures": "lacks the causes that another query is storing at that moment",
@@ -513,6 +515,46 @@ def accept_row(scenario: Scenario) -> Iterator[Any]:
     yield c.AcceptRow(row=0, reason="books")
 
 
+def _list_schedules(scenario: Scenario) -> Iterator[dict[str, Any]]:
+    return ({"namespace": namespace, "name": name} for namespace, name in scenario.store.rows.schedule_rows)
+
+
+_HOURLY: dict[str, Any] = {"timing": c.Timing(cron="@hourly"), "start": c.StartIfAbsent(workflow="w", queue="default")}
+
+
+@_offer
+def set_schedule(scenario: Scenario) -> Iterator[Any]:
+    for named in _list_schedules(scenario):
+        yield from (c.SetSchedule(**named | {"name": name}, **_HOURLY) for name in ("s", "a"))
+
+
+@_offer
+def declare_schedules(scenario: Scenario) -> Iterator[Any]:
+    for names in ("abs", "sba") if scenario.store.rows.schedule_rows else ():
+        items = tuple(c.DeclaredSchedule(name=name, **_HOURLY) for name in names)
+        yield c.DeclareSchedules(namespace=scenario.namespace, items=items)
+
+
+@_offer
+def fire_schedule(scenario: Scenario) -> Iterator[Any]:
+    return (plan_firing(row, scenario.clock.now()) for row in scenario.store.rows.schedule_rows.values())
+
+
+@_offer
+def run_schedule(scenario: Scenario) -> Iterator[Any]:
+    for named in _list_schedules(scenario):
+        yield from (c.RunSchedule(**named, batch_id=key, force=key == "forced") for key in ("one", "two", "forced"))
+
+
+def _offer_for_schedules(name: str, **members: Any) -> None:
+    _OFFERS[name] = lambda scenario: (type_of(name)(**named, **members) for named in _list_schedules(scenario))
+
+
+for _name in ("read_schedule", "list_firings", "pause_schedule", "resume_schedule", "delete_schedule", "stop_backfill"):
+    _offer_for_schedules(_name)
+_offer_for_schedules("backfill_schedule", since="2020-01-01T00:00", until="2020-01-01T00:10")
+
+
 def _offer_read_of_execution(name: str) -> None:
     """Offer a read of `it` by its address alone."""
 
@@ -546,6 +588,8 @@ _offer_read_of_store("count_executions", namespace=Scenario)
 _offer_read_of_store("list_namespaces")
 _offer_read_of_store("list_due", kind="satisfied", limit=1)
 _offer_read_of_store("list_needs")
+_offer_read_of_store("list_schedules", namespace=Scenario)
+_offer_read_of_store("list_due_schedules")
 _offer_read_of_store("audit_namespace", namespace=Scenario)
 _offer_read_of_store("list_findings", namespace=Scenario)
 _offer_read_of_store("list_all_findings", cursor="9" * 18)  # past those of other scenarios

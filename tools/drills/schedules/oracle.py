@@ -122,6 +122,8 @@ def without_pending_work(answer: Any) -> Any:
         return replace(answer, spent=0, more=False)
     if isinstance(answer, c.AuditPage):
         return replace(answer, events=0)
+    if isinstance(answer, c.ScheduleFired | c.ScheduleDeleted):  # the second finds the work done
+        return type(answer)
     if isinstance(answer, c.Deletions):
         return replace(answer, gone=())
     if isinstance(answer, c.BatchRenewed):
@@ -214,6 +216,8 @@ def try_alone(setting: Callable[[Scenario], None], method: str) -> tuple[SoloCal
         answer = _make_call(scenario, call)
         changed = {name for name, rows in _rows_of(scenario).items() if before.get(name) != rows}
         named = _targets_of(call)
+        if "the schedules" in named:  # they read their last execution
+            changed |= {driver.ref.execution_id for driver in scenario.executions.values()}
         found.append(SoloCall(Move(method, number), not isinstance(answer, LoomError), named, named | changed))
     return tuple(found)
 
@@ -222,6 +226,8 @@ def _targets_of(call: Any) -> frozenset[str]:
     """Return what the call addresses: executions, a leader lease or the fleet."""
     if isinstance(call, c.DescribeWorkflows):
         return frozenset({"the descriptions"})
+    if type(call).__module__ == c.ScheduleState.__module__:
+        return frozenset({"the schedules"})
     items = [item.execution_id for item in (*getattr(call, "items", ()), *getattr(call, "credentials", ()))]
     given = [getattr(call, "execution_id", None), getattr(call, "child_id", None)]
     leader_lease = (

@@ -272,6 +272,27 @@ def overdue_deadline(scenario: Scenario) -> None:
     scenario.put(it=_start_owned(scenario, timeout_ms=1_000))
 
 
+def due_schedule(scenario: Scenario, overlap: c.Overlap = "skip") -> None:
+    """Give a schedule a time that is due, a backfill, and a last execution that still runs."""
+    named: dict[str, Any] = {"namespace": scenario.namespace, "name": "s"}
+    start = c.StartIfAbsent(workflow="w", queue="default")
+    scenario.do(c.SetSchedule(**named, timing=c.Timing(every_ms=600_000, overlap=overlap), start=start))
+    started = scenario.do(c.RunSchedule(**named, batch_id="first"))
+    scenario.put(it=ExecutionDriver(scenario, started.execution, started.chain).claim(**LONG))
+    scenario.do(c.BackfillSchedule(**named, since="2020-01-01T00:00", until="2020-01-01T00:10"))
+
+
+def cancelling_schedule(scenario: Scenario) -> None:
+    """Give a schedule a time that is due, and that cancels its last execution."""
+    due_schedule(scenario, "cancel")
+
+
+def free_schedule(scenario: Scenario) -> None:
+    """Give a schedule a time that is due, after its last execution has ended."""
+    due_schedule(scenario)
+    scenario.it.append("EXECUTION_FAILED")
+
+
 SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     no_execution,
     two_running_executions,
@@ -299,6 +320,9 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     open_approval_and_requests,
     parked_on_approval,
     unknown_token,
+    free_schedule,
+    due_schedule,
+    cancelling_schedule,
 )
 
 

@@ -30,8 +30,10 @@ from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Pin
 from loom.kernel.hints import Envelope
 from loom.kernel.parks import Edge
+from loom.kernel.schedules import WriteSchedule
 from loom.stores.memory import Rows
 from loom_event_store import rows
+from loom_event_store.schedules import firing_from, whole_schedule_from
 
 
 class Numbers(Random):
@@ -54,6 +56,7 @@ class Tables:
     grants: dict[int, list[GrantRow]] = field(default_factory=lambda: defaultdict(list))
     hints: dict[int, list[Envelope]] = field(default_factory=lambda: defaultdict(list))
     leader_leases: list[LeaderLease] = field(default_factory=list)
+    schedules: list[WriteSchedule] = field(default_factory=list)  # each with all its firings
 
     def head_of(self, incarnation: int) -> Head | None:
         return next((head for head in self.heads.values() if head.incarnation == incarnation), None)
@@ -77,6 +80,9 @@ def from_memory(memory: Rows) -> Tables:
         hints=hints,
         approvals=approvals,
         leader_leases=list(memory.leader_leases.values()),
+        schedules=[
+            WriteSchedule(row, tuple(memory.firing_rows[row.incarnation])) for row in memory.schedule_rows.values()
+        ],
     )
 
 
@@ -100,10 +106,11 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
     writes += [WriteGrant(of(head), grant) for head, grants in tables.grants.items() for grant in grants]
     writes += [WriteHint(of(head), envelope) for head, envelopes in tables.hints.items() for envelope in envelopes]
     writes += [WriteLeaderLease(leader_lease) for leader_lease in tables.leader_leases]
-    return writes
+    return writes + list(tables.schedules)
 
 
 _OF_HEADS = "JOIN event_store.heads ON heads.head = {0}.head WHERE heads.namespace = ANY($1)"
+_FIRINGS = "SELECT * FROM event_store.firings WHERE schedule = $1 ORDER BY number"
 _EDGES = """
 SELECT edges.*, heads.namespace AS parent_namespace, heads.execution_id AS parent_id
   FROM event_store.edges JOIN event_store.heads ON heads.head = edges.parent_head
@@ -133,6 +140,11 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
         found[row["parent_namespace"]].edges.append(rows.edge_from(row))
     for row in await connection.fetch("SELECT * FROM event_store.leader_leases WHERE name = ANY($1)", namespaces):
         found[row["name"]].leader_leases.append(rows.leader_lease_from(row))
+    for row in await connection.fetch("SELECT * FROM event_store.schedules WHERE namespace = ANY($1)", namespaces):
+        firings = await connection.fetch(_FIRINGS, row["incarnation"])
+        found[row["namespace"]].schedules.append(
+            WriteSchedule(whole_schedule_from(row), tuple(map(firing_from, firings)))
+        )
     return found
 
 
@@ -162,11 +174,12 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     edges = sorted(tables.edges, key=lambda edge: (places[edge.parent.incarnation], edge.child_key))
     lines += [repr(replace(edge, judged=False)) for edge in edges]  # a sweep's mark, which depends on other executions
     lines += map(repr, tables.leader_leases)
+    lines += map(repr, sorted(tables.schedules, key=lambda each: each.schedule.name))
     text = _replace_names(namespace, "\n".join(lines))
     return _INSTANT.sub("when", text) if timeless else text
 
 
-_OF_OTHERS = (c.StoreInfo, c.Namespaces, c.DueList, c.Needs, c.Queues, c.AuditRound)
+_OF_OTHERS = (c.StoreInfo, c.Namespaces, c.DueList, c.Needs, c.Queues, c.AuditRound, c.DueSchedules)
 
 
 def _format_answer(answer: Any) -> str:
@@ -179,7 +192,12 @@ def _format_answer(answer: Any) -> str:
 
 def _place(head: Head) -> tuple[Any, ...]:
     """Return a sort key for heads that does not depend on generated values."""
-    return re.sub(r"~.*", "", head.execution_id), head.parent_key or "", "~c" in head.execution_id, head.link
+    return (
+        re.sub(r"~(?!run-|\d{8}T).*", "", head.execution_id),
+        head.parent_key or "",
+        "~c" in head.execution_id,
+        head.link,
+    )
 
 
 def _order(row: Any) -> Any:

@@ -22,6 +22,7 @@ from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom_event_store import rows
 from loom_event_store.rows import GREATEST, Row
+from loom_event_store.schedules import SqlScheduleView
 from loom_event_store.troubles import SqlTroubleView, range_of
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
@@ -30,7 +31,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView(SqlTroubleView):
+class SqlView(SqlTroubleView, SqlScheduleView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod

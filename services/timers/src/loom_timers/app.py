@@ -20,6 +20,7 @@ from loom_servicekit.service import Service
 from loom_timers.consumer import TimerScheduler
 from loom_timers.firing import TimerDispatcher
 from loom_timers.routes import PATHS, routes
+from loom_timers.schedules import ScheduleFirer
 from loom_timers.settings import TimersSettings
 from loom_timers.sweep import GRACE_MS, OverdueParks
 
@@ -41,6 +42,9 @@ def build_service(
     dispatcher = TimerDispatcher(store, timers, redrivers, rng or Random(), poll_ms=settings.poll_ms)
     firing = Loop("firing", dispatcher.step, every_ms=settings.poll_ms)
     timers.on_schedule = firing.wake
+    firer = ScheduleFirer(store, rng or Random(), poll_ms=settings.poll_ms)
+    schedules = Loop("schedules", firer.step, every_ms=settings.poll_ms)
+    scheduler = TimerScheduler(store, timers, on_schedule_change=schedules.wake)
     overdue = OverdueParks(store, timers, dispatcher)
     leadership = Leadership(store, "timers.overdue", owner)
     return Service(
@@ -48,8 +52,9 @@ def build_service(
         routes=routes(timers),
         background=(
             Heartbeats(store, "timers", owner, requires_store=True),
-            Consumer(bus, (ExecutionParked,), TimerScheduler(store, timers).handle, group=group_of("timers")),
+            Consumer(bus, (ExecutionParked,), scheduler.handle, group=group_of("timers")),
             firing,
+            schedules,
             Sweep(store, leadership, "overdue", overdue.wake, grace_ms=GRACE_MS, every_ms=settings.sweep_ms),
         ),
         schemas=schemas_of(PATHS),

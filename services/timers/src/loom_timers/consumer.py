@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from loom.ids import Sequence
 from loom.kernel.calls import OpenPark, ReadPark
 from loom.kernel.hints import ExecutionParked, Hint
 from loom.kernel.parks import TimerWait
+from loom.kernel.schedules import HINT_KIND
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import WAKE, RetirePassed, Schedule, TimerKey, TimerStore
 from loom.tracing import current
@@ -17,7 +20,10 @@ class TimerScheduler:
     The worker that parks doesn't write them, because it may have lost its token by then (H5).
     """
 
-    def __init__(self, store: EventStore, timers: TimerStore) -> None:
+    def __init__(
+        self, store: EventStore, timers: TimerStore, on_schedule_change: Callable[[], None] = lambda: None
+    ) -> None:
+        self._on_schedule_change = on_schedule_change
         self._store = store
         self._timers = timers
 
@@ -28,6 +34,8 @@ class TimerScheduler:
         no `wait_kinds`. So hints must not be coalesced. If that one is lost, its timers are retired when they are due.
         """
         assert isinstance(hint, ExecutionParked)
+        if HINT_KIND in hint.wait_kinds:
+            self._on_schedule_change()
         if hint.wait_kinds and "timer" not in hint.wait_kinds:
             return
         park = await self._store.ask(

@@ -30,7 +30,7 @@ def _card(need: c.Need, needs: c.Needs, place: int, server: str) -> Element:
 def _oldest(need: c.Need) -> Node:
     named = [(", " if place else "", link_to(execution)) for place, execution in enumerate(need.oldest)]
     others = need.count - len(need.oldest)
-    if others <= 0:
+    if others <= 0 or need.schedule is not None:
         return named
     status = {"blocked": "blocked", "no-worker": None, "finding": None, "approval": None}.get(need.code, "parked")
     href = listing_of(need.namespace, status=status, workflow=need.workflow)
@@ -39,6 +39,9 @@ def _oldest(need: c.Need) -> Node:
 
 def _lines(need: c.Need, server: str) -> tuple[str, ...]:
     """Return the commands for the execution that has waited longest."""
+    if need.schedule is not None:
+        holder = need.oldest[0].execution_id if need.oldest else None
+        return (Commands(url=server).within(need.namespace).format_for_schedule(need.code, need.schedule, holder),)
     oldest = need.oldest[0]
     remedy = commands_for(server, oldest).format_remedy(oldest, need, need.queue)
     check = Commands(url=server).format("doctor") if need.code == "timer-overdue" else None

@@ -58,6 +58,7 @@ class Locks:
     edges: frozenset[EdgeKey] = frozenset()
     leader_lease: str | None = None
     store: bool = False
+    schedules: tuple[str, ...] = ()  # each as `namespace/name`
     call: c.Call[Any] | None = None
 
 
@@ -109,6 +110,10 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), leader_lease=call.name)
         case c.PutValue() | c.Purge() | c.AcceptFindings() | c.AcceptRow() | c.DescribeWorkflows():
             return Locks(frozenset())
+        case c.DeclareSchedules():
+            return Locks(frozenset(), schedules=tuple(f"{call.namespace}/{item.name}" for item in call.items))
+        case _ if type(call).__module__ == c.ScheduleState.__module__:
+            return Locks(frozenset(), schedules=(f"{call.namespace}/{call.name}",))
         case c.DeleteEnded() | c.Postpone():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items))
         case c.AppendBatch():
@@ -186,6 +191,8 @@ async def _change(statements: Statements, locks: Locks, decider: Decide, context
 async def _lock(statements: Statements, locks: Locks) -> LockedView:
     if locks.leader_lease is not None:
         await statements.run("lock_leader_lease", name=locks.leader_lease)
+    if locks.schedules:
+        await statements.run("lock_schedules", names=locks.schedules)
     if locks.store:
         await statements.run("lock_store")
     names = sorted(locks.names)

@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from typing import Any, assert_never
 
 from loom.kernel import change as k
-from loom_event_store import audits, rows
+from loom.kernel.schedules import RemoveSchedule, WriteSchedule
+from loom_event_store import audits, rows, schedules
 
 BYTES: dict[type, str] = {k.WriteTranscript: "write_transcript", k.WriteValue: "write_value"}
 """Writes with a statement of their own."""
@@ -56,6 +57,12 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("remove_reports", {"head": head, "step": step})
         case k.UseValues():
             return _row("use_values", rows.plain_row(write))
+        case k.ReleaseValues(head=head):
+            return _row("release_values", {"head": head})
+        case WriteSchedule():
+            return {**_row("schedule", schedules.schedule_row(write)), "firings": schedules.list_firing_rows(write)}
+        case RemoveSchedule(schedule=old):
+            return _row("remove_schedule", {name: getattr(old, name) for name in ("namespace", "name", "incarnation")})
         case k.ForgetValues():
             return _row("forget_values", rows.plain_row(write))
         case k.WriteHint():

@@ -9,7 +9,8 @@ from typing import assert_never
 from loom.kernel import change as k
 from loom.kernel.audit_rows import AuditRow
 from loom.kernel.pins import AUDIT_OWNER
-from loom_event_store import audits, rows
+from loom.kernel.schedules import RemoveSchedule, WriteSchedule
+from loom_event_store import audits, rows, schedules
 from loom_event_store.sqlite.statements import Statements
 
 
@@ -60,6 +61,17 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             for digest in digests:
                 statements.run("use_value", head=head, namespace=namespace, digest=digest)
                 statements.run("mark_value_used", namespace=namespace, digest=digest)
+        case k.ReleaseValues(head=head, at=at):
+            statements.run("mark_values_unused", head=head, at=at)
+            statements.run("remove_value_uses", head=head)
+        case WriteSchedule():
+            statements.run("write_schedule", **(row := schedules.schedule_row(write)))
+            for firing in schedules.list_firing_rows(write):
+                statements.run("write_firing", **firing)
+            statements.run("forget_firings", **row)
+        case RemoveSchedule(schedule=old):
+            statements.run("remove_schedule", namespace=old.namespace, name=old.name)
+            statements.run("forget_firings", incarnation=old.incarnation, forgotten=old.last_firing)
         case k.ForgetValues():
             statements.run("forget_values", **rows.plain_row(write))
         case k.WriteHint():

@@ -19,6 +19,7 @@ from loom.kernel.limits import Limits
 from loom.kernel.parks import Edge
 from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta
+from loom.kernel.schedules import RemoveSchedule, WriteSchedule
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -142,6 +143,14 @@ class UseValues:
     head: int
     namespace: Namespace
     digests: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ReleaseValues:
+    """Undo all UseValues of this `head`. Values that nothing else uses are unused since `at`."""
+
+    head: int
+    at: Instant
 
 
 @dataclass(frozen=True, slots=True)
@@ -296,6 +305,9 @@ JsonWrite = (
     | WriteReport
     | RemoveReports
     | UseValues
+    | ReleaseValues
+    | WriteSchedule
+    | RemoveSchedule
     | ForgetValues
     | WriteHint
     | WriteGrant

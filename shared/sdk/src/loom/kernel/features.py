@@ -23,7 +23,10 @@ POLICIES = "workflow-policies"
 FLOW_CONTROL = "flow-control"
 """Groups, priorities, limits and paused queues. Older event stores would start a next run without its group."""
 
-FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, POLICIES, FLOW_CONTROL)
+SCHEDULES = "schedules"
+"""Schedules can be set. An older timers service would never fire them."""
+
+FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, POLICIES, FLOW_CONTROL, SCHEDULES)
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
 REPLAY = 5

@@ -69,6 +69,12 @@ NEW_ID = TextForm(rule=_ID, pattern=r"\.*[A-Za-z0-9_-][A-Za-z0-9._-]*", longest=
 STORED_ID = TextForm(rule=_ID, pattern=r"\.*[A-Za-z0-9_~-][A-Za-z0-9._~-]*")
 """The id of an existing execution. Those of children and ended links are derived, and contain a `~`."""
 
+SCHEDULE_NAME = TextForm(
+    rule="must be 1 to 150 of the characters A-Z a-z 0-9 . _ - and not only dots (it begins the ids of executions)",
+    pattern=NEW_ID.pattern,
+    longest=150,
+)
+
 _REF_PART = r"(\.{0,2}[^./\x00][^/\x00]*|\.{3,}[^/\x00]*)"
 _REF = TextForm(
     rule=f"must be 1 to {_NAME_MAX} characters without NUL, in parts between slashes that are not empty, . or ..",
@@ -112,11 +118,17 @@ def _text_form(cls: Any, member: str) -> TextForm:
         return NEW_ID
     if member == "group" and cls in (c.Start, c.StartIfAbsent, c.StartChild, c.NewChild):
         return GROUP
+    if cls.__module__ == c.ScheduleState.__module__ and member == "name":
+        return SCHEDULE_NAME
     if cls in (c.SetMeta, NewMeta) and member in ("name", "state"):
         return _CLEARABLE
     if cls in (Message, c.ReadInbox) and member == "name":  # the decision of an approval has an empty one
         return _CLEARABLE
-    return _PROSE if cls is Operator or member in ("reason", "description", "failure") else _TEXTS.get(member, _NAME)
+    return (
+        _PROSE
+        if cls is Operator or member in ("reason", "description", "failure", "fault")
+        else _TEXTS.get(member, _NAME)
+    )
 
 
 def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:

@@ -36,6 +36,8 @@ class ExecutionParked:
     """An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.
 
     If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.
+
+    The single kind `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.
     """
 
     TOPIC: ClassVar[str] = "loom.execution-parked.v1"

@@ -16,6 +16,7 @@ from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, P
 from loom.kernel.parks import Edge, EdgeStatus
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
+from loom.kernel.schedules import ScheduleView
 from loom.kernel.troubles import TroubleView
 
 
@@ -46,7 +47,7 @@ class StoreRow:
     database: str | None = None  # `postgres` or `sqlite`
 
 
-class View(AuditView, TroubleView, Protocol):
+class View(AuditView, ScheduleView, TroubleView, Protocol):
     """Read access to a store, without waiting.
 
     Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take

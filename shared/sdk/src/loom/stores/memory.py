@@ -25,6 +25,7 @@ from loom.kernel.change import (
     MoveEdge,
     MoveMessages,
     Refusal,
+    ReleaseValues,
     RemovePinRow,
     RemoveReports,
     RemoveRows,
@@ -68,9 +69,11 @@ from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message,
 from loom.kernel.parks import Edge, children_of
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
+from loom.kernel.schedules import RemoveSchedule, WriteSchedule
 from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom.kernel.wellformed import check_wellformed
+from loom.stores.memory_schedules import ScheduleRows
 from loom.stores.memory_troubles import TroubleRows
 from loom.stores.memory_workflows import list_known
 from loom.tracing import current, current_length
@@ -78,7 +81,7 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(TroubleRows):
+class Rows(ScheduleRows, TroubleRows):
     """The tables as dicts, with the methods of the kernel's `View`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -503,6 +506,10 @@ class Rows(TroubleRows):
                 self.large_values[namespace, digest] = write
             case UseValues(head, namespace, digests):
                 self.value_uses[head] |= {(namespace, digest) for digest in digests}
+            case ReleaseValues(head, at):
+                self._release_values(head, at)
+            case WriteSchedule() | RemoveSchedule():
+                self.apply_to_schedule(write)
             case ForgetValues(before):
                 used = set().union(*self.value_uses.values())
                 kept = (item for item in self.large_values.items() if item[0] in used or item[1].at >= before)
@@ -572,9 +579,12 @@ class Rows(TroubleRows):
         self.refused.pop(head.row_id, None)
         self.audit_rows.pop(head.row_id, None)
 
-    def _remove(self, head: int, parent: ExecutionRef, at: Instant) -> None:
+    def _release_values(self, head: int, at: Instant) -> None:
         for key in self.value_uses.pop(head, ()):
             self.large_values[key] = replace(self.large_values[key], at=at)
+
+    def _remove(self, head: int, parent: ExecutionRef, at: Instant) -> None:
+        self._release_values(head, at)
         for table in (
             self.log,
             self.inboxes,

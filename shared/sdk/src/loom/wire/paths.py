@@ -12,6 +12,7 @@ from loom.wire.scopes import Scope
 
 _N = "/v1/namespaces/{namespace}"
 _E = _N + "/executions/{execution_id}"
+_S = _N + "/schedules/{name}"
 _T = _E + "/transcripts/{ref}"
 
 
@@ -76,6 +77,19 @@ PATHS: tuple[Path, ...] = (
     Path(c.CountExecutions, READ, "GET", _N + "/counts", "Count executions by status"),
     Path(c.ListWorkflows, READ, "GET", _N + "/workflows", "List workflows with their schemas"),
     Path(c.DescribeWorkflows, WORK, "POST", _N + "/descriptions", "Publish the schemas of a worker's workflows"),
+    Path(c.ListSchedules, READ, "GET", _N + "/schedules", "List schedules"),
+    Path(c.SetSchedule, START, "POST", _S + "/definition", "Create or redefine a schedule"),
+    Path(c.DeclareSchedules, WORK, "POST", _N + "/schedules:declare", "Declare the schedules in a worker's code"),
+    Path(c.PauseSchedule, START | OPERATE, "POST", _S + "/pause", "Pause a schedule"),
+    Path(c.ResumeSchedule, START | OPERATE, "POST", _S + "/resume", "Resume a schedule"),
+    Path(c.ListFirings, READ, "GET", _S + "/firings", "List what became of the last times of a schedule"),
+    Path(c.RunSchedule, START | OPERATE, "POST", _S + "/firings", "Start the workflow of a schedule now", 201),
+    Path(c.BackfillSchedule, START | OPERATE, "POST", _S + "/backfills", "Start past times of a schedule"),
+    Path(c.StopBackfill, START | OPERATE, "DELETE", _S + "/backfills", "Stop the backfill of a schedule"),
+    Path(c.ReadSchedule, READ, "GET", _S, "Read a schedule"),  # after the paths below it, which it would match
+    Path(c.DeleteSchedule, START | OPERATE, "DELETE", _S, "Delete a schedule"),
+    Path(c.ListDueSchedules, SERVE, "GET", "/v1/schedules", "List the schedules that are due"),
+    Path(c.FireSchedule, SERVE, "POST", _S + "/fire", "Decide one time of a schedule"),
     Path(c.ListNamespaces, READ, "GET", "/v1/namespaces", "List namespaces"),
     Path(c.ReadHead, READ, "GET", _E, "Read the head of an execution"),
     Path(c.Delete, OPERATE | SERVE, "DELETE", _E, "Delete an execution that has ended"),

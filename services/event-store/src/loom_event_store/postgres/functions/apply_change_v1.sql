@@ -133,6 +133,12 @@ BEGIN
              WHERE unused_since IS NOT NULL AND namespace = new_row->>'namespace' AND digest IN (
                 SELECT jsonb_array_elements_text(new_row->'digests')
              );
+        WHEN 'release_values' THEN
+            PERFORM remove_value_uses((new_row->>'head')::bigint, at);
+        WHEN 'schedule' THEN
+            PERFORM write_schedule(new_row, item->'firings');
+        WHEN 'remove_schedule' THEN
+            PERFORM remove_schedule(new_row);
         WHEN 'forget_values' THEN -- a limited number at a time
             DELETE FROM large_values WHERE (namespace, digest) IN (
                 SELECT namespace, digest FROM large_values WHERE unused_since < (new_row->>'before')::bigint

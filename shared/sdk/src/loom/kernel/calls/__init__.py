@@ -25,5 +25,6 @@ from loom.kernel.calls.owning import *
 from loom.kernel.calls.parking import *
 from loom.kernel.calls.reading import *
 from loom.kernel.calls.rerunning import *
+from loom.kernel.calls.scheduling import *
 from loom.kernel.calls.starting import *
 from loom.kernel.calls.writing import *

@@ -158,6 +158,9 @@ class Need:
 
     `failure`: their error, if the code is `failed` or `blocked`. `message`: always null, because an execution that
     listens for a message needs no action.
+
+    `schedule`: the name of the first of `count` schedules that need action. `oldest` then has at most the execution
+    that holds it up.
     """
 
     code: str
@@ -167,6 +170,7 @@ class Need:
     queue: str | None = None
     message: str | None = None
     key: str | None = None  # of the approval that the first of `oldest` waits for
+    schedule: str | None = None
     count: int
     more: bool
     since: Instant

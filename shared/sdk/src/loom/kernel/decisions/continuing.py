@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
+from typing import Any
 
 from loom.errors import IllegalTransition, Invalid
 from loom.ids import ANY, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
@@ -23,7 +24,7 @@ from loom.kernel.heads import Head, Status
 from loom.kernel.kinds import EventKind
 from loom.kernel.legality import check_legal
 from loom.kernel.parks import Edge
-from loom.kernel.raw_json import encode
+from loom.kernel.raw_json import encode, split_members
 from loom.kernel.records import NewMeta
 from loom.kernel.view import View
 
@@ -101,8 +102,14 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
     )
     changes = ChangeBuilder(view, tx, following)
     changes.reset_claim_counts()
-    record_start(changes, call, cancel=request, reason="continued")
+    record_start(changes, call, cancel=request, reason="continued", schedule=_read_schedule(view, head))
     return changes
+
+
+def _read_schedule(view: View, head: Head) -> dict[str, Any] | None:
+    """Return the `schedule` of the link's first event. Only a derived id or a fork can have one."""
+    first = view.event(head.row_id, Sequence(1)) if "~" in head.execution_id or head.rerun_of else None
+    return None if first is None else split_members(first.payload)["schedule"].parse()
 
 
 def _version_of_next_link(view: View, call: c.ContinueAsNew, head: Head, now: Instant) -> str:

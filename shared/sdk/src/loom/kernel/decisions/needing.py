@@ -11,6 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.audits.examination import read_row
 from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
 from loom.kernel.decisions.failing import OLDEST_SHOWN, add_sorted, read_failures
+from loom.kernel.decisions.showing_schedules import list_schedule_needs
 from loom.kernel.heads import Head, Status
 from loom.kernel.limits import Limits
 from loom.kernel.parks import TimerWait
@@ -44,6 +45,7 @@ def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Lim
     seen: set[int] = set()
     findings, *waits = [list(_group(kind, seen)) for kind in kinds]
     troubles = [_need_for_failures(group) for group in failures.items if _is_need(group, now)]
+    troubles += list_schedule_needs(view, namespace, now)
     items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
     needs = c.Needs(
         now=now,

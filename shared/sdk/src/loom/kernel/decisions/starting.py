@@ -187,8 +187,12 @@ def record_start(
     parent: dict[str, object] | None = None,
     cancel: dict[str, Any] | None = None,
     reason: str = "started",
+    schedule: dict[str, Any] | None = None,
 ) -> None:
-    """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link."""
+    """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
+
+    `schedule`: the `name` of the schedule that has started the chain, and the scheduled `time`.
+    """
     head = changes.head
     payload = {
         "workflow": head.workflow,
@@ -197,6 +201,7 @@ def record_start(
         "input": call.input,
         "parent": parent,
         "cancel": cancel or False,
+        **({"schedule": schedule} if schedule else {}),
         **encode_trace_length(changes.tx.trace_length),
     }
     changes.add(EventKind.EXECUTION_STARTED, encode(payload), types=call.types)

@@ -30,7 +30,7 @@ class Commands:
 
     def format_local(self, verb: str, /, *arguments: str, **options: Option) -> str:
         """Return a command that has no server, such as `loom new`."""
-        return " ".join(map(quote, (*self.program, verb, *list_words(*arguments, **options))))
+        return " ".join(map(quote, (*self.program, *verb.split(), *list_words(*arguments, **options))))
 
     def within(self, namespace: str) -> Commands:
         """Return the commands for a namespace of the same server."""
@@ -56,6 +56,15 @@ class Commands:
             case "message":
                 return commands.format("send", execution.execution_id, reason.message or "", "PAYLOAD", key=reason.key)
         return None
+
+    def format_for_schedule(self, code: str, name: str, last_id: str | None) -> str:
+        """Return the command for a schedule in this trouble. `last_id`: its last execution."""
+        if code == "schedule-held" and last_id is not None:
+            return self.format("why", last_id)
+        if code == "schedule-late":
+            return self.format("doctor")
+        verbs = {"schedule-ahead": "resume", "schedule-undeclared": "delete"}
+        return self.format(f"schedule {verbs.get(code, 'show')}", name)
 
 
 def list_words(*arguments: str, **options: Option) -> tuple[str, ...]:

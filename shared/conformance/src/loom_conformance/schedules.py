@@ -1,0 +1,420 @@
+"""Schedules: each time fires once, and the overlap check commits with the start."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from typing import Any
+
+from loom.errors import IllegalTransition, Invalid, NotFound, NotYet, TooLarge
+from loom.ids import ChainRef, ExecutionId, Instant
+from loom.kernel import calls as c
+from loom.kernel.firing_plans import plan_firing
+from loom.kernel.prose.times import show_second
+from loom.kernel.raw_json import RawJson
+from loom.kernel.schedules import firing_id
+from loom_conformance.case import Suite
+from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
+from loom_conformance.harness import WORKFLOW, Execution, Harness, mint, mint_grant_secret
+
+SUITE = Suite("schedules")
+MINUTE_MS = 60_000
+
+
+class Minutely:
+    """A schedule that fires every minute. The case takes the place of the timers service."""
+
+    def __init__(self, harness: Harness) -> None:
+        self.harness = harness
+        self.name = mint("schedule")
+        self.at: dict[str, Any] = {"namespace": harness.namespace, "name": self.name}
+        self.start = c.StartIfAbsent(workflow=WORKFLOW, queue=harness.queue)
+
+    async def set(self, **timing: Any) -> c.ScheduleState:
+        call = c.SetSchedule(**self.at, timing=c.Timing(**{"every_ms": MINUTE_MS, **timing}), start=self.start)
+        return (await self.harness.store.ask(call)).schedule
+
+    async def declare(self, minutes: int, running_ms: int = 0, version: str = "0") -> tuple[str, ...]:
+        timing, start = c.Timing(every_ms=minutes * MINUTE_MS), replace(self.start, code_version=version)
+        items = (c.DeclaredSchedule(name=self.name, timing=timing, start=start),)
+        call = c.DeclareSchedules(namespace=self.harness.namespace, items=items, running_ms=running_ms)
+        return (await self.harness.store.ask(call)).overruled
+
+    async def show(self) -> c.ShownSchedule:
+        return await self.harness.store.ask(c.ReadSchedule(**self.at))
+
+    async def plan(self, minutes: int = 1) -> c.FireSchedule:
+        """Let this many minutes pass, and return the call that a timers service would make."""
+        await self.harness.turn_clock(minutes * MINUTE_MS)
+        shown = await self.show()
+        return plan_firing(shown.schedule, shown.now)
+
+    async def fire(self, minutes: int = 1) -> str:
+        return (await self.harness.store.ask(await self.plan(minutes))).outcome
+
+    async def firings(self) -> list[c.Firing]:
+        return list(reversed((await self.harness.store.ask(c.ListFirings(**self.at))).items))
+
+    async def outcomes(self) -> list[str]:
+        return [firing.outcome for firing in await self.firings()]
+
+    async def last(self) -> Execution:
+        """Return the execution that has started last."""
+        at: dict[str, Any] = {"namespace": self.harness.namespace, "execution_id": (await self.show()).schedule.last_id}
+        head = await self.harness.store.ask(c.ReadHead(**at))
+        return Execution(self.harness, head.ref, ChainRef(**at, chain=head.chain))
+
+    async def claim_last(self) -> Execution:
+        execution = await self.last()
+        await execution.claim(60 * MINUTE_MS)
+        return execution
+
+    def backfill_call(self, first: Instant, minutes: int, **members: Any) -> c.BackfillSchedule:
+        until = Instant(first + (minutes - 1) * MINUTE_MS)
+        return c.BackfillSchedule(**self.at, since=show_second(first), until=show_second(until), **members)
+
+
+@asynccontextmanager
+async def _minutely(harness: Harness, *, is_set: bool = True, **timing: Any) -> AsyncIterator[Minutely]:
+    """Yield a schedule, and delete it afterwards. Needs a clock that can be moved, and so no timers service."""
+    await harness.turn_clock(0)
+    schedule = Minutely(harness)
+    try:
+        if is_set:
+            await schedule.set(**timing)
+        yield schedule
+    finally:
+        await harness.store.ask(c.DeleteSchedule(**schedule.at))
+
+
+@SUITE.case
+async def a_time_starts_the_workflow_with_its_input_and_options(harness: Harness) -> None:
+    """The id has the time, the first event names the schedule, and the schedule advances."""
+    async with _minutely(harness, is_set=False) as it:
+        given = {"input": RawJson('[ 1.10,"\\u0000é"]'), "types": RawJson('["Decimal"]'), "timeout_ms": 5 * MINUTE_MS}
+        it.start = replace(it.start, **given, subject="ada", group="acme", priority=3)  # type: ignore[arg-type]
+        time = (await it.set()).next_at or Instant(0)
+
+        check_equal(await it.fire(), "started")
+
+        execution, shown = await it.last(), await it.show()
+        head, (first,) = await execution.head(), await execution.log()
+        check_equal((head.execution_id, head.queue), (firing_id(it.name, time), harness.queue))
+        check_equal((head.subject, head.group, head.priority), ("ada", "acme", 3))
+        check(f'"input":{given["input"]}' in first.payload and first.types == given["types"], "the input is kept")
+        check_equal(first.payload.parse()["schedule"], {"name": it.name, "time": time})
+        check_equal((shown.schedule.start, shown.upcoming[:2]), (it.start, (time + MINUTE_MS, time + 2 * MINUTE_MS)))
+
+
+@SUITE.case
+async def of_rival_firings_only_one_counts(harness: Harness) -> None:
+    """Two replicas, a retry and a late call start one execution and record one firing."""
+    async with _minutely(harness, overlap="allow") as it:
+        call = await it.plan()
+
+        results = await run_concurrently(harness.store.ask(call) for _ in range(3))
+
+        check_equal(sorted(getattr(each, "outcome", "") for each in results), ["outdated", "outdated", "started"])
+        check_equal(await it.outcomes(), ["started"])
+
+
+@SUITE.case
+async def a_firing_from_before_a_change_does_nothing(harness: Harness) -> None:
+    """It doesn't count after a pause, nor for a new schedule with the same name and revision."""
+    async with _minutely(harness) as it:
+        call = await it.plan()
+        await harness.store.ask(c.PauseSchedule(**it.at))
+        check_equal((await harness.store.ask(call)).outcome, "outdated")
+
+        await harness.store.ask(c.DeleteSchedule(**it.at))
+        check_equal((await it.set()).revision, call.revision)
+        check_equal((await harness.store.ask(call)).outcome, "outdated")
+
+
+@SUITE.case
+async def a_time_fires_neither_early_nor_backwards(harness: Harness) -> None:
+    """The store's clock decides whether a time has come, and `next_at` only advances."""
+    async with _minutely(harness) as it:
+        schedule = (await it.show()).schedule
+        early = plan_firing(schedule, schedule.next_at or Instant(0))
+        await check_refused(NotYet, harness.store.ask(early))
+
+        call = await it.plan()
+        await check_refused(Invalid, harness.store.ask(replace(call, next_at=call.time)))
+        await check_refused(Invalid, harness.store.ask(replace(call, time=Instant(MINUTE_MS))))
+
+
+@SUITE.case
+async def times_are_skipped_while_the_last_chain_runs(harness: Harness) -> None:
+    """A next link and a rerun count as the same execution. Three skips in a row need action."""
+    async with _minutely(harness) as it:
+        await it.fire()
+        await it.fire()
+        link = await (await it.claim_last()).continue_as_new()
+        await it.fire()
+        await link.claim()
+        await link.end("EXECUTION_FAILED")
+        await harness.store.ask(c.Rerun(**link.seen, batch_id=mint()))
+        await it.fire()
+
+        check_equal(getattr((await it.show()).trouble, "code", None), "schedule-held")
+        check_equal((await (await it.last()).log())[0].payload.parse()["schedule"]["name"], it.name)
+        await (await it.last()).terminate()
+        await it.fire()
+        check_equal(await it.outcomes(), ["started", "skipped", "skipped", "skipped", "started"])
+        check_equal((await it.show()).trouble, None)
+
+
+@SUITE.case
+async def a_time_waits_for_the_last_execution(harness: Harness) -> None:
+    """With `wait` nothing is recorded until that has ended, and then the latest time starts."""
+    async with _minutely(harness, overlap="wait") as it:
+        await it.fire()
+        check_equal([await it.fire(), await it.fire()], ["held", "held"])
+        shown = await it.show()
+        check((shown.schedule.look_at or 0) > shown.now, "a schedule that waits isn't due at once")
+
+        await (await it.last()).terminate()
+
+        check_equal(await it.fire(0), "started")
+        check_equal(await it.outcomes(), ["started", "missed", "started"])
+
+
+@SUITE.case
+async def a_time_cancels_the_last_execution_and_starts_after_its_end(harness: Harness) -> None:
+    """One that has never run ends at once. One that runs may clean up first."""
+    async with _minutely(harness, overlap="cancel") as it:
+        await it.fire()
+        unbegun = await it.last()
+        check_equal((await it.fire(), (await unbegun.head()).status), ("started", "cancelled"))
+        running = await it.claim_last()
+
+        check_equal([await it.fire(), await it.fire(0)], ["held", "held"])
+
+        check_equal((await running.kinds()).count("EXECUTION_CANCEL_REQUESTED"), 1)
+        await running.terminate()
+        check_equal(await it.fire(0), "started")
+
+
+@SUITE.case
+async def missed_times_are_recorded_as_one_firing(harness: Harness) -> None:
+    """By default only the latest of them starts."""
+    async with _minutely(harness) as it:
+        first = (await it.show()).upcoming[0]
+
+        await it.fire(5)
+
+        found = [(each.outcome, each.time, each.last_time) for each in await it.firings()]
+        check_equal(found, [("missed", first, first + 3 * MINUTE_MS), ("started", first + 4 * MINUTE_MS, None)])
+
+
+@SUITE.case
+async def all_missed_times_start_one_after_the_other(harness: Harness) -> None:
+    """With `all` and `skip` a missed time waits for the one before. A time that comes afterwards is skipped."""
+    async with _minutely(harness, catch_up="all") as it:
+        check_equal([await it.fire(2), await it.fire(0)], ["started", "held"])
+
+        await (await it.last()).terminate()
+
+        check_equal([await it.fire(0), await it.fire()], ["started", "skipped"])
+
+
+@SUITE.case
+async def a_pause_outlasts_a_new_definition_and_drops_its_times(harness: Harness) -> None:
+    """A paused schedule isn't due, and after the resume it continues with the first time in the future."""
+    async with _minutely(harness, catch_up="all") as it:
+        await harness.store.ask(c.PauseSchedule(**it.at, reason="audit"))
+        await harness.turn_clock(5 * MINUTE_MS)
+        paused = await it.set(every_ms=2 * MINUTE_MS)
+        check_equal((paused.paused, paused.note, paused.look_at), (True, "audit", None))
+
+        resumed = await harness.store.ask(c.ResumeSchedule(**it.at))
+
+        check(resumed.now < resumed.upcoming[0] <= resumed.now + 2 * MINUTE_MS, "the next time is the first to come")
+
+
+@SUITE.case
+async def a_due_time_survives_new_arguments_and_a_resume(harness: Harness) -> None:
+    """Only other times begin from now. Setting the same definition again changes nothing."""
+    async with _minutely(harness) as it:
+        before = (await it.show()).schedule
+        await harness.turn_clock(MINUTE_MS)
+        check_equal(await it.set(), before)
+
+        it.start = replace(it.start, input=RawJson("[2]"))
+        await it.set()
+        await harness.store.ask(c.ResumeSchedule(**it.at))
+
+        check_equal((await it.show()).schedule.next_at, before.next_at)
+
+
+@SUITE.case
+async def a_run_by_hand_respects_the_overlap_unless_it_is_forced(harness: Harness) -> None:
+    """A retry starts nothing, and the schedule's own times see the execution."""
+    async with _minutely(harness) as it:
+        call = c.RunSchedule(**it.at, batch_id=mint())
+        check_equal(await harness.store.ask(call), await harness.store.ask(call))
+
+        await check_refused(IllegalTransition, harness.store.ask(c.RunSchedule(**it.at)))
+        await harness.store.ask(c.RunSchedule(**it.at, force=True))
+
+        await it.fire()
+        check_equal(await it.outcomes(), ["started", "started", "skipped"])
+
+
+@SUITE.case
+async def a_backfill_leaves_out_times_that_have_started(harness: Harness) -> None:
+    """That includes one whose execution was deleted. The others start one at a time, with a low priority."""
+    async with _minutely(harness) as it:
+        first = (await it.show()).upcoming[0]
+        await it.fire()
+        await (await it.last()).terminate()
+        await (await it.last()).delete()
+        await harness.store.ask(it.backfill_call(Instant(first - 2 * MINUTE_MS), 3))
+
+        check_equal([await it.fire(0), await it.fire(0), await it.fire()], ["started", "held", "held"])
+        check(((await (await it.last()).head()).priority or 0) < 0, "a backfill has a low priority")
+        for _ in range(2):
+            await (await it.last()).terminate()
+            await it.fire(0)
+        await it.fire(0)
+
+        found = [(each.cause, (each.time - first) // MINUTE_MS, each.found) for each in await it.firings()]
+        wanted = [("backfill", -2, None), ("schedule", 1, None), ("backfill", -1, None), ("backfill", 0, "deleted")]
+        check_equal((found[1:], (await it.show()).schedule.backfill_at), (wanted, None))
+
+
+@SUITE.case
+async def a_backfill_needs_a_limited_period_in_the_past(harness: Harness) -> None:
+    """A schedule has one backfill at a time, which can be stopped."""
+    async with _minutely(harness) as it:
+        first = (await it.show()).upcoming[0]
+        await check_refused(Invalid, harness.store.ask(it.backfill_call(first, 5)))
+        await check_refused(TooLarge, harness.store.ask(it.backfill_call(Instant(0), c.BACKFILL_MAX + 1)))
+        await harness.store.ask(it.backfill_call(Instant(0), 3, at_once=True))
+        await check_refused(IllegalTransition, harness.store.ask(it.backfill_call(Instant(0), 4)))
+        check_equal([await it.fire(0), await it.fire(0)], ["started", "started"])
+
+        stopped = await harness.store.ask(c.StopBackfill(**it.at))
+
+        check_equal((stopped.schedule.backfill_at, stopped.schedule.look_at), (None, first))
+
+
+@SUITE.case
+async def the_worker_that_started_last_declares_the_schedule(harness: Harness) -> None:
+    """An older worker takes over once the newer one's declaration has expired. No declaration ends a pause."""
+    async with _minutely(harness, is_set=False) as it:
+        await it.declare(1, running_ms=MINUTE_MS)
+        await harness.store.ask(c.PauseSchedule(**it.at))
+        await it.declare(2)
+        await it.declare(1, running_ms=MINUTE_MS)
+        check_equal(((await it.show()).when, (await it.show()).status), ("every 2m", "paused"))
+
+        await harness.turn_clock(6 * MINUTE_MS)
+        await it.declare(1, running_ms=7 * MINUTE_MS)
+
+        check_equal((await it.show()).when, "every 1m")
+
+
+async def _poll(harness: Harness, version: str) -> None:
+    at: dict[str, Any] = {"namespace": harness.namespace, "queue": harness.queue, "owner": mint("w")}
+    workflows = (f"{WORKFLOW}@{version}",)
+    await harness.store.ask(c.ClaimRunnable(**at, workflows=workflows, max=1, grant_secret=mint_grant_secret()))
+    await harness.turn_clock(10)
+
+
+@SUITE.case
+async def a_worker_of_an_older_version_declares_nothing(harness: Harness) -> None:
+    """That is so although it has started later. A version that is yet to poll counts as the newest."""
+    async with _minutely(harness, is_set=False) as it:
+        for number, version in enumerate("12", 1):
+            await it.declare(number, version=version)
+            await _poll(harness, version)
+
+        await it.declare(1, version="1")
+        await _poll(harness, "3")
+
+        check_equal(((await it.show()).when, await it.fire(2)), ("every 2m", "started"))
+        check_equal((await (await it.last()).head()).code_version, "3", "the version, which is the newest")
+
+
+@SUITE.case
+async def a_schedule_that_was_set_by_hand_overrules_declarations(harness: Harness) -> None:
+    """A declared one needs action once nobody declares it, and stays."""
+    async with _minutely(harness, is_set=False) as it:
+        await it.declare(2)
+        await it.fire(6)
+        check_equal(getattr((await it.show()).trouble, "code", None), "schedule-undeclared")
+
+        await it.set()
+
+        check_equal(
+            (await it.declare(2), (await it.show()).when, (await it.show()).trouble), ((it.name,), "every 1m", None)
+        )
+
+
+@SUITE.case
+async def a_schedule_keeps_its_large_input(harness: Harness) -> None:
+    """The value outlives the executions that used it, and is purged after the schedule's deletion."""
+    data = RawJson.of([mint()]).encode()
+    at: dict[str, Any] = {"namespace": harness.namespace, "digest": hashlib.sha256(data).hexdigest()}
+
+    async def is_kept() -> bool:
+        await harness.pass_days(2)
+        await harness.store.ask(c.Purge())
+        return not isinstance(await attempt(harness.store.ask(c.ReadValue(**at))), NotFound)
+
+    async with _minutely(harness, is_set=False) as it:
+        it.start = replace(it.start, input=(await harness.store.ask(c.PutValue(**at, data=data))).payload)
+        await it.set()
+        await it.fire()
+        await (await it.last()).terminate()
+        await (await it.last()).delete()
+        check(await is_kept(), "the schedule keeps the value")
+    check(not await is_kept(), "the value of a deleted schedule is purged")
+
+
+@SUITE.case
+async def only_due_schedules_are_listed_for_firing(harness: Harness) -> None:
+    """They come without their input. One that the timers service has found unreadable pauses, and needs action."""
+
+    async def list_own() -> list[c.ScheduleState]:
+        return [
+            each for each in (await harness.store.ask(c.ListDueSchedules(limit=1000))).items if each.name == it.name
+        ]
+
+    async with _minutely(harness, is_set=False) as it:
+        it.start = replace(it.start, input=RawJson("[1]"))
+        await it.set()
+        check_equal(await list_own(), [])
+        call = await it.plan()
+        check_equal([each.start.input for each in await list_own()], ["null"])
+
+        await harness.store.ask(replace(call, fault="its zone is unknown"))
+
+        check_equal((await list_own(), await it.outcomes()), ([], []))
+        check_equal(getattr((await it.show()).trouble, "text", None), "is paused, because its zone is unknown")
+        check_equal((await it.set()).paused, False, "after it was set again")
+
+
+@SUITE.case
+async def schedules_are_listed_by_name_and_refused_if_they_cannot_work(harness: Harness) -> None:
+    """A refused schedule leaves no row."""
+    prefix, start = mint("listed"), c.StartIfAbsent(workflow=WORKFLOW, queue=harness.queue)
+    sound = c.SetSchedule(namespace=harness.namespace, name=prefix, timing=c.Timing(cron="0 0 29 2 *"), start=start)
+    for timing in (c.Timing(), c.Timing(cron="0 0 30 2 *"), c.Timing(cron="@daily", zone="Mars"), c.Timing(every_ms=1)):
+        await check_refused(Invalid, harness.store.ask(replace(sound, timing=timing)))
+    await check_refused(Invalid, harness.store.ask(replace(sound, start=replace(start, queue=None))))
+    await check_refused(Invalid, harness.store.ask(replace(sound, name=ExecutionId(f"{prefix}~1"))))
+    names = [prefix + ending for ending in ("-", "-a", "Z", "_")]
+    for name in reversed(names):
+        await harness.store.ask(replace(sound, name=name))
+
+    first = await harness.store.ask(c.ListSchedules(namespace=harness.namespace, prefix=prefix, limit=1))
+    rest = await harness.store.ask(c.ListSchedules(namespace=harness.namespace, prefix=prefix, after=first.after))
+
+    deleted = [await harness.store.ask(c.DeleteSchedule(namespace=harness.namespace, name=n)) for n in (prefix, *names)]
+    check_equal(([each.schedule.name for each in (*first.items, *rest.items)], rest.after), (names, None))
+    check_equal([each.existed for each in deleted], [False, True, True, True, True])

@@ -1,0 +1,134 @@
+"""The times of cron expressions and intervals. Zones come from the package `tzdata`, so that all replicas agree."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, time, tzinfo
+from difflib import get_close_matches
+from functools import cache
+from importlib.resources import files
+from zoneinfo import ZoneInfo
+
+from cronsim import CronSim, CronSimError
+
+from loom.errors import Invalid
+from loom.ids import Instant
+from loom.kernel.calls import Timing
+
+LAST = Instant(253_370_764_800_000)  # the year 9999 begins; later times have no date
+
+_NICKNAMES = {
+    "@hourly": "0 * * * *",
+    "@daily": "0 0 * * *",
+    "@midnight": "0 0 * * *",
+    "@weekly": "0 0 * * 0",
+    "@monthly": "0 0 1 * *",
+    "@yearly": "0 0 1 1 *",
+    "@annually": "0 0 1 1 *",
+}
+_SOME_DAY = datetime(2000, 1, 1, tzinfo=UTC)
+_FIELDS = "minute, hour, day of month, month and day of week, such as '30 6 * * MON-FRI'"
+
+
+@dataclass(frozen=True, slots=True)
+class Calendar:
+    """The times of a cron expression in a zone, or else the multiples of an interval. Make one with `read_calendar`."""
+
+    cron: str | None
+    zone: tzinfo
+    every_ms: int
+
+    def locate_next(self, after: int) -> Instant | None:
+        """Return the first time after this instant, or None if there is none in the next 50 years."""
+        return next(self.list_after(after), None)
+
+    def list_after(self, after: int) -> Iterator[Instant]:
+        """Yield the times after this instant, each once and in order."""
+        if self.cron is None:
+            yield from map(Instant, range((after // self.every_ms + 1) * self.every_ms, LAST, self.every_ms))
+        elif after < LAST:
+            for local in CronSim(self.cron, datetime.fromtimestamp(after // 1000, self.zone)):
+                # Several times in a gap all become its end, and a repeated time becomes its first occurrence.
+                if (at := round(local.timestamp()) * 1000) > after:
+                    yield Instant(after := at)
+
+    def locate_last(self, first: Instant, until: int) -> Instant:
+        """Return the last time from the time `first` to `until`. It bisects, so a million times between cost little."""
+        last, step_ms = first, 0
+        while last + step_ms < until:
+            found = self.locate_next(last + step_ms)
+            if found is None or found > until:
+                until = last + step_ms
+            else:
+                last = found
+            step_ms = (until - last) // 2
+        return last
+
+    def parse_time(self, text: str, *, is_end: bool) -> Instant:
+        """Return the instant of a text in ISO 8601. A date alone is its first moment, or its last. Raises Invalid."""
+        try:
+            if re.fullmatch(r"[0-9-]{8,10}", text):
+                local = datetime.combine(date.fromisoformat(text), time(23, 59, 59, fold=1) if is_end else time())
+            else:
+                local = datetime.fromisoformat(text)
+            return Instant(max(0, round(local.replace(tzinfo=local.tzinfo or self.zone).timestamp() * 1000)))
+        except (ValueError, OverflowError):
+            raise Invalid(f"{text!r} is not a date or time: write it as 2027-01-04 or 2027-01-04T06:00") from None
+
+
+def read_calendar(timing: Timing) -> Calendar:
+    """Return the calendar of a schedule. Raises Invalid, with the reason and the fix."""
+    if (timing.cron is None) == (timing.every_ms is None):
+        raise Invalid("a schedule needs either a cron expression or an interval: give exactly one of them")
+    if timing.cron is not None:
+        return Calendar(_read_expression(timing.cron), read_zone(timing.zone), 0)
+    if timing.zone is not None:
+        raise Invalid("an interval counts elapsed time and has no zone: for local times, use a cron expression")
+    if not timing.every_ms or timing.every_ms < 0 or timing.every_ms % 1000:
+        raise Invalid(f"an interval must be one or more whole seconds, not {timing.every_ms} ms")
+    return Calendar(None, UTC, timing.every_ms)
+
+
+def _read_expression(given: str) -> str:
+    expression = _NICKNAMES.get(given.strip().lower(), given)
+    fields = expression.split()
+    if len(fields) != 5:
+        remedy = ". For seconds, use an interval" if len(fields) == 6 else ""
+        raise Invalid(f"the cron expression {given!r} doesn't have five fields: write {_FIELDS}{remedy}")
+    try:
+        CronSim(" ".join([*fields[:3], "*", fields[4]]), _SOME_DAY)  # in any month, so that each day exists
+        CronSim(f"* * * {fields[3]} *", _SOME_DAY)
+    except (CronSimError, AssertionError, TypeError, ValueError) as error:
+        field = str(error).removeprefix("Bad ").replace("-", " ") if isinstance(error, CronSimError) else "field"
+        raise Invalid(f"the cron expression {given!r} has an invalid {field}: write {_FIELDS}") from None
+    try:
+        next(CronSim(expression, _SOME_DAY))
+    except (CronSimError, StopIteration):
+        raise Invalid(
+            f"the cron expression {given!r} never fires, because no date matches its days and months"
+        ) from None
+    return expression
+
+
+def read_zone(name: str | None) -> tzinfo:
+    """Return the time zone with this IANA name, or UTC for None. Raises Invalid."""
+    if name is None:
+        return UTC
+    if name not in _list_zones():
+        spellings = {part.lower(): zone for zone in sorted(_list_zones()) for part in (zone.split("/")[-1], zone)}
+        nearest = [spellings[part] for part in get_close_matches(name.lower(), spellings, 1, 0.8)]
+        raise Invalid(f"there is no time zone {name!r}: use an IANA name, such as {[*nearest, 'Europe/Berlin'][0]}")
+    return _load_zone(name)
+
+
+@cache
+def _list_zones() -> frozenset[str]:
+    return frozenset(files("tzdata").joinpath("zones").read_text("utf-8").split())
+
+
+@cache
+def _load_zone(name: str) -> ZoneInfo:
+    with files("tzdata").joinpath("zoneinfo", *name.split("/")).open("rb") as data:
+        return ZoneInfo.from_file(data, key=name)
