@@ -103,6 +103,19 @@ def test_worker_runs_at_most_one_step_per_slot():
     assert running[1] == 4
 
 
+@pytest.mark.parametrize("concurrency", [1, 10])
+def test_executions_that_fill_a_worker_finish_their_parallel_steps(concurrency: int):
+    """Each would otherwise keep the slot of its first step, while its other steps wait for one."""
+
+    async def scenario():
+        async with Loom() as env:
+            started = [await env.client.start(broad) for _ in range(concurrency)]
+            env.work(broad, concurrency=concurrency)
+            return [await each.result(timeout=100) for each in started]
+
+    assert run_virtually(scenario) == [None] * concurrency
+
+
 def test_an_execution_keeps_its_slot_between_steps():
     """Otherwise a worker would claim another execution after each step, and own all of them while other workers are
     idle.

@@ -63,6 +63,7 @@ class Seat:
         self._places = places
         self._on_steps = on_steps
         self._steps: list[str] = []
+        self._waiting = 0  # steps in the queue for a place
         self._is_kept = True
         self._is_free = True
 
@@ -78,15 +79,25 @@ class Seat:
         if self._is_free:
             self._is_free = False
         else:
-            await self._places.take()
+            await self._wait_for_place()
         self._steps.append(step)
         self._report_steps()
 
+    async def _wait_for_place(self) -> None:
+        self._waiting += 1
+        try:
+            await self._places.take()
+        finally:
+            self._waiting -= 1
+
     def put_back(self, step: str) -> None:
-        """Return the place of a step that has ended, or keep it for the next step."""
+        """Return the place of a step that has ended, or keep it for the next step.
+
+        Don't keep it while own steps are in the queue. They can't get it, and all places might be kept like this.
+        """
         self._steps.remove(step)
         self._report_steps()
-        if self._is_kept and not self._is_free:
+        if self._is_kept and not self._is_free and not self._waiting:
             self._is_free = True
         else:
             self._places.put_back()
