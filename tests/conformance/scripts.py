@@ -94,6 +94,12 @@ def _own(known: Knowledge, n: int) -> dict[str, Any]:
     return {"namespace": grant.namespace, "execution_id": grant.execution_id, "credential": grant}
 
 
+def _request_permit(known: Knowledge, a: int, b: int) -> Any:
+    if "credential" not in (own := _own(known, a)):
+        return c.ReadMeta(**own)
+    return c.RequestPermit(**own, rate="r", interval_us=10 ** (b % 8), overdue_ms=b if b % 3 else None)
+
+
 def _head(known: Knowledge, place: dict[str, Any]) -> Head | None:
     return next((head for head in known.heads if head.execution_id == place["execution_id"]), None)
 
@@ -276,6 +282,7 @@ ACTS: dict[str, Callable[[Knowledge, int, int], Any]] = {
     "set_meta": _set_meta,
     "put_transcript": lambda k, a, b: c.PutTranscript(**_own(k, a), ref=_pick(KEYS, b), data=bytes(b)),
     "report": lambda k, a, b: c.AddReport(**_own(k, a), step="s", start=b % 3, values=RawJson(f"[{b}]")),
+    "permit": _request_permit,
     "delete_transcript": lambda k, a, b: c.DeleteTranscript(**_own(k, a), ref=_pick(KEYS, b)),
     "park": lambda k, a, b: c.Park(**_own(k, a), batch_id=k.key(b), waits=_waits(a, b)),
     "child": lambda k, a, b: c.StartChild(

@@ -80,6 +80,7 @@ async def _fill_newer_tables(harness: Harness) -> None:
     """Ask for an approval, describe a workflow, run a schedule, audit, and repair a head."""
     store, asking, damaged = harness.store, await harness.start_owned(), await harness.start_parked()
     await asking.append(requested())
+    await asking.request_permit(interval_us=10**15)
     description = c.WorkflowDescription(workflow=WORKFLOW, code_version="0", description="Does nothing.")
     await store.ask(c.DescribeWorkflows(namespace=Namespace("dumped"), queue="q", items=(description,)))
     nightly = {"namespace": Namespace("dumped"), "name": "nightly"}

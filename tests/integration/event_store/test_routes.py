@@ -283,6 +283,7 @@ LATE = (
     c.PutTranscript(**OWNED, ref="a/b", data=b"data"),
     c.DeleteTranscript(**OWNED, ref="a/b"),
     c.AddReport(**OWNED, step="answer", start=0, values=RawJson("[1]")),
+    c.RequestPermit(**OWNED, rate="r", interval_us=1),
 )
 
 

@@ -24,7 +24,7 @@ from loom_event_store.sqlite.store import SqliteEventStore
 from tests.fixtures.event_stores import DatabaseClock, migrated_database
 from tests.fixtures.postgres import Postgres
 from tools.drills.fuzz.calls import MAKERS
-from tools.drills.schedules.offers import calls_of_port, list_offers
+from tools.drills.schedules.offers import NOT_RECOGNISED, calls_of_port, list_offers
 from tools.drills.schedules.oracle import ALIKE, try_alone, without_pending_work
 from tools.drills.schedules.scenarios import SCENARIOS, build_scenario
 from tools.drills.schedules.tables import from_memory, to_canonical_text
@@ -102,7 +102,9 @@ async def effect(replicas: Replicas, path: Path, *stores: EventStore) -> tuple[l
 
 
 @pytest.mark.asyncio(loop_scope="module")
-@pytest.mark.parametrize("path", PATHS, ids=lambda path: path.name)
+@pytest.mark.parametrize(
+    "path", [path for path in PATHS if path.name not in NOT_RECOGNISED], ids=lambda path: path.name
+)
 async def test_a_call_sent_twice_at_once_takes_effect_once(replicas: Replicas, path: Path) -> None:
     """I3: whichever comes second counts as a retry. The calls come from the port's table; one without a maker raises
     KeyError.
@@ -115,7 +117,7 @@ async def test_a_call_sent_twice_at_once_takes_effect_once(replicas: Replicas, p
     assert twice == once
 
 
-@pytest.mark.parametrize("name", [call.name for call in calls_of_port()])
+@pytest.mark.parametrize("name", [call.name for call in calls_of_port() if call.name not in NOT_RECOGNISED])
 def test_a_retry_returns_the_original_response_and_changes_nothing(name: str) -> None:
     """I3: in every scenario in which the call succeeds. `test_schedules.py` runs both calls at the same time."""
     for setting in SCENARIOS:

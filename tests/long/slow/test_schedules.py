@@ -41,6 +41,7 @@ HERE = (
     "start",
     "start_children",
     "repair",
+    "request_permit",
     "rerun",
     "fire_schedule",
     "run_schedule",

@@ -185,6 +185,7 @@ def surface_calls(driver: ExecutionDriver, other: ExecutionDriver) -> dict[str, 
         "meta": lambda held: c.SetMeta(**at, credential=held, meta=NULL),
         "transcripts": lambda held: c.PutTranscript(**at, credential=held, ref="a", data=b"data"),
         "reports": lambda held: c.AddReport(**at, credential=held, step="answer", start=0, values=RawJson("[]")),
+        "permits": lambda held: c.RequestPermit(**at, credential=held, rate="r", interval_us=1),
         "transcripts-delete": lambda held: c.DeleteTranscript(**at, credential=held, ref="a"),
     }
 

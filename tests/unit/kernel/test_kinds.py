@@ -67,7 +67,12 @@ def test_every_kind_is_progress_unless_it_begins_something():
     """I27: kinds that only begin something are no progress. Unknown kinds count as progress."""
     beginnings = {kind for kind in EventKind if not is_progress(kind)}
 
-    assert beginnings == {EventKind.STEP_STARTED, EventKind.STEP_RETRIED, EventKind.EFFECT_INTENT}
+    assert beginnings == {
+        EventKind.STEP_STARTED,
+        EventKind.STEP_RETRIED,
+        EventKind.EXECUTION_STEP_DELAYED,
+        EventKind.EFFECT_INTENT,
+    }
     assert is_progress("order.placed")
 
 

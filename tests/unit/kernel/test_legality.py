@@ -44,6 +44,7 @@ APPROVAL_REQUESTED          r      -       -         pr             -        -  
 APPROVAL_CLOSED             r      -       -         pr             -        prk    -
 RERUN                       -      -       -         -              -        pr     -
 PATCHED                     r      -       -         pr             -        -      -
+STEP_DELAYED                r      -       -         pr             -        -      -
 (any-other)                 r      k       -         prk            -        -      -
 """
 """Statuses: p pending, r running, k parked, e ended. Store: events written by start, park, resume, send, cancel, claim.

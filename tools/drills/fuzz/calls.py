@@ -331,6 +331,11 @@ async def _report(harness: Harness) -> c.AddReport:
     return c.AddReport(**(await harness.start_owned()).as_owner, step="answer", start=0, values=RawJson("[1]"))
 
 
+@makes(c.RequestPermit)
+async def _request_permit(harness: Harness) -> c.RequestPermit:
+    return c.RequestPermit(**(await harness.start_owned()).as_owner, rate="stripe", interval_us=10_000)
+
+
 @makes(c.PutValue)
 async def _put_value(harness: Harness) -> c.PutValue:
     return c.PutValue(namespace=harness.namespace, digest=hashlib.sha256(b"data").hexdigest(), data=b"data")

@@ -55,6 +55,9 @@ UNCOMPARED = {
 }
 """Reads that cover more than one scenario. Their responses are not compared, those of the other call are."""
 
+NOT_RECOGNISED = {"request_permit": "takes another permit or turn, which is safe"}
+"""Calls whose retry has a second effect."""
+
 
 def calls_of_port() -> tuple[PortCall, ...]:
     """Return every call of the port, in the order of its table."""
@@ -397,6 +400,12 @@ def read_transcript(scenario: Scenario) -> Iterator[Any]:
 def add_report(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         yield c.AddReport(**driver.writer, step="answer", start=0, values=RawJson("[1]"))
+
+
+@_offer
+def request_permit(scenario: Scenario) -> Iterator[Any]:
+    for driver in _owners(scenario):
+        yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000)
 
 
 @_offer

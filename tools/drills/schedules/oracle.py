@@ -13,7 +13,7 @@ from loom.kernel import calls as c
 from tests.fixtures.kernel.drivers import attempt
 from tests.fixtures.traces import in_span
 from tools.drills.schedules import scenarios
-from tools.drills.schedules.offers import Tick, calls_of_port, list_offers
+from tools.drills.schedules.offers import NOT_RECOGNISED, Tick, calls_of_port, list_offers
 from tools.drills.schedules.scenarios import Scenario, build_scenario, list_scenarios
 from tools.drills.schedules.tables import from_memory, to_canonical_text
 
@@ -73,7 +73,7 @@ def twins_of(name: str) -> tuple[Twins, ...]:
         Twins(setting, (each.move, each.move))
         for setting in list_scenarios(name)
         for each in try_alone(setting, name)
-        if each.succeeds and each.touches
+        if each.succeeds and each.touches and name not in NOT_RECOGNISED
     )
 
 

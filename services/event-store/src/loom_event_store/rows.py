@@ -15,6 +15,7 @@ from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
 from loom.kernel.parks import Edge, Wait, stored_form, waits_from
+from loom.kernel.rates import RateRow
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.records import Meta, StepReport, Transcript
 
@@ -233,6 +234,11 @@ def refusal_from(row: Row) -> RefusalRow:
     """Read a row of `refusals`."""
     values = {name: row[name] for name in _columns(RefusalRow)}
     return RefusalRow(**{**values, "token": Token(row["token"]), "current_token": Token(row["current_token"])})
+
+
+def rate_from(row: Row) -> RateRow:
+    """Read a row of `rates`."""
+    return RateRow(**{name: row[name] for name in _columns(RateRow)})
 
 
 def leader_lease_from(row: Row) -> LeaderLease:

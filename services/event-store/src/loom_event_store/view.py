@@ -17,6 +17,7 @@ from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, P
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.parks import Edge, children_of
 from loom.kernel.pins import Ties
+from loom.kernel.rates import RateRow
 from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
@@ -129,6 +130,9 @@ class SqlView(SqlTroubleView, SqlScheduleView):
         return bool(self._number("has_more_to_purge", **times, tombstones=tombstones.limit, values=values.limit))
 
     # Executions that need attention.
+
+    def held_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        return self._all("held_heads", rows.head_from, **range_of(namespace), limit=limit)
 
     def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
         wanted = {**range_of(namespace), "limit": limit}
@@ -321,6 +325,9 @@ class SqlView(SqlTroubleView, SqlScheduleView):
         found = self._first("store", _store_from)
         assert found is not None, "the schema creates this row"
         return found
+
+    def rate(self, namespace: Namespace, rate: str, key: str) -> RateRow | None:
+        return self._first("rate", rows.rate_from, namespace=namespace, rate=rate, key=key)
 
     def leader_lease(self, name: str) -> LeaderLease | None:
         return self._first("leader_lease", rows.leader_lease_from, name=name)

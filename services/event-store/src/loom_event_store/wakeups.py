@@ -12,7 +12,9 @@ from loom_event_store.relay import Relay
 
 _OF_SERVICES = frozenset({c.Heartbeat, c.AcquireLeadership, c.ResignLeadership, c.AuditNext, c.Purge})
 """Frequent calls that change no execution. Even an idle service makes them, so they don't wake anything."""
-_OF_OWNERS = frozenset({c.Append, c.AppendBatch, c.Renew, c.RenewBatch, c.SetMeta, c.PutTranscript, c.AddReport})
+_OF_OWNERS = frozenset(
+    {c.Append, c.AppendBatch, c.Renew, c.RenewBatch, c.SetMeta, c.PutTranscript, c.AddReport, c.RequestPermit}
+)
 """Frequent calls that write no hints, unless they end an execution."""
 
 

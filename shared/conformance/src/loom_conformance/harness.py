@@ -447,6 +447,11 @@ class Execution:
         given = {"step": step, "start": start, "values": RawJson.of(list(values))}
         return await self.store.ask(c.AddReport(**(self.as_owner | given | members)))
 
+    async def request_permit(self, **members: Any) -> c.Permit:
+        """Ask for a permit, by default of a new rate."""
+        given = {"rate": mint("rate"), "interval_us": 1_000_000}
+        return await self.store.ask(c.RequestPermit(**(self.as_owner | given | members)))
+
     async def read_reports(self, after: int = 0) -> tuple[StepReport, ...]:
         return (await self.store.ask(c.ReadEvents(**self.at, after_report=after))).reports
 

@@ -292,6 +292,10 @@ async def _report(execution: Execution, credential: Credential) -> None:
     await execution.report("answer", 0, "late", credential=credential)
 
 
+async def _request_permit(execution: Execution, credential: Credential) -> None:
+    await execution.request_permit(credential=credential)
+
+
 WRITES: dict[str, tuple[Write, ...]] = {
     "events": (_append, _append_step),
     "events-batch": (_append_batch,),
@@ -309,6 +313,7 @@ WRITES: dict[str, tuple[Write, ...]] = {
     "transcripts": (_put_transcript,),
     "transcripts-delete": (_delete_transcript,),
     "reports": (_report,),
+    "permits": (_request_permit,),
 }
 LEGAL_WHILE_PARKED = (_append_step, _release, _set_meta, _put_transcript, _delete_transcript, _report)
 """Writes that are still legal for the owner that parked, until its lease ends."""

@@ -237,9 +237,9 @@ WORKER_PLACES = Gauge(
 )
 WORKER_STEPS = Counter(
     "loom_worker_steps_total",
-    "Attempts at steps that ended",
+    "Attempts at steps that ended, or that a rate delayed",
     fed_by=_WORKER,
-    labels={"outcome": frozenset({"completed", "failed", "cancelled"})},
+    labels={"outcome": frozenset({"completed", "failed", "cancelled", "delayed"})},
 )
 WORKER_LOST = Counter("loom_worker_lost_total", "Executions that this worker lost to another one", fed_by=_WORKER)
 WARM_CLAIMS = Counter(

@@ -381,6 +381,19 @@ def _release(call: c.Release, limits: Limits, incarnations: Incarnations) -> Fun
     return _make("make_releases", call, lambda row: c.Released(token=Token(row["token"])), **given)
 
 
+def _permit(call: c.RequestPermit, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Permit]:
+    return _make(
+        "make_permits",
+        call,
+        lambda row: c.Permit(granted=row["granted"], at=Instant(row["at"]), wait_ms=row["wait_ms"]),
+        **_grant(call.credential),
+        rate=call.rate,
+        key=call.key or "",
+        interval_us=call.interval_us,
+        overdue_ms=call.overdue_ms,
+    )
+
+
 def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Sent] | None:
     if not _is_inline(call.payload, call.types, limits):
         return None
@@ -422,6 +435,7 @@ _BUILDERS: dict[type, Callable[[Any, Limits, Incarnations], FunctionCall[Any] | 
     c.Renew: _renew,
     c.Release: _release,
     c.Send: _send,
+    c.RequestPermit: _permit,
     c.AcquireIfParked: _acquire,
 }
 CALLS_WITH_FUNCTION = frozenset({*_BUILDERS, c.Append, c.RenewBatch})

@@ -199,6 +199,8 @@ async def _lock(statements: Statements, locks: Locks) -> LockedView:
     found = await statements.all("lock_heads", rows.head_from, **_columns(names))
     view = LockedView({**dict.fromkeys(names), **{(head.namespace, head.execution_id): head for head in found}})
     await _check_absent(statements, locks, view)
+    if isinstance(call := locks.call, c.RequestPermit):
+        await statements.run("lock_rate", namespace=call.namespace, rate=call.rate, key=call.key or "")
     edges = locks.edges | _edges_of(locks.call, view.heads)
     if edges:
         await _lock_edges(statements, view, edges)

@@ -105,6 +105,8 @@ CREATE INDEX heads_blocked ON event_store.heads (status_at, head)
     WHERE status = 'parked' AND waits @? '$[*].operator';
 CREATE INDEX heads_without_message ON event_store.heads (status_at, head)
     WHERE status = 'parked' AND waits @? '$[*].message';
+CREATE INDEX heads_held ON event_store.heads (namespace, wake_at, head)
+    WHERE status = 'parked' AND waits @? '$[*].id ? (@ starts with "~rate ")';
 -- heartbeat: tombstones that are old enough to be deleted
 CREATE INDEX heads_deleted ON event_store.heads (status_at) WHERE status = 'deleted';
 -- list_ended: the executions that have expired, without tombstones
@@ -485,6 +487,20 @@ CREATE TABLE event_store.descriptions (
     result_schema text,
     PRIMARY KEY (namespace, queue, workflow, code_version)
 );
+
+CREATE TABLE event_store.rates (
+    namespace   text COLLATE "C" NOT NULL,
+    rate        text COLLATE "C" NOT NULL,
+    key         text COLLATE "C" NOT NULL,
+    last_us     bigint NOT NULL,
+    interval_us bigint NOT NULL,
+    booked_us   bigint NOT NULL,
+    written_at  bigint NOT NULL,
+    expires_at  bigint NOT NULL,
+    PRIMARY KEY (namespace, rate, key)
+);
+
+CREATE INDEX rates_expiring ON event_store.rates (expires_at);
 
 CREATE TABLE event_store.restores (
     epoch  bigint PRIMARY KEY,

@@ -83,6 +83,10 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("tombstones", {"heads": [head.row_id for head in heads], "deletion": heads[0].deletion})
         case k.WriteDescription(namespace=namespace, queue=queue, item=item):
             return _row("description", {"namespace": namespace, "queue": queue, **rows.plain_row(item)})
+        case k.WriteRate(row=rate):
+            return _row("rate", rows.plain_row(rate))
+        case k.ForgetRates():
+            return _row("forget_rates", rows.plain_row(write))
         case k.WriteLeaderLease(leader_lease=leader_lease):
             return _row("leader_lease", rows.plain_row(leader_lease))
         case k.WriteNode(node=node):

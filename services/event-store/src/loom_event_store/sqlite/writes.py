@@ -94,6 +94,10 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
                 apply(statements, (k.WriteHead(head), k.RemoveRows(head.row_id, head.ref, head.status_at)))
         case k.WriteDescription(namespace=namespace, queue=queue, item=item):
             statements.run("write_description", namespace=namespace, queue=queue, **rows.plain_row(item))
+        case k.WriteRate(row=rate):
+            statements.run("write_rate", **rows.plain_row(rate))
+        case k.ForgetRates():
+            statements.run("forget_rates", **rows.plain_row(write))
         case k.WriteLeaderLease(leader_lease=leader_lease):
             statements.run("write_leader_lease", **rows.plain_row(leader_lease))
         case k.WriteNode(node=node):

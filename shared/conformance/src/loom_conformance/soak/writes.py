@@ -114,6 +114,10 @@ async def _report(own: Execution, mark: str, bystander: Execution) -> None:
     await own.report(mark, 0, mark)
 
 
+async def _request_permit(own: Execution, mark: str, bystander: Execution) -> None:
+    await own.request_permit()
+
+
 WRITES: dict[str, Write] = {
     "events": _append,
     "events-batch": _append_batch,
@@ -131,5 +135,6 @@ WRITES: dict[str, Write] = {
     "transcripts": _put_transcript,
     "transcripts-delete": _delete_transcript,
     "reports": _report,
+    "permits": _request_permit,
 }
 """The write for each surface. If a store has a surface that is missing here, its soak fails."""

@@ -17,6 +17,7 @@ from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, P
 from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
 from loom.kernel.parks import Edge
+from loom.kernel.rates import RateRow
 from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta
 from loom.kernel.schedules import RemoveSchedule, WriteSchedule
@@ -259,6 +260,21 @@ class WriteDescription:
 
 
 @dataclass(frozen=True, slots=True)
+class WriteRate:
+    """Insert the row, or replace that of the same rate and key."""
+
+    row: RateRow
+
+
+@dataclass(frozen=True, slots=True)
+class ForgetRates:
+    """Delete up to `limit` rows of rates that expired before `before`."""
+
+    before: Instant
+    limit: int
+
+
+@dataclass(frozen=True, slots=True)
 class WriteLeaderLease:
     leader_lease: LeaderLease
 
@@ -318,6 +334,8 @@ JsonWrite = (
     | RemoveRows
     | WriteTombstones
     | WriteDescription
+    | WriteRate
+    | ForgetRates
     | WriteLeaderLease
     | WriteNode
     | ForgetNodes

@@ -17,6 +17,9 @@ REPLAY_4 = "replay-4"
 REPLAY_5 = "replay-5"
 """Logs may get the events of number 5. Older event stores would take them for answers to a park, and ignore `rules`."""
 
+REPLAY_6 = "replay-6"
+"""Steps may have a rate. Older event stores have no permits, and would take its event for the answer to a park."""
+
 POLICIES = "workflow-policies"
 """Policies of workflows, and a stored default. An older retention service doesn't know them."""
 
@@ -26,10 +29,20 @@ FLOW_CONTROL = "flow-control"
 SCHEDULES = "schedules"
 """Schedules can be set. An older timers service would never fire them."""
 
-FEATURES: tuple[str, ...] = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, POLICIES, FLOW_CONTROL, SCHEDULES)
+FEATURES: tuple[str, ...] = (
+    REDRIVES,
+    REPLAY_2,
+    REPLAY_3,
+    REPLAY_4,
+    REPLAY_5,
+    REPLAY_6,
+    POLICIES,
+    FLOW_CONTROL,
+    SCHEDULES,
+)
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
-REPLAY = 5
+REPLAY = 6
 """The newest replay number. A worker only claims logs whose `Head.replay` is at most its own.
 
 Numbers 1 to 4 are sets of rules. A log keeps the set it began with. Otherwise new workers would block old executions.
@@ -42,6 +55,7 @@ Numbers 1 to 4 are sets of rules. A log keeps the set it began with. Otherwise n
 4: values come back with their types (`loom.client.payloads`), and defaults from factories are recorded. Arguments are
    compared field by field. Messages arrive in order. A codec covers more than values.
 5: adds kinds of events and changes no rule. A log only gets this number with its first such event, under any rules.
+6: adds the event and the wait of a step that a rate holds, in the same way.
 """
 
 

@@ -13,6 +13,7 @@ from loom.kernel.events import NewEvent
 from loom.kernel.groups import PRIORITY_MAX
 from loom.kernel.limits import Limits
 from loom.kernel.parks import Group, Message, Operator
+from loom.kernel.rates import INTERVAL_MAX_US
 from loom.kernel.records import NewMeta
 
 GREATEST = 2**63 - 1
@@ -144,6 +145,8 @@ def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:
         return NumberForm(rule="must be 1 to 1000", least=1, greatest=1000)
     if member == "priority":
         return PRIORITY
+    if member == "interval_us":
+        return NumberForm(rule=f"must be 1 to {INTERVAL_MAX_US} microseconds", least=1, greatest=INTERVAL_MAX_US)
     if member == "replay":
         return NumberForm(rule="must be the number of a set of replay rules", greatest=32_767)
     if member == "attempt":

@@ -29,6 +29,7 @@ SURFACE_OF: dict[type, str] = {
     c.PutTranscript: "transcripts",
     c.DeleteTranscript: "transcripts-delete",
     c.AddReport: "reports",
+    c.RequestPermit: "permits",
 }
 
 

@@ -65,6 +65,7 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     EventKind.EXECUTION_APPROVAL_REQUESTED: _OWN,
     EventKind.EXECUTION_APPROVAL_CLOSED: {**_OWN, Writer.STORE: LIVE},
     EventKind.EXECUTION_PATCHED: _OWN,
+    EventKind.EXECUTION_STEP_DELAYED: _OWN,
 }
 
 CALL_OF: dict[EventKind, str] = {

@@ -15,6 +15,7 @@ from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.parks import Edge, EdgeStatus
 from loom.kernel.pins import Ties
+from loom.kernel.rates import RateRow
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.schedules import ScheduleView
 from loom.kernel.troubles import TroubleView
@@ -131,6 +132,8 @@ class View(AuditView, ScheduleView, TroubleView, Protocol):
 
     def has_more(self, tombstones: ForgetTombstones, values: ForgetValues) -> bool:
         """Return whether these writes would leave something behind because of their limits."""
+
+    def rate(self, namespace: Namespace, rate: str, key: str) -> RateRow | None: ...
 
     def leader_lease(self, name: str) -> LeaderLease | None: ...
 
@@ -260,6 +263,9 @@ class View(AuditView, ScheduleView, TroubleView, Protocol):
 
     def oldest_approvals(self, namespace: Namespace | None, limit: int, now: Instant) -> tuple[Approval, ...]:
         """Return approvals that are open at `now`, with None of all. Their `show` and `schema` may be left out."""
+
+    def held_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        """Return heads parked for a turn at a rate, in descending order of namespace and `wake_at`."""
 
     def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
         """Return the queues with running or waiting executions, ordered by namespace and name."""

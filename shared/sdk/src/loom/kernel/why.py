@@ -25,6 +25,7 @@ from loom.kernel.parks import (
 from loom.kernel.pins import AUDIT_OWNER
 from loom.kernel.prose.events import format_block
 from loom.kernel.prose.reasons import format_reason
+from loom.kernel.rates import list_holds
 
 CHILDREN_SHOWN = 20
 TAKEN_MS = 5_000
@@ -47,12 +48,13 @@ BY_URGENCY = (
     "owned",
     "no-queue",
     "unfenced",
+    "rate",
     "timer",
     "children",
 )
 """Codes of reasons that can hold up an execution. Those that need action come before those that pass by themselves."""
 
-_BESIDE_A_STEP = ("message", "timer", "children", "child")
+_BESIDE_A_STEP = ("message", "rate", "timer", "children", "child")
 """Codes of the waits that a running execution may have. They don't hold it up."""
 
 
@@ -135,7 +137,9 @@ def _why_parked(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
 def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[Reason]:
     match wait:
         case TimerWait(timer=timer) if timer.wake_at is not None:
-            if timer.wake_at > diagnostics.now:
+            if holds := list_holds([wait], head.status_at, diagnostics.now):
+                yield from holds
+            elif timer.wake_at > diagnostics.now:
                 yield Reason(code="timer", since=head.status_at, until=timer.wake_at)
             else:
                 yield Reason(code="timer-overdue", since=timer.wake_at)

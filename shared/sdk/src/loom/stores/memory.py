@@ -20,6 +20,7 @@ from loom.kernel.change import (
     ROWS_KEPT,
     Change,
     ForgetNodes,
+    ForgetRates,
     ForgetTombstones,
     ForgetValues,
     MoveEdge,
@@ -47,6 +48,7 @@ from loom.kernel.change import (
     WriteMeta,
     WriteNode,
     WritePin,
+    WriteRate,
     WriteRepair,
     WriteReport,
     WriteTombstones,
@@ -73,6 +75,7 @@ from loom.kernel.schedules import RemoveSchedule, WriteSchedule
 from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom.kernel.wellformed import check_wellformed
+from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
 from loom.stores.memory_troubles import TroubleRows
 from loom.stores.memory_workflows import list_known
@@ -81,7 +84,7 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(ScheduleRows, TroubleRows):
+class Rows(RateRows, ScheduleRows, TroubleRows):
     """The tables as dicts, with the methods of the kernel's `View`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -522,6 +525,8 @@ class Rows(ScheduleRows, TroubleRows):
                     self._remove(head.row_id, head.ref, head.status_at)
             case WriteDescription(namespace, queue, item):
                 self.descriptions[namespace, queue, item.workflow, item.code_version] = item
+            case WriteRate() | ForgetRates():
+                self.apply_to_rates(write)
             case WriteLeaderLease(leader_lease):
                 self.leader_leases[leader_lease.name] = leader_lease
             case WriteNode(node):

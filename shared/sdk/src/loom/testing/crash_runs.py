@@ -173,7 +173,13 @@ def _describe(call: Any) -> str:
 
 
 def _describe_event(event: NewEvent) -> str:
-    if event.kind in (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED, EventKind.STEP_FAILED, EventKind.STEP_RETRIED):
+    if event.kind in (
+        EventKind.STEP_STARTED,
+        EventKind.STEP_COMPLETED,
+        EventKind.STEP_FAILED,
+        EventKind.STEP_RETRIED,
+        EventKind.EXECUTION_STEP_DELAYED,
+    ):
         return f"{event.kind} {event.payload.parse()['command']}"
     return event.kind
 

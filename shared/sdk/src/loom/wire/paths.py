@@ -136,6 +136,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.DeleteTranscript, WORK, "DELETE", _T, "Delete a transcript", credential_header=True),
     Path(c.ListTranscripts, READ, "GET", _E + "/transcripts", "List transcripts"),
     Path(c.AddReport, WORK, "POST", _E + "/reports", "Report values of a running step", 201),
+    Path(c.RequestPermit, WORK, "POST", _E + "/permits", "Ask for a permit of a rate"),
     Path(c.PutValue, START | SEND | WORK, "PUT", _N + "/values/{digest}", "Store a large value"),
     Path(c.ReadValue, READ | WORK, "GET", _N + "/values/{digest}", "Read a large value"),
     Path(c.ExportExecutions, SERVE, "POST", _N + "/exports", "Read many ended executions for the archive"),

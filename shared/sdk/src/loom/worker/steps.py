@@ -14,6 +14,7 @@ from loom.client.payloads.annotations import read_result_type
 from loom.clock import Duration, ms_of
 from loom.hooks import HOOKS
 from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.rate import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, Retry, choose_retry, read_retry
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
@@ -51,6 +52,7 @@ class Step(Generic[P, R, T]):
         retry: Retry | None = DEFAULT_RETRY,
         timeout: Duration | None = None,
         *,
+        rate: Rate | None = None,
         non_retryable: tuple[type[BaseException], ...] = (),  # in addition to those of whichever policy applies
     ) -> None:
         functools.update_wrapper(self, function)
@@ -58,6 +60,7 @@ class Step(Generic[P, R, T]):
         self.label: str | None = None
         self.retry = read_retry(retry)
         self.timeout_ms = ms_of(timeout)
+        self.rate = read_rate(rate)
         self._non_retryable = non_retryable
 
     @property
@@ -75,12 +78,13 @@ class Step(Generic[P, R, T]):
         *,
         retry: Retry | None = _UNCHANGED,
         timeout: Duration | None = _UNCHANGED,
+        rate: Rate | None = _UNCHANGED,
         label: str | None = None,
     ) -> Self:
         """Return the same step with other options: `await charge.options(timeout=5, label="deposit")(order)`.
 
-        `retry` and `timeout` are those of @loom.step. `label` is a text for people, which the event log has beside the
-        step's name. A replay doesn't compare it, so you may change it at any time.
+        `retry`, `timeout` and `rate` are those of @loom.step. `label` is a text for people, which the event log has
+        beside the step's name. A replay doesn't compare it, so you may change it at any time.
         """
         step = copy.copy(self)
         step.label = label or self.label
@@ -88,6 +92,8 @@ class Step(Generic[P, R, T]):
             step.retry = read_retry(retry)
         if timeout is not _UNCHANGED:
             step.timeout_ms = ms_of(timeout)
+        if rate is not _UNCHANGED:
+            step.rate = read_rate(rate)
         return step
 
     def __call__(self, *args: P.args, **kwargs: P.kwargs) -> Coroutine[object, None, R]:
@@ -131,7 +137,11 @@ def step(function: Callable[P, Coroutine[Any, Any, R]], /) -> Step[P, R, Corouti
 def step(function: Callable[P, R], /) -> Step[P, R, R]: ...
 @overload
 def step(
-    *, name: str | None = None, retry: Retry | None = DEFAULT_RETRY, timeout: Duration | None = None
+    *,
+    name: str | None = None,
+    retry: Retry | None = DEFAULT_RETRY,
+    timeout: Duration | None = None,
+    rate: Rate | None = None,
 ) -> StepDecorator: ...
 def step(
     function: Any = None,
@@ -140,6 +150,7 @@ def step(
     name: str | None = None,
     retry: Retry | None = DEFAULT_RETRY,
     timeout: Duration | None = None,
+    rate: Rate | None = None,
 ) -> Any:
     """Make a function with side effects a step, which a workflow function calls: `receipt = await charge(order)`.
 
@@ -150,12 +161,13 @@ def step(
     - `retry`: how often a failed step is tried, and when. None means once. Without it, the policy of the workflow or
       the worker applies. If they have none, the step fails after five attempts, which end within three seconds
     - `timeout`: how long each attempt may take, in seconds or as a timedelta
+    - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
 
     A sync function runs in a thread. After a timeout that thread isn't stopped: it runs until the function returns.
     """
 
     def decorate(function: Callable[..., Any]) -> Step[..., Any, Any]:
-        return Step(function, name or function.__name__, retry, timeout)
+        return Step(function, name or function.__name__, retry, timeout, rate=rate)
 
     return decorate if function is None else decorate(function)
 

@@ -171,6 +171,10 @@ BEGIN
             PERFORM write_tombstones_v1(
                 ARRAY(SELECT jsonb_array_elements_text(new_row->'heads')::bigint), new_row->>'deletion', at
             );
+        WHEN 'rate' THEN
+            PERFORM write_rate(jsonb_populate_record(NULL::rates, new_row));
+        WHEN 'forget_rates' THEN
+            PERFORM forget_rates((new_row->>'before')::bigint, (new_row->>'limit')::integer);
         WHEN 'leader_lease' THEN
             INSERT INTO leader_leases SELECT * FROM jsonb_populate_record(NULL::leader_leases, new_row)
             ON CONFLICT (name) DO UPDATE SET (owner, term, until, last_run, ttl_ms)

@@ -77,7 +77,7 @@ def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
         outcomes=outcomes,
         messages=messages,
         approvals=before.approvals + sum(_APPROVALS.get(event.kind, 0) for event in events if event.kernel),
-        replay=5 if any(map(_needs_replay_5, events)) else before.replay,
+        replay=max(before.replay, *map(_read_needed_replay, events)),
         dangling_steps=() if folded.status in ENDED else _list_dangling(before, events),
         faults=(*before.faults, *faults)[-FAULTS_MAX:],
         unknown_kind=before.unknown_kind or next(unknown, None),
@@ -91,6 +91,13 @@ def _read_workflow(event: Event) -> str | None:
         return str(json.loads(found[1])) if found else None
     except ValueError:
         return None
+
+
+def _read_needed_replay(event: Event) -> int:
+    """Return the replay number of a log that has this event, or 0 if any will do."""
+    if event.kernel and event.kind == EventKind.EXECUTION_STEP_DELAYED:
+        return 6
+    return 5 if _needs_replay_5(event) else 0
 
 
 def _needs_replay_5(event: Event) -> bool:

@@ -23,6 +23,7 @@ from loom.kernel.calls.listing import *
 from loom.kernel.calls.migrating import *
 from loom.kernel.calls.owning import *
 from loom.kernel.calls.parking import *
+from loom.kernel.calls.permitting import *
 from loom.kernel.calls.reading import *
 from loom.kernel.calls.rerunning import *
 from loom.kernel.calls.scheduling import *

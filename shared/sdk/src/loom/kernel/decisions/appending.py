@@ -15,7 +15,7 @@ from loom.errors import (
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.change import Change, RemoveReports, RemoveTranscript, TxContext
-from loom.kernel.decisions import approving, migrating, replying
+from loom.kernel.decisions import approving, migrating, permitting, replying
 from loom.kernel.decisions.change_builder import ChangeBuilder, PendingEdges, merge_changes
 from loom.kernel.decisions.ending import cancelled_payload, end, read_cancel_request
 from loom.kernel.decisions.owning import check_together, read_pending_work
@@ -144,6 +144,8 @@ def _record(changes: ChangeBuilder, event: NewEvent, writer: Writer) -> None:
             _consume_named_child(changes, event)
         case EventKind.EXECUTION_CANCELLED:
             _end_as_cancelled(changes, event)
+        case EventKind.EXECUTION_STEP_DELAYED:
+            permitting.record_delay(changes, event)
         case kind if kind in _OF_REPLAY_5 and kind is not None:
             _require_replay_5(changes, kind)
             _OF_REPLAY_5[kind](changes, event)

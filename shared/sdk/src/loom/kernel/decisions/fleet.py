@@ -5,7 +5,16 @@ from __future__ import annotations
 from loom.errors import FleetBehind, Invalid
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.change import Change, ForgetNodes, ForgetTombstones, ForgetValues, TxContext, WriteFeatures, WriteNode
+from loom.kernel.change import (
+    Change,
+    ForgetNodes,
+    ForgetRates,
+    ForgetTombstones,
+    ForgetValues,
+    TxContext,
+    WriteFeatures,
+    WriteNode,
+)
 from loom.kernel.features import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS
 from loom.kernel.heads import Node
 from loom.kernel.view import View
@@ -16,11 +25,11 @@ DAY_MS = 24 * 3600 * 1000
 def heartbeat(view: View, call: c.Heartbeat, tx: TxContext) -> Change:
     """Register a process and return the feature gates.
 
-    Also delete old nodes. Purge a little, too, for installations that run without retention.
+    Also delete old nodes and expired rows of rates. Purge a little, too, for installations that run without retention.
     """
     node = Node(instance=call.instance, role=call.role, version=call.version, features=call.features, seen_at=tx.now)
-    forgotten = ForgetNodes(Instant(tx.now - NODE_KEPT_MS))
-    return Change((forgotten, *list_purges(tx, 100), WriteNode(node)), c.Features(features=tx.features))
+    forgotten = ForgetNodes(Instant(tx.now - NODE_KEPT_MS)), ForgetRates(tx.now, 1_000)
+    return Change((*forgotten, *list_purges(tx, 100), WriteNode(node)), c.Features(features=tx.features))
 
 
 def list_purges(tx: TxContext, tombstones: int) -> tuple[ForgetTombstones, ForgetValues]:

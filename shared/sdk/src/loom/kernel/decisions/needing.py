@@ -15,7 +15,8 @@ from loom.kernel.decisions.showing_schedules import list_schedule_needs
 from loom.kernel.heads import Head, Status
 from loom.kernel.limits import Limits
 from loom.kernel.parks import TimerWait
-from loom.kernel.prose.needs import format_need, format_others
+from loom.kernel.prose.needs import format_holds, format_need, format_others
+from loom.kernel.rates import list_holds
 from loom.kernel.troubles import Sorted, is_troubled
 from loom.kernel.view import View
 from loom.kernel.why import explain_approval
@@ -47,10 +48,11 @@ def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Lim
     troubles = [_need_for_failures(group) for group in failures.items if _is_need(group, now)]
     troubles += list_schedule_needs(view, namespace, now)
     items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
+    holds = _describe_holds(view, namespace, now, seen)
     needs = c.Needs(
         now=now,
         items=items,
-        others=format_others(_count_others(view, namespace, now, seen, items)),
+        others=" ".join((format_others(_count_others(view, namespace, now, seen, items)), *holds)),
         other_failures=tuple(group for group in failures.items if not _is_need(group, now)),
         is_partial=failures.is_partial,
     )
@@ -73,6 +75,13 @@ def _need_for_failures(group: c.FailureGroup) -> c.Need:
         oldest=group.oldest,
         failure=group,
     )
+
+
+def _describe_holds(view: View, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:
+    """Return a sentence for each rate that holds executions which are in no need. They continue by themselves."""
+    heads = view.held_heads(namespace, LOOKED_MAX)
+    holds = [hold for head in heads if head.row_id not in seen for hold in list_holds(head.waits, None, now)]
+    return format_holds(holds, more=len(heads) == LOOKED_MAX)
 
 
 def _count_others(

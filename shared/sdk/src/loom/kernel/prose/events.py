@@ -13,6 +13,7 @@ from loom.kernel.approvals import DECISION
 from loom.kernel.events import Event
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.prose.times import show_duration, show_instant
+from loom.kernel.rates import WAIT_PREFIX, rate_of
 from loom.kernel.raw_json import RawJson
 from loom.kernel.values import read_reference
 
@@ -85,6 +86,8 @@ def _format_resumed(form: Mapping[str, Any]) -> str:
     by, wait, keys = form["by"], form.get("wait"), form.get("keys")
     if keys:
         return f"{'child' if len(keys) == 1 else 'children'} {', '.join(keys)} ended"
+    if by == "resume" and wait and wait.startswith(WAIT_PREFIX):
+        return f"its turn of the rate {wait.removeprefix(WAIT_PREFIX)} came"
     if by == "resume" and wait:  # messages and operators answer with another `by`
         return f"timer {wait} fired"
     return _RESUMED_BY.get(by, f"by {by}")
@@ -173,6 +176,10 @@ def _format_step_retried(form: Mapping[str, Any]) -> str:
     return f"{form['command']}, attempt {form['attempt']}{blocks}: {format_failure(form['failure'])}"
 
 
+def _format_step_delayed(form: Mapping[str, Any]) -> str:
+    return f"{form['command']} waits for the rate {form['rate']}, until {show_instant(form['until'])}"
+
+
 def _by(form: Mapping[str, Any]) -> str:
     return f"by {form['by']}" + (f": {form['reason']}" if form.get("reason") else "")
 
@@ -200,6 +207,7 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.STEP_COMPLETED: _format_step_completed,
     K.STEP_FAILED: _format_step_failed,
     K.STEP_RETRIED: _format_step_retried,
+    K.EXECUTION_STEP_DELAYED: _format_step_delayed,
     K.CANCEL_HEARD: _format_cancel_heard,
     K.MESSAGE_CONSUMED: _format_message,
     K.MESSAGE_SET_ASIDE: _format_set_aside,
@@ -221,7 +229,8 @@ def format_wait(wait: p.Wait) -> str:
     """Describe what the execution waits for."""
     match wait:
         case p.TimerWait(timer=timer) if timer.wake_at is not None:
-            return f"timer at {show_instant(timer.wake_at)}"
+            what = f"a turn of the rate {rate}" if (rate := rate_of(wait)) else "timer"
+            return f"{what} at {show_instant(timer.wake_at)}"
         case p.TimerWait(timer=timer):
             return f"timer of {show_duration(timer.delay_ms or 0)}"
         case p.ChildWait(child=child):

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
 
+from loom.ids import Instant
 from loom.kernel.calls import Need, Reason
 from loom.kernel.heads import Head
 from loom.kernel.origins import Origin
 from loom.kernel.prose.reasons import format_outdated
+from loom.kernel.prose.times import show_second
 from loom.kernel.troubles import Trouble
 
 PARTIAL = "Loom is still finding the causes of some failures, so these numbers may grow."
+
+RATES_SHOWN = 5
 
 _IN_PROGRESS = {
     "queued": "running or next in a queue",
@@ -36,6 +41,17 @@ def format_failures(newest: Trouble, *, count: int, more: bool) -> str:
     """Describe the executions that have the same cause as this one."""
     verb = "failed" if newest.status == "failed" else "is blocked" if count == 1 and not more else "are blocked"
     return f"{_format_executions(count, more)} of {newest.workflow} {verb}: {format_origin(newest.origin)}"
+
+
+def format_holds(holds: Iterable[Reason], *, more: bool) -> list[str]:
+    """Return a sentence for each of the rates that hold the most executions, with the last of their turns."""
+    turns: defaultdict[str | None, list[Instant]] = defaultdict(list)
+    for hold in holds:
+        turns[hold.detail].append(hold.until or Instant(0))
+    return [
+        f'The rate "{rate}" holds {_format_executions(len(times), more)}, until {show_second(max(times))}.'
+        for rate, times in sorted(turns.items(), key=lambda item: -len(item[1]))[:RATES_SHOWN]
+    ]
 
 
 def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:

@@ -31,6 +31,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f'has waited {past} for the approval "{reason.key}"{by}'
         case "timer":
             return f"sleeps for another {left}"
+        case "rate":
+            return f'has a step that the rate "{reason.detail}" holds for another {left}'
         case "timer-overdue":
             return f"should have woken up {past} ago"
         case "satisfied":
@@ -158,6 +160,8 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return "It waits until somebody decides."
         case "timer":
             return f"Its timer fires at {show_second(reason.until or now)}."
+        case "rate":
+            return f"Its turn comes at {show_second(reason.until or now)}."
         case "timer-overdue":
             return "The timers service should resume it. Check that the service is running."
         case "satisfied":
@@ -207,6 +211,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
+    beside += [(way[-1], each) for each in way[-1].reasons if each.code == "rate" and each is not reason]
     more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
     return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"
 

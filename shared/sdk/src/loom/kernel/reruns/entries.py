@@ -14,10 +14,12 @@ SLEEP = "sleep"
 KEYED = ("step", "send")
 """The types of commands that have an idempotency key."""
 
-_OF_STEPS = (K.STEP_STARTED, K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED)
+_BEFORE_ENDS = (K.STEP_STARTED, K.STEP_RETRIED, K.EXECUTION_STEP_DELAYED)
+_OF_STEPS = (*_BEFORE_ENDS, K.STEP_COMPLETED, K.STEP_FAILED)
 _MEMBERS: dict[str, dict[str, Any]] = {
     K.STEP_STARTED: {"command": str, "type": str},
     K.STEP_RETRIED: {"command": str, "type": str},
+    K.EXECUTION_STEP_DELAYED: {"command": str, "type": str},
     K.STEP_COMPLETED: {"command": str, "type": str},
     K.STEP_FAILED: {"command": str, "type": str, "failure": dict},
     K.MESSAGE_CONSUMED: {},
@@ -60,7 +62,7 @@ class Entry:
     @property
     def is_end(self) -> bool:
         """Whether it gives its command a result or a failure."""
-        return self.command is not None and self.kind not in (K.STEP_STARTED, K.STEP_RETRIED)
+        return self.command is not None and self.kind not in _BEFORE_ENDS
 
     @property
     def is_timeout(self) -> bool:

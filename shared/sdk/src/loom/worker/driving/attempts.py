@@ -19,6 +19,7 @@ from loom.hooks import HOOKS
 from loom.ids import Credential, Instant
 from loom.kernel.raw_json import RawJson
 from loom.worker.checkpoint import Checkpoint, CheckpointStore
+from loom.worker.driving.permits import Delayed, Permits
 from loom.worker.effects.bugs import outline_error
 from loom.worker.effects.commands import Command, RunStep
 from loom.worker.retry import Retry
@@ -88,6 +89,8 @@ class RunningAttempt:
 class Attempts:
     """Runs attempts on the worker's loop or in its threads. Each starts as soon as `seat` has a place for it.
 
+    One at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered.
+
     When one has ended, it is added to `ended` and `wake` is set. `retry` is for steps without a policy of their own.
     """
 
@@ -99,6 +102,7 @@ class Attempts:
         seat: Seat,
         side: SideStore,
         retry: Retry,
+        permits: Permits,
     ) -> None:
         self.ended: deque[RunningAttempt] = deque()
         self._running: dict[str, RunningAttempt] = {}
@@ -110,6 +114,7 @@ class Attempts:
         self._seat = seat
         self._side = side
         self._retry = retry
+        self._permits = permits
 
     @property
     def live(self) -> bool:
@@ -164,14 +169,14 @@ class Attempts:
             self._end(running, "cancel")
 
     def drop_waiting(self) -> None:
-        """Cancel the steps that still wait for a place, so that they don't start."""
+        """Cancel the steps that still wait for a place or a permit, so that they don't start."""
         for running in list(self._running.values()):
             if not running.has_begun:
                 self._end(running, "detached")
 
     async def _run(self, running: RunningAttempt) -> object:
         step = running.request.step
-        await self._seat.take(step.name)
+        await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
         running.has_begun = running.has_place = True
 
         def submit(call: Callable[[], Any]) -> Future[Any]:
@@ -299,9 +304,11 @@ async def _call(step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisSte
 
 
 def _outcome_of(task: asyncio.Future[object]) -> str:
-    """Return `completed`, `failed` or `cancelled`. Reading the exception keeps asyncio from logging it as unhandled."""
+    """Return the label for the metric. Reading the exception keeps asyncio from logging it as unhandled."""
     if task.cancelled():
         return "cancelled"
+    if isinstance(task.exception(), Delayed):
+        return "delayed"
     return "completed" if task.exception() is None else "failed"
 
 

@@ -9,7 +9,7 @@ from loom.client.failures import RAISED_BY_USERS, read_failure
 from loom.client.payloads.converter import choose_converter, split_input
 from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
 from loom.ids import ExecutionRef, Instant, Sequence, Token
-from loom.kernel import progress
+from loom.kernel import progress, rates
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
 from loom.kernel.kinds import EventKind
@@ -124,6 +124,8 @@ class WorkflowInstance:
                 self._mark_started(event, payload)
             case EventKind.STEP_RETRIED:
                 self._mark_retried(event, payload)
+            case EventKind.EXECUTION_STEP_DELAYED:
+                self._mark_delayed(event, payload)
             case EventKind.STEP_COMPLETED | EventKind.STEP_FAILED if payload["type"] not in _NO_COMMANDS:
                 self._end_command(event, payload)
             case EventKind.MESSAGE_CONSUMED:
@@ -204,8 +206,11 @@ class WorkflowInstance:
         """Return how many owners before `own` in a row were lost while the same step was running."""
         steps = (command for command in self.commands.by_id.values() if isinstance(command.request, RunStep))
         steps = (step for step in steps if step not in self.blocked_steps)
-        tried_by = (step.tried_by for step in steps if step.open and step.tried_by is not None)
-        return max((own.counter - max(owner, self._counted_from).counter for owner in tried_by), default=0)
+        return max((self._count_lost_during(step, own) for step in steps if step.open), default=0)
+
+    def _count_lost_during(self, step: Command, own: Token) -> int:
+        """Count also those before a park for a rate, or a step that kills its workers could do so at each turn."""
+        return step.lost_owners + own.counter - max(step.tried_by or own, self._counted_from).counter
 
     def repeats(self, bug: BaseException) -> bool:
         """Return whether a replay repeats this bug, or the function's reaction to it, even with fixed code.
@@ -288,7 +293,21 @@ class WorkflowInstance:
         command.attempts = payload["attempt"]
         command.first_failed_at = command.first_failed_at or Instant(payload["at"])
         command.retry_at = Instant(payload["retry_at"])
+        command.held_by, command.lost_owners = None, 0
         self.blocked_steps.apply_retry(command, payload)
+
+    def _mark_delayed(self, event: Event, payload: Any) -> None:
+        """Note the step's turn. Its rate isn't compared, so the code may have another one by now, or none."""
+        command = self._locate(payload["command"], RunStep.TYPE, event)
+        command.lost_owners = self._count_lost_during(command, event.fence)
+        command.tried_by = event.fence
+        command.held_by, command.retry_at = payload["rate"], Instant(payload["until"])
+
+    def _give_up_turns(self) -> None:
+        """Let the steps that a rate holds ask again at once, because the line may have become shorter."""
+        for command in self.commands.by_id.values():
+            if command.held_by is not None:
+                command.held_by, command.retry_at, command.lost_owners = None, None, 0
 
     def _end_command(self, event: Event, payload: Any) -> None:
         command = self._locate(payload["command"], payload["type"], event)
@@ -426,7 +445,7 @@ class WorkflowInstance:
         for wait in payload["waits"]:
             if wait["id"] == WAIT_ID:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
-            if "operator" in wait or wait["id"] == WAIT_ID:
+            if "operator" in wait or wait["id"] == WAIT_ID or wait["id"].startswith(rates.WAIT_PREFIX):
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
             if not command.waits or _form_of(command.waits[0]) not in wait:
@@ -446,6 +465,8 @@ class WorkflowInstance:
     def _deliver_resume(self, event: Event, payload: Any) -> None:
         self._parked = False
         self.blocked_steps.apply_resume(payload)
+        if payload.get("by") == "operator":
+            self._give_up_turns()
         self._reset_lost_owners(event)
         for group in self._settle_groups():
             if payload["wait"] == WAIT_ID:
@@ -516,6 +537,7 @@ _PARSED = frozenset(
         EventKind.ANNOTATED,
         EventKind.STEP_STARTED,
         EventKind.STEP_RETRIED,
+        EventKind.EXECUTION_STEP_DELAYED,
         EventKind.STEP_COMPLETED,
         EventKind.STEP_FAILED,
         EventKind.CANCEL_HEARD,

@@ -18,6 +18,7 @@ from loom.client.workflow_ref import Close, Scope
 from loom.errors import UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel import rates
 from loom.kernel.events import NewEvent
 from loom.kernel.forms import text_form
 from loom.kernel.parks import Child, ChildWait, Group, GroupWait, Message, MessageWait, Timer, TimerWait, Wait
@@ -304,10 +305,12 @@ class Command:
     started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
     key: str | None = None  # the idempotency key instead, if it is from before a rerun
     wake_at: Instant | None = None  # deadline of a sleep, once it is in the log
-    tried_by: Token | None = None  # the owner that started it or recorded its last failed attempt
+    tried_by: Token | None = None  # the owner that started it or recorded its last delay or failed attempt
     attempts: int = 0  # number of failed attempts in the log
     first_failed_at: Instant | None = None  # when the first of these ended
     retry_at: Instant | None = None  # when the next attempt may start
+    held_by: str | None = None  # the rate at which the step has a turn at `retry_at`
+    lost_owners: int = 0  # how many were lost during this attempt, up to its last delay
     ended: bool = False  # its completion is in the log
     failure: BaseException | None = None  # with which it ended in the log
     handled_bug: BaseException | None = None  # it was made in an `except` or `finally` clause because of this bug
@@ -335,6 +338,8 @@ class Command:
     def waits(self) -> tuple[Wait, ...]:
         """The waits to park on, any of which ends the command. Empty if only a running worker can complete it."""
         match self.request:
+            case RunStep() if self.retry_at is not None and self.held_by is not None:
+                return (rates.make_wait(self.held_by, self.retry_at),)
             case RunStep() if self.retry_at is not None:
                 return (TimerWait(id=self.id, timer=Timer(wake_at=self.retry_at)),)
             case Sleep(delay_ms=delay_ms):

@@ -78,6 +78,11 @@ def step_retried(command: Command, attempt: int, error: BaseException, at: Insta
     return _event(EventKind.STEP_RETRIED, command, attempt=attempt, failure=failure, at=at, retry_at=retry_at)
 
 
+def step_delayed(command: Command, rate: str, at: Instant, until: Instant) -> NewEvent:
+    """Build the event for a step that got no permit of its rate, but a turn at `until`."""
+    return _event(EventKind.EXECUTION_STEP_DELAYED, command, rate=rate, at=at, until=until)
+
+
 def step_blocked(command: Command, attempt: int, error: BaseException, at: Instant) -> NewEvent:
     """Build the event for a failed attempt after which an operator must decide."""
     members = {"attempt": attempt, "failure": describe_exception(error), blocked_steps.MEMBER: True}

@@ -437,6 +437,10 @@ class OwnedLog:
         )
         await self._ask(call)
 
+    async def request_permit(self, call: c.RequestPermit) -> c.Permit:
+        """Ask for a permit for a step. Unlike `ask` this writes no events, so another task than the run may call it."""
+        return await self._ask(call)
+
     def forget_step(self, step: str, checkpoint: str) -> None:
         """Delete the reports and the checkpoint of a step with the append that writes its end, or with the next one."""
         self._spent[step] = checkpoint

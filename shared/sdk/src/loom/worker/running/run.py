@@ -44,6 +44,8 @@ from loom.kernel.raw_json import RawJson, encode
 from loom.stores.event_store import EventStore
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.deadlines import Deadlines
+from loom.worker.driving.pauses import Pauses
+from loom.worker.driving.permits import Delayed, Permits, Unanswered
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (
@@ -159,7 +161,8 @@ class Run:
             gates=runtime.gates,
         )
         retry = choose_retry(workflow.retry, runtime.retry)
-        self._attempts = Attempts(claimed.credential, runtime.threads, self._log.wake, seat, self._log, retry)
+        permits = Permits(self._own, self._log.request_permit, seat, self._now)
+        self._attempts = Attempts(self._own, runtime.threads, self._log.wake, seat, self._log, retry, permits)
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
         self._blocked = self._instance.blocked_steps
@@ -173,7 +176,7 @@ class Run:
         self._has_begun = False  # the run has started the commands that the replay left open
         self._sleeps = Deadlines()
         self._undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
-        self._pauses = Deadlines()  # steps that wait for their next attempt
+        self._pauses = Pauses()
         self._children_to_ignore: set[str] = set()  # keys whose outcome no gather needs; goes with the next append
         self._cancel_deadline: Instant | None = None
         self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
@@ -483,11 +486,12 @@ class Run:
         event = await self._event_for(running)
         if event is None or not await self._record_end(running.command, event):
             return
-        if event.kind != EventKind.STEP_RETRIED and self._has_traces(running):
+        if running.command.ended and self._has_traces(running):
             self._log.forget_step(running.command.id, running.view.checkpoint.ref)
         if running.command.open and running.command not in self._blocked:
             assert running.command.retry_at is not None, "only a step with another attempt is still open"
             self._pauses.add(running.command.retry_at, running.command)
+            self._open_waits.mark_changed()
 
     async def _record_end(self, command: Command, event: NewEvent) -> bool:
         """Record the end of a command or attempt, and return True.
@@ -510,7 +514,8 @@ class Run:
     def _has_traces(self, running: RunningAttempt) -> bool:
         """Return whether any attempt at the step, perhaps of another worker, may have left reports or a checkpoint."""
         command = running.command
-        return running.view.has_traces or command.attempts > 0 or command.tried_by != self._own.token
+        has_run_before = command.attempts > 0 or command.lost_owners > 0 or command.tried_by != self._own.token
+        return running.view.has_traces or has_run_before
 
     async def _event_for(self, running: RunningAttempt) -> NewEvent | None:
         """Return the event that records the end of an attempt.
@@ -521,6 +526,12 @@ class Run:
         error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
         if error is None:
             return await self._result_of(running, now)
+        if isinstance(error, Delayed):
+            return event_factory.step_delayed(command, error.rate, now, error.until)
+        if isinstance(error, Unanswered):
+            if self._instance.loop.is_detached:
+                return None
+            raise error.error
         self._raise_if_shredded(error)
         if self._is_left_open(running, error):
             return None
@@ -652,7 +663,8 @@ class Run:
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()
         await self._log.write_status()
-        notes_s = await self._open_waits.note(self._iterate_waits()), await self._blocked_note.write_if_due()
+        waits = chain(self._pauses.list_last_held(), self._iterate_waits())
+        notes_s = await self._open_waits.note(waits), await self._blocked_note.write_if_due()
         seconds = min((each for each in (seconds, *notes_s) if each is not None), default=None)
         alarm = None if seconds is None else asyncio.get_running_loop().call_later(seconds, self._log.wake.set)
         await self._log.wake.wait()
@@ -693,7 +705,7 @@ class Run:
     def _list_waits(self, commands: Iterable[Command]) -> list[Wait]:
         """Return the waits of these commands, oldest first, and those of the steps that wait for another attempt."""
         in_order = sorted(commands, key=lambda command: command.future.number)
-        return [wait for command in (*in_order, *self._pauses) for wait in command.waits]
+        return [wait for command in (*in_order, *self._pauses.list_for_park()) for wait in command.waits]
 
     def _keep_warm(self, park_seq: Sequence) -> None:
         """Leave the workflow function to the cache. The next run may take it at once, so don't use it afterwards."""
@@ -754,7 +766,10 @@ class Run:
         continuation, new_commands = continuation_in(self._instance.outcome), self._instance.take_new_commands()
         await in_callback(self._instance.cancel_branches)
         await self._start([command for command in new_commands if command.open])
-        await self._finish_steps("cancel")
+        self._pauses.keep_only_held()
+        await self._finish_steps("cancel", Instant(self._now() + self._runtime.drain_ms))
+        if held := ", ".join(step.id for step in self._pauses):
+            logger.warning("%s ends without the steps that a rate still holds: %s; await them", self._own, held)
         return await (self._end(terminal) if continuation is None else self._continue(continuation))
 
     async def _continue(self, continuation: Continuation) -> RunResult:
@@ -817,17 +832,22 @@ class Run:
         await self._log.release()
         return RunResult.RELEASED
 
-    async def _finish_steps(self, reason: Ending) -> None:
-        """Wait for running steps and record their results. After the drain limit cancel them."""
+    async def _finish_steps(self, reason: Ending, turns_until: Instant | None = None) -> None:
+        """Wait for running steps and record their results. After the drain limit cancel them.
+
+        `turns_until`: also run the steps whose turn at a rate comes by then.
+        """
         loop = asyncio.get_running_loop()
         limit, is_cancelled = loop.time() + self._runtime.drain_ms / 1000, False
-        while self._attempts.live:
+        while (turn_s := self._pauses.count_seconds(self._now(), turns_until)) < math.inf or self._attempts.live:
             self._log.wake.clear()
             self._log.check_owned()
             if self._attempts.ended:
                 await self._record(self._attempts.ended.popleft())
+            elif turn_s <= 0 and (step := self._pauses.take(self._now())):
+                await self._begin(step)
             elif loop.time() < limit:
-                await self._wait_until(limit - loop.time())
+                await self._wait_until(min(turn_s, limit - loop.time()))
             elif not is_cancelled:
                 await self._catch_up()
                 steps = ", ".join(self._attempts.steps)

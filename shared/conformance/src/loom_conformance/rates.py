@@ -1,0 +1,217 @@
+"""Rates of steps: permits, turns, and the event and wait of a step that a rate holds."""
+
+from __future__ import annotations
+
+import asyncio
+from itertools import pairwise
+from typing import Any
+
+from loom.errors import FleetBehind, Invalid
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.features import REPLAY_6
+from loom.kernel.rates import make_wait
+from loom_conformance.auditing import check_repaired, damage
+from loom_conformance.case import Suite
+from loom_conformance.checks import check, check_equal, check_refused
+from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
+from loom_conformance.subject import NotReachable
+
+SUITE = Suite("rates")
+
+HOUR_MS = 3_600_000
+DELAYED = event("EXECUTION_STEP_DELAYED", {"command": "0/charge/0", "type": "step", "rate": "r", "at": 1, "until": 2})
+
+
+class Line:
+    """A rate of its own, by default with one permit an hour, and an owner that asks for its permits."""
+
+    def __init__(self, owner: Execution, interval_ms: int = HOUR_MS) -> None:
+        self.owner = owner
+        self.members = {"rate": mint("rate"), "interval_us": interval_ms * 1000}
+
+    async def ask(self, owner: Execution | None = None, **members: Any) -> c.Permit:
+        """Ask for a permit, as another `owner` if you pass one."""
+        return await (owner or self.owner).request_permit(**self.members | members)
+
+
+async def _open_line(harness: Harness, interval_ms: int = HOUR_MS) -> Line:
+    return Line(await harness.start_owned(24 * HOUR_MS), interval_ms)
+
+
+def _describe(permits: list[c.Permit], first: c.Permit) -> list[tuple[bool, float]]:
+    """Return whether each was granted, and its time in hours after the first."""
+    return [(permit.granted, (permit.at - first.at) / HOUR_MS) for permit in permits]
+
+
+@SUITE.case
+async def steps_without_a_permit_get_one_turn_each(harness: Harness) -> None:
+    """I69: the first gets a permit for now. All executions share the line."""
+    line, other = await _open_line(harness), await harness.start_owned()
+
+    async with harness.check_unchanged(line.owner):
+        permits = [await line.ask(), await line.ask(other), await line.ask(), await line.ask(other)]
+
+    check_equal(_describe(permits, permits[0]), [(True, 0), (False, 1), (False, 2), (False, 3)])
+    check_equal(permits[0].wait_ms, 0)
+    check(HOUR_MS < permits[2].wait_ms <= 2 * HOUR_MS, "a turn says how long it is from now")
+
+
+@SUITE.case
+async def each_name_key_and_namespace_has_its_own_permits(harness: Harness) -> None:
+    """I69: no key is a key, too."""
+    line, far = await _open_line(harness), await harness.start_owned(namespace=mint("far"))
+    others: list[dict[str, Any]] = [{}, {"key": "a"}, {"key": "b"}, {"rate": mint("rate")}, {"owner": far}]
+
+    check_equal([(await line.ask(**each)).granted for each in others * 2], [True] * 5 + [False] * 5)
+
+
+@SUITE.case
+async def rivals_never_get_permits_too_close_together(harness: Harness) -> None:
+    """I69: after an outage, all steps in the line are overdue at once."""
+    line = await _open_line(harness, 1_000)
+    owners = [await harness.start_owned() for _ in range(4)]
+
+    permits = await asyncio.gather(*(line.ask(owner, overdue_ms=HOUR_MS) for owner in owners * 3))
+
+    times = sorted(permit.at for permit in permits if permit.granted)
+    check(len(times) > 1, "steps whose turn has come get permits a few seconds ahead")
+    check(all(later - earlier >= 1_000 for earlier, later in pairwise(times)), f"permits are a second apart: {times}")
+    check(all(permit.wait_ms <= 5_000 for permit in permits if permit.granted), "no permit is far ahead")
+
+
+@SUITE.case
+async def a_step_keeps_its_turn_if_the_one_before_was_late(harness: Harness) -> None:
+    """Only a step whose turn another one has used goes to the end of the line."""
+    line = await _open_line(harness)
+    first, _, _ = [await line.ask() for _ in range(3)]
+    await harness.pass_time(2)
+
+    permits = [await line.ask(overdue_ms=0), await line.ask(overdue_ms=HOUR_MS)]
+
+    check_equal(_describe(permits, first), [(False, 1), (False, 3)])
+
+
+@SUITE.case
+async def a_new_step_does_not_overtake_the_line(harness: Harness) -> None:
+    """The permit that has just become free is for the step that booked it."""
+    line = await _open_line(harness)
+    first, _, _ = [await line.ask() for _ in range(3)]
+    await harness.turn_clock(HOUR_MS)
+
+    check_equal(_describe([await line.ask(), await line.ask(overdue_ms=0)], first), [(False, 3), (True, 1)])
+
+
+@SUITE.case
+async def nobody_waits_behind_an_abandoned_line(harness: Harness) -> None:
+    """Its steps were cancelled, or have no worker."""
+    line = await _open_line(harness)
+    for _ in range(4):
+        await line.ask()
+    await harness.turn_clock(HOUR_MS + 6_000)
+
+    permits = [await line.ask(), await line.ask()]
+
+    check_equal(_describe(permits, permits[0]), [(True, 0), (False, 1)])
+
+
+@SUITE.case
+async def a_higher_rate_applies_at_once(harness: Harness) -> None:
+    """Between two permits, the shorter of their intervals counts."""
+    line = await _open_line(harness)
+    await line.ask()
+
+    check((await line.ask(interval_us=1_000)).granted, "the step with the higher rate gets a permit")
+
+
+@SUITE.case
+async def a_clock_that_goes_back_stops_no_rate(harness: Harness) -> None:
+    """I69: nor does it free a permit."""
+    line = await _open_line(harness, 60_000)
+    await line.ask()
+    await harness.turn_clock(-HOUR_MS)
+    try:
+        permit = await line.ask()
+    finally:
+        await harness.turn_clock(HOUR_MS)
+
+    check_equal((permit.granted, permit.wait_ms), (False, 60_000))
+
+
+@SUITE.case
+async def a_key_is_kept_until_its_next_permit_is_free(harness: Harness) -> None:
+    """I69: heartbeats and new keys delete the rows of idle keys."""
+    line = await _open_line(harness)
+    await line.ask()
+    await harness.turn_clock(HOUR_MS - 1_000)
+
+    await line.ask(key="new")
+    await harness.send_heartbeat("conformance.rates")
+
+    check(not (await line.ask()).granted, "the store remembers the last permit")
+
+
+@SUITE.case
+async def an_interval_must_be_positive_and_finite(harness: Harness) -> None:
+    """The store could count neither."""
+    line = await _open_line(harness)
+
+    for interval_us in (0, 2**62):
+        await check_refused(Invalid, line.ask(interval_us=interval_us))
+
+
+@SUITE.case
+async def a_delay_keeps_older_workers_away(harness: Harness) -> None:
+    """I56: they couldn't replay the park that follows. The log keeps its rules."""
+    execution = await harness.start_owned(queue=(queue := mint("queue")))
+    rules = (await execution.head()).replay_rules
+    await execution.append(DELAYED)
+    await execution.release()
+
+    check_equal((await execution.head()).replay_rules, rules)
+    check_equal([await _poll(execution, queue, replay) for replay in (5, 6)], [0, 1])
+
+
+@SUITE.case
+async def a_repair_restores_the_replay_number_of_a_delay(harness: Harness) -> None:
+    """I56: also if later events need a lower one."""
+    execution = await harness.start_owned()
+    await execution.append(DELAYED, event("EXECUTION_PATCHED", {"name": "fix"}))
+    await execution.release()
+    await damage(execution, replay=5)
+
+    await check_repaired(execution, "head-behind")
+    check_equal((await execution.head()).replay, 6)
+
+
+@SUITE.case
+async def a_rate_needs_its_feature_gate(harness: Harness) -> None:
+    """I56: an older event store would take the event for the answer to a park."""
+    if harness.subject.hook is None:
+        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
+    line = await _open_line(harness)
+    await harness.store.ask(c.SwitchFeature(name=REPLAY_6, on=False))
+    try:
+        await check_refused(FleetBehind, line.ask())
+        await check_refused(FleetBehind, line.owner.append(DELAYED))
+    finally:
+        await harness.store.ask(c.SwitchFeature(name=REPLAY_6, on=True))
+
+
+@SUITE.case
+async def why_names_the_rate_that_holds_a_step(harness: Harness) -> None:
+    """It also has the time of the step's turn."""
+    until = Instant(await harness.now() + HOUR_MS)
+    execution = await harness.start_parked(make_wait("stripe", until))
+
+    why = await harness.store.ask(c.ReadWhy(**execution.at))
+
+    check_equal([(each.detail, each.until) for each in why.reasons if each.code == "rate"], [("stripe", until)])
+    await execution.terminate()
+
+
+async def _poll(execution: Execution, queue: str, replay: int) -> int:
+    """Return how many executions a worker with this replay number gets."""
+    wanted: dict[str, Any] = {"queue": queue, "workflows": (f"{WORKFLOW}@0",), "max": 1, "replay": replay}
+    call = c.ClaimRunnable(namespace=execution.ref.namespace, owner="w", grant_secret=mint_grant_secret(), **wanted)
+    return len((await execution.store.ask(call)).items)

@@ -1,0 +1,50 @@
+"""The part of the store in memory that rates read and write."""
+
+from __future__ import annotations
+
+import heapq
+from collections.abc import MutableMapping
+
+from loom.ids import Instant, Namespace
+from loom.kernel.change import ForgetRates, WriteRate
+from loom.kernel.heads import Head
+from loom.kernel.rates import RateRow, rate_of
+
+_Place = tuple[Namespace, str, str]
+
+
+class RateRows:
+    """The table of rates as a dict, with its methods of the kernel's `View`. `Rows` inherits them."""
+
+    heads: MutableMapping[int, Head]
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.rate_rows: dict[_Place, RateRow] = {}
+        self._expiries: list[tuple[Instant, _Place]] = []  # a heap, which also has the earlier expiries of a row
+
+    def rate(self, namespace: Namespace, rate: str, key: str) -> RateRow | None:
+        return self.rate_rows.get((namespace, rate, key))
+
+    def held_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        held = (
+            head
+            for head in self.heads.values()
+            if namespace in (None, head.namespace) and any(map(rate_of, head.waits))
+        )
+        return tuple(heapq.nlargest(limit, held, key=lambda head: (head.namespace, head.wake_at or 0, head.row_id)))
+
+    def apply_to_rates(self, write: WriteRate | ForgetRates) -> None:
+        """Write a row, or delete all expired ones."""
+        if isinstance(write, ForgetRates):
+            return self._forget_rates(write.before)
+        place = (write.row.namespace, write.row.rate, write.row.key)
+        if place not in self.rate_rows or self.rate_rows[place].expires_at != write.row.expires_at:
+            heapq.heappush(self._expiries, (write.row.expires_at, place))
+        self.rate_rows[place] = write.row
+
+    def _forget_rates(self, before: Instant) -> None:
+        while self._expiries and self._expiries[0][0] < before:
+            _, place = heapq.heappop(self._expiries)
+            if place in self.rate_rows and self.rate_rows[place].expires_at < before:
+                del self.rate_rows[place]

@@ -1,0 +1,434 @@
+"""Steps with a rate, on virtual time."""
+# ruff: noqa: D103 - workflows and steps are named by what they do
+
+import asyncio
+import enum
+import operator
+import uuid
+from dataclasses import dataclass
+from datetime import timedelta
+from itertools import pairwise
+
+import pytest
+
+import loom
+from loom.errors import NotFound
+from loom.kernel import calls as c
+from loom.kernel.features import FEATURES, REPLAY_6
+from loom.reruns import DryReplay
+from loom.testing import explore
+from loom.testing.histories import replay_events
+from loom.worker.rate import digest_key, interval_us_of
+from loom.worker.running.owned_log import in_callback
+from tests.fixtures.sdk.virtually import virtually
+
+HOURLY = loom.Rate("api", 1, per=3600)
+
+
+def now():
+    return asyncio.get_running_loop().time()
+
+
+def make_job(rate, times, *, fails=0, takes=0, **options):
+    """Return a workflow that calls a step for each of its items at once. The step notes when it begins."""
+
+    @loom.step(rate=rate, **options)
+    async def call(item: str) -> int:
+        times.append(now())
+        await asyncio.sleep(takes)
+        if len(times) <= fails:
+            raise ConnectionError
+        return loom.this_step().attempt
+
+    @loom.workflow
+    async def job(ctx: loom.Context, *items: str) -> list[int]:
+        return list(await asyncio.gather(*map(call, items)))
+
+    return job
+
+
+def gaps(times):
+    return [round(later - earlier, 3) for earlier, later in pairwise(sorted(times))]
+
+
+async def start_held(env, job):
+    """Start an execution that the hourly rate holds."""
+    await (await env.client.start(job, "first")).result()
+    execution = await env.client.start(job.options(id="held"), "second")
+    await env.until("held", "parked")
+    return execution
+
+
+@virtually
+async def test_all_workers_together_keep_the_rate_and_use_all_of_it(env):
+    """I69."""
+    job = make_job(loom.Rate("api", 4), times := [])
+    env.work(job), env.work(job)
+
+    for execution in [await env.client.start(job, "a", "b") for _ in range(20)]:
+        assert await execution.result() == [1, 1]
+
+    assert min(gaps(times)) >= 0.249
+    assert max(times) - min(times) < 10
+
+
+@virtually
+async def test_a_long_wait_parks_and_uses_up_no_attempt_and_no_timeout(env):
+    job = make_job(HOURLY, times := [], retry=None, timeout=1)
+    env.work(job)
+
+    assert await (await start_held(env, job)).result() == [1]
+
+    assert gaps(times) == [pytest.approx(3600, abs=0.1)]
+    assert (await env.kinds("held"))[1:6] == ["STEP_STARTED", "STEP_DELAYED", "SUSPENDED", "RESUMED", "STEP_COMPLETED"]
+
+
+@virtually
+async def test_every_attempt_needs_a_permit(env):
+    job = make_job(HOURLY, times := [], fails=2, retry=loom.Retry(3))
+    env.work(job)
+
+    assert await (await env.client.start(job, "a")).result() == [3]
+    assert gaps(times) == pytest.approx([3600, 3600], abs=0.1)
+
+
+@virtually
+async def test_why_and_the_needs_name_the_rate_and_the_time(env):
+    job = make_job(HOURLY, [])
+    env.work(job)
+    await start_held(env, job)
+
+    why, needs = await env.client.why("held"), await env.memory.ask(c.ListNeeds())
+
+    assert why.sentence.startswith('held has a step that the rate "api" holds for another 59m')
+    turn = why.next.removeprefix("Its turn comes at ").removesuffix(".")
+    assert needs.others.endswith(f'The rate "api" holds 1 execution, until {turn}.')
+    assert not needs.items
+
+
+@virtually
+async def test_why_names_the_rate_beside_a_running_step(env):
+    job = make_job(HOURLY, [], takes=60)
+    env.work(job)
+    await env.client.start(job.options(id="w"), "a", "b")
+    await asyncio.sleep(5)
+
+    assert 'w has a step that the rate "api" holds for another 59m' in (await env.client.why("w")).sentence
+
+
+@virtually
+async def test_the_parks_of_a_fan_out_have_one_wait(env):
+    job = make_job(HOURLY, times := [])
+    env.work(job)
+
+    await (await env.client.start(job.options(id="w"), *"abcdef")).result()
+
+    parks = [event.payload async for event in env.client.events("w") if event.kind == "EXECUTION_SUSPENDED"]
+    assert [len(park["waits"]) for park in parks] == [1] * 5
+    assert gaps(times) == pytest.approx([3600] * 5, abs=0.1)
+
+
+@virtually
+async def test_after_an_outage_the_overdue_steps_keep_the_rate_and_wait_once_more(env):
+    """I69."""
+    job = make_job(loom.Rate("api", 1, per=10), times := [])
+    worker = env.work(job)
+    executions = [await env.client.start(job, "a") for _ in range(12)]
+    await asyncio.sleep(1)
+    await env.stop(worker)
+    await asyncio.sleep(3600)
+
+    env.work(job)
+
+    for execution in executions:
+        await execution.result()
+        assert (await env.kinds(execution.id)).count("STEP_DELAYED") <= 2
+    assert gaps(times)[1:] == pytest.approx([10] * 10, abs=0.1)
+
+
+@virtually
+async def test_a_full_worker_wastes_no_permits(env):
+    """A step that got its permit before its place would begin together with others that did."""
+    job = make_job(loom.Rate("api", 1), times := [], takes=30)
+    env.work(job, concurrency=3)
+
+    await (await env.client.start(job, *"abcdefghi")).result()
+
+    assert min(gaps(times)) >= 1
+    assert max(times) - min(times) < 63
+
+
+@virtually
+async def test_a_step_that_is_too_late_for_its_permit_asks_again(env):
+    """Its place went to a slow step while it waited for the permit's time."""
+    job, slow = make_job(loom.Rate("api", 1, per=2), times := []), make_job(None, [], takes=60)
+    slow = loom.workflow(name="slow")(slow.function)
+    worker = env.work(job)
+    await env.client.start(job.options(id="w"), *"abcd")
+    await asyncio.sleep(1)
+    await env.stop(worker)
+    await asyncio.sleep(100)
+    env.work(job, slow, concurrency=1)
+    await asyncio.sleep(1)
+
+    await env.client.start(slow, "x")
+
+    await env.until("w", "completed")
+    assert max(gaps(times)[1:]) > 60
+    assert min(gaps(times)) >= 2
+
+
+@virtually
+async def test_a_resume_lets_a_step_leave_a_line_of_cancelled_ones(env):
+    job = make_job(loom.Rate("api", 1, per=60), times := [])
+    env.work(job)
+    many = await env.client.start(job, *"abcdefghij")
+    await env.until(many.id, "parked")
+    last = await env.client.start(job, "z")
+    await env.until(last.id, "parked")
+    await env.client.cancel(many.id)
+    await asyncio.sleep(70)
+
+    await env.client.resume(last.id)
+
+    await last.result()
+    assert gaps(times) == [pytest.approx(70, abs=1)]
+
+
+@pytest.mark.parametrize("after", [None, loom.Rate("other", 5), loom.Rate("api", 1, per=7200, key=len)])
+@virtually
+async def test_a_rate_can_change_under_a_waiting_step(env, after):
+    job = make_job(HOURLY, [])
+    worker = env.work(job)
+    execution = await start_held(env, job)
+    await env.stop(worker)
+
+    env.work(make_job(after, []))
+
+    assert await execution.result() == [1]
+
+
+@virtually
+async def test_a_rate_can_be_added_under_a_failing_step(env):
+    job = make_job(None, [], fails=9, retry=loom.Retry(initial=20, jitter=False))
+    worker = env.work(job)
+    execution = await env.client.start(job, "a", "b")
+    await env.until(execution.id, "parked")
+    await env.stop(worker)
+
+    env.work(make_job(HOURLY, times := []))
+
+    assert await execution.result() == [2, 2]
+    assert gaps(times) == [pytest.approx(3600, abs=0.1)]
+
+
+@pytest.mark.parametrize("with_code", [False, True])
+@virtually
+async def test_a_rerun_keeps_delayed_steps_and_repeats_the_failed_one(env, with_code):
+    calls = []
+
+    @loom.step(rate=HOURLY, retry=None)
+    async def call(item: int) -> int:
+        calls.append(item)
+        return 1 // (calls != [0, 1, 2]) * item
+
+    @loom.workflow
+    async def job(ctx: loom.Context) -> list[int]:
+        return [await call(item) for item in range(4)]
+
+    env.work(job)
+    await env.client.start(job.options(id="w"))
+    await env.until("w", "failed")
+
+    await env.client.rerun("w", code=DryReplay(job) if with_code else None)
+
+    assert (await env.until("w", "completed")).replay == 6
+    assert calls == [0, 1, 2, 2, 3]
+
+
+def test_explore_crashes_around_delays():
+    job = make_job(HOURLY, [])
+
+    explore(job, "a", "b")
+
+
+@virtually
+async def test_the_owners_that_a_step_kills_are_counted_across_its_turns(env):
+    """Otherwise each park would hide it from the quarantine."""
+    job = make_job(HOURLY, times := [])
+    for _ in range(3):
+        worker = env.work(job, crash_at="STEP_COMPLETED")
+        if not times:
+            await env.client.start(job.options(id="w"), "a")
+        await asyncio.sleep(30 if not times else 3600)
+        await env.stop(worker)
+
+    head = await env.client.get("w")
+    events = env.memory.rows.log[head.row_id]
+
+    def count_lost():
+        with replay_events(job, head, events) as instance:
+            return instance.count_lost_owners(head.token)
+
+    assert events[-1].kind in ("EXECUTION_SUSPENDED", "EXECUTION_RESUMED")
+    assert await in_callback(count_lost) >= 2
+
+
+@virtually
+async def test_a_step_that_nothing_awaits_gets_its_turn_within_the_drain_limit(env, caplog):
+    times = []
+
+    @loom.step(rate=loom.Rate("api", 1, per=15))
+    async def notify() -> None:
+        times.append(now())
+
+    @loom.workflow
+    async def job(ctx: loom.Context) -> None:
+        notify(), notify(), notify()
+
+    env.work(job)
+
+    await (await env.client.start(job)).result()
+
+    assert gaps(times) == [15]
+    assert "ends without the steps that a rate still holds: 0/notify/2" in caplog.text
+
+
+# --- keys -------------------------------------------------------------------------------------------------------------
+
+
+@virtually
+async def test_each_key_has_the_whole_rate_and_the_store_sees_only_digests(env):
+    job = make_job(loom.Rate("api", 1, per=3600, key=lambda item: item.lower()), times := [])
+    env.work(job)
+
+    await (await env.client.start(job, "Ada@X.org", "Bob@X.org", "ADA@X.org")).result()
+
+    assert gaps(times) == pytest.approx([0, 3600], abs=0.1)
+    assert "x.org" not in repr((env.memory.rows.rate_rows, env.memory.rows.log, env.memory.rows.heads))
+
+
+@virtually
+async def test_the_rows_of_idle_keys_go_away(env):
+    job = make_job(loom.Rate("api", 1, key=str), [])
+    env.work(job)
+    await (await env.client.start(job, *"abcde")).result()
+    await asyncio.sleep(70)
+
+    await (await env.client.start(job, "f")).result()
+
+    assert len(env.memory.rows.rate_rows) == 1
+
+
+@pytest.mark.parametrize(
+    ("key", "error"),
+    [
+        (lambda item: item.account, "AttributeError"),
+        (lambda item: object(), "the key of the rate api failed: object can't be a key"),
+        (lambda a, b: a, "the key of the rate api failed"),
+    ],
+)
+@virtually
+async def test_a_broken_key_blocks_the_execution_until_it_is_fixed(env, key, error):
+    job = make_job(loom.Rate("api", 1, key=key), times := [])
+    worker = env.work(job)
+    execution = await env.client.start(job, "a")
+    await env.until(execution.id, "blocked")
+    sentence = (await env.client.why(execution.id)).sentence
+    await env.stop(worker)
+
+    env.work(make_job(HOURLY, []))
+    await env.client.resume(execution.id)
+
+    assert error in sentence
+    assert not times
+    assert await execution.result()
+
+
+@dataclass
+class Order:
+    account: object
+
+
+class Plan(enum.Enum):
+    FREE = "free"
+
+
+def charge(order, cents=100):
+    pass
+
+
+@pytest.mark.parametrize(
+    "key", [lambda order: order.account, lambda cents, order: order.account, lambda o, c: o.account]
+)
+def test_a_key_is_the_same_however_the_step_is_called(key):
+    rate, order = loom.Rate("api", 1, key=key), Order("acme")
+    calls = [((order,), {}), ((), {"order": order}), ((order, 5), {}), ((), {"cents": 1, "order": order})]
+
+    assert len({digest_key(rate, charge, *call) for call in calls}) == 1
+
+
+def test_keys_of_ordinary_types_differ_by_value():
+    rate = loom.Rate("api", 1, key=operator.attrgetter("account"))
+    keys = [None, "None", "", 17, 1.5, uuid.UUID(int=1), Plan.FREE, b"\xff", ("a", "b"), ("a,b",), "\ud800" * 9999]
+
+    def digest(key):
+        return digest_key(rate, lambda order: None, (Order(key),), {})
+
+    assert len(set(map(digest, keys))) == len(keys)
+    assert (digest(17), digest(Plan.FREE)) == (digest("17"), digest("free"))
+
+
+# --- errors -----------------------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("args", "cause"),
+    [
+        ((100, 1), "needs a name"),
+        (("a\n", 1), "needs a name"),
+        (("a", 0), "whole number"),
+        (("a", 0.5), "per=2"),
+        (("a", 1, 0), "per must be"),
+        (("a", 1, "1s"), "per must be"),
+        (("a", 1, float("nan")), "per must be"),
+    ],
+)
+def test_invalid_rates_are_refused(args, cause):
+    with pytest.raises(ValueError, match=cause):
+        loom.Rate(*args)
+
+
+def test_options_of_the_wrong_type_are_refused():
+    with pytest.raises(TypeError, match="must be a function"):
+        loom.Rate("a", 1, key="account")
+    with pytest.raises(TypeError, match=r"must be a loom\.Rate"):
+        loom.step(rate=100)(charge)
+
+
+def test_the_interval_is_rounded_up():
+    assert interval_us_of(loom.Rate("a", 3)) == 333_334
+    assert interval_us_of(loom.Rate("a", 2, per=timedelta(minutes=1))) == 30_000_000
+
+
+@pytest.mark.parametrize("is_old", [False, True])
+@virtually
+async def test_without_the_gate_or_at_an_old_server_no_step_runs(env, is_old):
+    class Store:
+        async def ask(self, call):
+            if is_old and isinstance(call, c.RequestPermit) and REPLAY_6 not in env.memory.rows.features_on:
+                raise NotFound("no such route")
+            return await env.memory.ask(call)
+
+    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_6})
+    job = make_job(HOURLY, times := [])
+    env.work(job, store=Store())
+    execution = await env.client.start(job, "a", "b")
+    await env.until(execution.id, "blocked")
+    assert "loom features on replay-6" in (await env.client.why(execution.id)).sentence
+    assert not times
+
+    env.memory.rows.features_on = FEATURES
+    await env.client.resume(execution.id)
+
+    assert await execution.result() == [1, 1]
