@@ -139,6 +139,9 @@ tracing:
   # Share of the traces recorded, from 0 to 1.
   # @schema {minimum: 0, maximum: 1}
   ratio: 0.1
+  # Address of Jaeger in your browser, for the console's links to traces. For another viewer, put `{trace_id}` into it.
+  # @schema {pattern: "^(https?://.+)?$"}
+  url: ""
 
 monitoring:
   podMonitor:

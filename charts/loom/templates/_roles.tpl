@@ -53,6 +53,9 @@ LOOM_EVENT_STORE_URL: http://{{ $name }}-event-store:7300
 {{- end }}
 {{- if eq $.role "event-store" }}
 LOOM_RETENTION_URL: http://{{ $name }}-retention:7303
+{{- with .tracing.url }}
+LOOM_TRACE_URL: {{ . | quote }}
+{{- end }}
 {{- end }}
 {{- if eq $.role "supervisor" }}
 LOOM_TIMERS_URL: http://{{ $name }}-timers:7302

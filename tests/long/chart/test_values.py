@@ -17,6 +17,7 @@ OTHERS = {
     "auth.tokens.jwks": "https://elsewhere/keys",
     "image.digest": f"sha256:{'f' * 64}",
     "tracing.endpoint": "http://elsewhere:4318",
+    "tracing.url": "http://elsewhere:16686",
     "kafka.bootstrap": ["elsewhere:9092"],
     "archive.s3.url": "s3://elsewhere",
     "archive.s3.endpoint": "http://elsewhere",

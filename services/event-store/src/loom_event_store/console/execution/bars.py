@@ -17,6 +17,7 @@ from loom_event_store.console.links import EXECUTIONS, address_of
 from loom_servicekit.pages.icons import show_icon
 
 BAR_MIN = 0.5  # percent of the axis, so that the shortest step is visible
+TRACK_PX = 26
 TONES = {
     "running": "going",
     "waiting": "waiting",
@@ -73,7 +74,7 @@ def _row(row: Row, axis: Axis, reading: Reading, place: str) -> Element:
             a(href=address, title=row.title)[name] if address else span(".title")[name],
             span(".unseen")[f" {row.state} "],
             span(".remark")[remarks] if remarks else not is_error and span(".result")[row.text],
-            "first" in place and span(".task")[format_task(row.branch)],
+            place != "in-task" and row.branch != "0" and span(".task")[format_task(row.branch)],
         ],
         svg(".track", aria_hidden="true")[title[show_instant(Instant(row.began_at))], list(_draw(row, axis))],
         span(".lasted")[format_lasted(row, reading.until)],
@@ -139,12 +140,13 @@ def _draw_many(rows: Sequence[Row], axis: Axis) -> Node:
             bars[-1][1] = max(bars[-1][1], right)
         else:
             bars.append([left, right])
-    return [_rect(f"bar tone-{tone}", left, right) for tone, bars in merged.items() for left, right in bars]
+    return [_rect(f"bar tone-{tone} of-many", left, right) for tone, bars in merged.items() for left, right in bars]
 
 
 def _rect(classes: str, left: float, right: float) -> Element:
     width = max(BAR_MIN, right - left)
-    top, height = ("12", "2") if classes.startswith("thread") else ("7", "12")
+    height = 2 if classes.startswith("thread") else 20 if classes.endswith("bad of-many") else 12
+    top = (TRACK_PX - height) // 2
     return rect(class_=classes, x=_percent(min(left, 100 - width)), width=_percent(width), y=top, height=height, rx="3")
 
 

@@ -7,7 +7,7 @@ from htpy import Element, Node, a
 from loom.kernel import calls as c
 from loom.kernel.guards import require_not_deleted
 from loom.kernel.heads import Head
-from loom_event_store.console.links import EXECUTIONS, address_of, link_to, listing_of
+from loom_event_store.console.links import EXECUTIONS, address_of, link_to, listing_of, name_of
 from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import show_header, show_status, show_tabs
@@ -17,19 +17,23 @@ OVERVIEW, STEPS, LOG = "Timeline", "All steps", "Event log"
 
 def make_page(head: Head, title: str, *content: Node, badge: Node = None, under: str | None = None) -> Page:
     """Return a page below the overview. `under`: the view that lies between them."""
-    trail = [*list_trail(head), link_to(head), *([a(href=_list_views(head)[under])[under]] if under else ())]
+    trail = [*_list_trail(head), link_to(head), *([a(href=_list_views(head)[under])[under]] if under else ())]
     main = (show_header(title, trail=trail, badge=badge), *content)
     return Page(title=f"{title} · {head.execution_id}", main=main, here=EXECUTIONS)
 
 
 def make_view(head: Head, view: str, *content: Node) -> Page:
     """Return one of the views between which the tabs switch."""
-    header = show_header(head.execution_id, trail=list_trail(head), badge=show_status(head.display_status))
+    header = show_title(head)
     return Page(title=f"{view} · {head.execution_id}", main=(header, show_views(head, view), *content), here=EXECUTIONS)
 
 
-def list_trail(head: Head) -> list[Element]:
-    """Return the links to the lists that have this execution."""
+def show_title(head: Head, buttons: Node = None) -> Element:
+    """Return the top of a view."""
+    return show_header(name_of(head), trail=_list_trail(head), badge=show_status(head.display_status), actions=buttons)
+
+
+def _list_trail(head: Head) -> list[Element]:
     return [
         a(href=listing_of(head.namespace))[head.namespace],
         a(href=listing_of(head.namespace, workflow=head.workflow))[head.workflow],

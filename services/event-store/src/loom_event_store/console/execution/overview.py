@@ -18,7 +18,7 @@ from loom.kernel.records import Meta
 from loom.kernel.timeline.groups import arrange, format_counts
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.execution.bars import show_timeline
-from loom_event_store.console.execution.frame import OVERVIEW, list_trail, show_views
+from loom_event_store.console.execution.frame import OVERVIEW, show_title, show_views
 from loom_event_store.console.execution.log import show_events
 from loom_event_store.console.execution.relatives import read_relatives
 from loom_event_store.console.execution.values import show_failure, show_value
@@ -31,6 +31,7 @@ from loom_event_store.console.links import (
     link_to,
     listing_of,
     loom,
+    name_of,
     queue_of,
     show_lines,
     workflow_of,
@@ -41,7 +42,6 @@ from loom_servicekit.pages.parts import (
     show_card,
     show_empty,
     show_facts,
-    show_header,
     show_status,
     show_table,
     show_time,
@@ -56,14 +56,12 @@ async def make_overview(visit: Visit) -> Page:
     """Return the page. Raises NotFound."""
     reading = await visit.logs.read(visit.store, visit.namespace, visit.execution_id)
     head, why, buttons = reading.head, reading.story.why, Buttons(visit.request)
-    badge, actions = show_status(head.display_status), buttons.for_execution(head, why.reasons)
     facts = _list_facts(head, reading.story.own_meta, why.now) | await read_relatives(visit, reading)
     main = (
-        show_header(head.execution_id, trail=list_trail(head), badge=badge, actions=actions),
+        show_title(head, buttons.for_execution(head, why.reasons)),
         _headline(why, reading.story.own_meta, facts, buttons, visit.server),
-        _chain(why),
         bool(reading.log.latest)
-        and [_timeline(reading), _values(reading), _owners(reading, visit.server), _latest(reading)],
+        and [_timeline(reading), _values(reading), _chain(why), _owners(reading, visit.server), _latest(reading)],
     )
     return Page(title=head.execution_id, main=main, here=EXECUTIONS, live=True)
 
@@ -71,26 +69,21 @@ async def make_overview(visit: Visit) -> Page:
 def _headline(why: c.Why, meta: Meta, facts: dict[str, Node], buttons: Buttons, server: str) -> Element:
     head, status = why.head, read_status(meta.meta)
     culprit = next(cause for cause in why.explained if cause.head.ref == why.culprit)
+    lines = loom(server, "why", head), loom(server, "show", head), curl(server, head, "/why")
     return section(class_=f"card headline tone-{tone_of(head.display_status)}", id="headline")[
         p("#why")[why.sentence],
         why.next and p(".quiet")[why.next],
         culprit.depth > 0 and _culprit(culprit, buttons),
         status is not None and p("#own-status")[strong["Own status: "], code[shorten(encode(status), STATUS_MAX)]],
         head.note and p(".note")[strong["Note: "], head.note],
-        show_facts(facts),
-        show_lines(
-            "why",
-            *(loom(server, verb, head) for verb in ("why", "show")),
-            curl(server, head, "/why"),
-            *_list_commands(culprit, server),
-        ),
+        div(".about")[show_facts(facts), show_lines("why", *lines, *_list_commands(culprit, server))],
     ]
 
 
 def _culprit(culprit: c.Cause, buttons: Buttons) -> Element:
     head = culprit.head
     return div(".actions.culprit")[
-        p["Held up by ", a(href=address_of(head))[head.workflow], " ", show_status(head.display_status)],
+        p["Held up by ", link_to(head), " ", show_status(head.display_status)],
         buttons.for_execution(head, culprit.reasons),
     ]
 
@@ -112,8 +105,11 @@ def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:
     }
     tags: list[Node] = [[a(".tag", href=listing_of(head.namespace, tag=tag))[tag], " "] for tag in meta.tags]
     return {
+        "Id": code[head.execution_id] if name_of(head) != head.execution_id else None,
         "Workflow": a(href=workflow_of(head.namespace, head.workflow))[head.workflow_key],
         "Queue": head.queue and a(href=queue_of(head.namespace, head.queue))[head.queue],
+        "Group": head.group and a(href=listing_of(head.namespace, group=head.group))[head.group],
+        "Priority": head.priority and str(head.priority),
         "Started": show_time(head.created_at, now),
         "Lasted": None if head.ended_at is None else show_duration(max(0, head.ended_at - head.created_at)),
         **{name: show_time(at, now) for name, at in dates.items() if at and head.ended_at is None},

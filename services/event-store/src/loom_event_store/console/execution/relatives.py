@@ -17,18 +17,20 @@ from loom_event_store.console.folded_logs import Reading
 from loom_event_store.console.links import address_of, link_to, schedule_of
 from loom_event_store.console.visit import Visit
 
-SEARCHED_MAX = 20  # continued runs whose ids begin with the execution's; some may be those of its children
+SEARCHED_MAX = 20  # forks, or earlier runs whose ids begin with the execution's
 
 
 async def read_relatives(visit: Visit, reading: Reading) -> dict[str, Node]:
     """Return the links by their names. Those that the execution doesn't have are None."""
     head, log = reading.head, reading.log
     origin = log.rerun.payload.parse() if log.rerun else {}
+    later = await _locate_later(visit, reading)
     return {
         "Parent": await _link_to_parent(visit, reading),
         "Fork of" if origin.get("fork") else "Rerun of": await _link_to_origin(visit, head, origin.get("of")),
         "Schedule": _link_to_schedule(reading),
-        "Runs": await _link_to_runs(visit, reading),
+        "Runs": await _link_to_runs(visit, head, later),
+        "Forks": await _link_to_forks(visit, head, later),
         "Traces" if len(log.traces) > 1 else "Trace": _join([link_to_trace(id, visit.trace_url) for id in log.traces]),
     }
 
@@ -63,25 +65,39 @@ async def _link_to_origin(visit: Visit, head: Head, form: dict[str, str] | None)
     found = await _locate_run(visit, chain_id(origin), origin.incarnation)
     if found is None:
         return origin.execution_id
-    return a(href=address_of(found))[f"run {found.link}"] if found.chain == head.chain else link_to(found)
+    return a(href=address_of(found))[f"run {found.link}" if found.chain == head.chain else found.execution_id]
 
 
-async def _link_to_runs(visit: Visit, reading: Reading) -> Node:
-    head, end, id = reading.head, reading.log.end, chain_id(reading.head.ref)
-    following = head.rerun_as
+async def _locate_later(visit: Visit, reading: Reading) -> Head | None:
+    """Return the run that has followed or replaced this one."""
+    head, end, following = reading.head, reading.log.end, reading.head.rerun_as
     if head.status is Status.CONTINUED and end is not None:
         following = ExecutionRef.decode(end.payload.parse()["next"]).incarnation
-    if head.link == 1 and following is None:
+    return None if following is None else await _locate_run(visit, chain_id(head.ref), following)
+
+
+async def _link_to_forks(visit: Visit, head: Head, later: Head | None) -> Node:
+    """A fork names the id that its original had then, which may belong to a later run by now."""
+    forks: list[Head] = []
+    for id in dict.fromkeys((head.execution_id, chain_id(head.ref))):
+        cursor = str(later.row_id) if later and id != head.execution_id else None
+        call = c.ListExecutions(namespace=head.namespace, rerun_of=id, cursor=cursor, limit=SEARCHED_MAX)
+        forks += (await visit.store.ask(call)).items
+    return _join([link_to(fork) for fork in forks if fork.chain != head.chain and fork.row_id > head.row_id])
+
+
+async def _link_to_runs(visit: Visit, head: Head, later: Head | None) -> Node:
+    id = chain_id(head.ref)
+    if head.link == 1 and head.execution_id == id:
         return None
     if "previous run" not in visit.kept or visit.kept["previous run"][0] != head.incarnation:
         visit.kept["previous run"] = head.incarnation, await _locate_previous(visit, head)
-    later = None if following is None else await _locate_run(visit, id, following)
     runs = {
         "first": await _locate_run(visit, id, Incarnation(head.chain)) if head.link > 2 else None,
         "previous": visit.kept["previous run"][1],
         f"run {head.link}": head,
         "rerun" if head.rerun_as else "next": later,
-        "newest": await _locate(visit, id) if following and (later is None or later.execution_id != id) else None,
+        "newest": await _locate(visit, id) if id != (later or head).execution_id else None,
     }
     links = (
         text if run is head else a(href=address_of(run))[text]

@@ -32,6 +32,7 @@ _TOKEN = re.compile(
     r'|(?P<text>"(?:[^"\\]|\\.?)*+"?)(?P<key>\s*:)?|(?P<empty>\{\s*\}|\[\s*\])|(?P<mark>[\[\]{},])|[^\s"\[\]{},]+',
     re.DOTALL,
 )
+_OF_LOOM = re.compile(r'^  File "[^"\n]*[/\\]loom[/\\](?:worker[/\\]|hooks\.py)[^"\n]*".*\n(?:    .*\n)*', re.MULTILINE)
 _PLACES: dict[str, str] = {
     K.EXECUTION_STARTED: "input",
     K.STEP_COMPLETED: "result",
@@ -49,15 +50,15 @@ _PLACES: dict[str, str] = {
 def show_content(event: Event, head: Head) -> Node:
     """Return the value or failure in an event, with the whole payload folded below it."""
     place = _PLACES.get(event.kind)
-    value = split_members(event.payload).get(place) if place else None
-    if value is None:
-        return (show_failure if event.kind == K.EXECUTION_FAILED else show_value)(event.payload, head)
-    show = show_failure if place == "failure" else show_value
+    value = event.payload if event.kind == K.EXECUTION_FAILED else place and split_members(event.payload).get(place)
+    if not value:
+        return show_value(event.payload, head)
+    show = show_failure if place in ("failure", None) else show_value
     return [show(value, head), details(".lines")[summary["the whole payload"], show_value(event.payload, head)]]
 
 
 def show_failure(failure: str, head: Head) -> Node:
-    """Return the error with its details and traceback. A failure of another form is shown as a value."""
+    """Return the error, its details, and its traceback without the worker's frames. Other forms are shown as values."""
     with suppress(ValueError, RecursionError):
         match RawJson(failure).parse():
             case {"type": str(kind), "message": str(message), **more}:
@@ -65,7 +66,7 @@ def show_failure(failure: str, head: Head) -> Node:
                 return div(".failure")[
                     p[strong[kind], message and f": {message}"],
                     extra != "null" and show_value(extra, head),
-                    isinstance(traceback, str) and traceback and _block(traceback.rstrip()),
+                    isinstance(traceback, str) and traceback and _block(_OF_LOOM.sub("", traceback).rstrip()),
                 ]
     return show_value(failure, head)
 

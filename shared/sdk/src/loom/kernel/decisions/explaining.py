@@ -16,7 +16,9 @@ from loom.kernel.guards import require_found
 from loom.kernel.heads import LIVE, Head, Status
 from loom.kernel.limits import Limits
 from loom.kernel.missed_messages import list_missed
+from loom.kernel.origins import trace_origins
 from loom.kernel.prose.events import format_event, list_running_steps, shorten
+from loom.kernel.prose.needs import format_origin
 from loom.kernel.prose.reasons import format_next, format_why
 from loom.kernel.records import Meta
 from loom.kernel.token_records import list_token_records
@@ -99,8 +101,14 @@ def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits, eve
 
 
 def _read_error(view: View, head: Head) -> str | None:
-    end = view.terminal_event(head.row_id) if head.status is Status.FAILED else None
-    return None if end is None else shorten(" ".join(format_event(end).split()), ERROR_CHARS) or None
+    """Return the error of a failed execution with the line that raised it, also if that is in a step or child."""
+    if head.status is not Status.FAILED:
+        return None
+    origin = trace_origins(view, [head])[head.row_id]
+    if origin.error == "failed":  # the failure isn't an exception
+        end = view.terminal_event(head.row_id)
+        return None if end is None else shorten(" ".join(format_event(end).split()), ERROR_CHARS) or None
+    return shorten(": ".join(filter(None, (" › ".join(origin.through), format_origin(origin)))), ERROR_CHARS)
 
 
 def count_outdated(view: View, head: Head, now: Instant) -> int:
