@@ -71,6 +71,7 @@ async def _live_day(path: Path, copy: Path, orders: int) -> None:
         async with open_sample(copy) as copied:
             for poll in quiet.polls.values():  # a store records polls only once in a second of real time
                 await copied.ask(replace(poll, wait_ms=0))
+            await copied.tallies.count()
         sweeping.cancel()
         for worker in workers:
             worker.stop()

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
@@ -17,6 +20,7 @@ from loom_conformance.approvals import requested
 from loom_conformance.checks import attempt
 from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
+from loom_event_store.tallies import SETTLE_MS
 from loom_retention.catalogue import Catalogue
 from tests.fixtures.policies import set_policy
 
@@ -77,7 +81,7 @@ async def fill_store(store: Any) -> None:
 
 
 async def _fill_newer_tables(harness: Harness) -> None:
-    """Ask for an approval, describe a workflow, run a schedule, audit, and repair a head."""
+    """Ask for an approval, describe a workflow, run a schedule, audit, repair a head, sort failures and count."""
     store, asking, damaged = harness.store, await harness.start_owned(), await harness.start_parked()
     await asking.append(requested())
     await asking.request_permit(interval_us=10**15)
@@ -92,6 +96,9 @@ async def _fill_newer_tables(harness: Harness) -> None:
     await damaged.release()
     await store.overwrite(damaged.ref, {"wake_at": 1}, {})
     await store.ask(c.Repair(**damaged.seen))
+    await store.ask(c.ListFailures(namespace=harness.namespace))
+    settled = await store.tallies.now() + SETTLE_MS + 1
+    await replace(store.tallies, now=partial(asyncio.sleep, 0, settled)).count()
 
 
 async def fill_timers(timers: TimerStore) -> None:

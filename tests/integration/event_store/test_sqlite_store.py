@@ -197,6 +197,10 @@ SCANNED = {
     "oldest_approvals": ("approvals USING INDEX approvals_oldest",),  # which only has open ones; up to a limit
     "numbers_in_all": ("watched", "logs", "kept"),  # rows that another step has found
     "count_ended": ("found",),
+    "backlogs": ("found",),
+    "count_heads_between": ("found",),
+    "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day
+    **dict.fromkeys(("tally_cursor", "move_tally_cursor", "add_tally"), ("tally_cursor",)),  # one row
     "trouble_groups": ("found", "shown"),
     "workflows": ("page", "ranked"),
 }

@@ -13,6 +13,7 @@ from loom_event_store.clients.backend import Backend
 from loom_event_store.console import routes as console
 from loom_event_store.console.actions import routes as actions
 from loom_event_store.console.links import PAGES
+from loom_event_store.counting import Counting
 from loom_event_store.end_hints import EndHints
 from loom_event_store.forwarding import Forwarder
 from loom_event_store.longpolls import LongPolls
@@ -52,8 +53,9 @@ def build_service(
     relay = Relay(store, store, bus, owner, is_alone=overheard is not None)
     polls, ends = LongPolls(store, bus), EndHints(bus)
     forwarder = Forwarder(settings.retention_url)
+    counting = Counting(store)
 
-    on_write = Wakeups(polls, ends, relay).on_write
+    on_write = Wakeups(polls, ends, relay, counting.note_write).on_write
     if overheard is not None:
         overheard.on_write = on_write
     backend = Backend(store, settings.limits, polls, on_write)
@@ -71,6 +73,7 @@ def build_service(
             forwarder,
             Heartbeats(store, "event-store", owner, requires_store=False),
             BacklogWatch(store, owner),
+            counting,
         ),
         schemas=schemas_of(FORWARDED if forwards else ()) | clients.add_schemas(schemas_of(PATHS, settings.limits)),
         pages=PAGES,

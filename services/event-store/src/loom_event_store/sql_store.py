@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from abc import abstractmethod
-from collections.abc import Collection, Coroutine, Iterator
+from collections.abc import Callable, Collection, Coroutine, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any, TypeVar, cast
@@ -16,9 +16,11 @@ from loom.kernel.change import Change, Refusal, RemoveRows, Write, WriteTombston
 from loom.kernel.decisions.sweeping import Looked, Unmet
 from loom.kernel.heads import RefusalRow
 from loom.kernel.limits import Limits
-from loom.kernel.troubles import Sorted, Trouble
+from loom.kernel.troubles import SORTED_AT_ONCE, Sorted, Trouble, sort_troubles
+from loom.kernel.view import View
 from loom.kernel.wellformed import check_wellformed
 from loom_event_store.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
+from loom_event_store.tallies import Tallies
 
 RECORD_WAIT_S = 0.2
 AUDIT_ATTEMPTS = 5
@@ -34,6 +36,8 @@ class SqlEventStore:
     so that no caller waits for them.
     """
 
+    tallies: Tallies
+
     def __init__(self, limits: Limits | None) -> None:
         self._limits = limits or Limits()
         self._polls = Polls()
@@ -47,6 +51,10 @@ class SqlEventStore:
     @abstractmethod
     async def _answer(self, call: c.Query[A]) -> A:
         """Answer a query from one consistent snapshot of the store."""
+
+    @abstractmethod
+    async def _read_view(self, read: Callable[[View], A]) -> A:
+        """Call `read` with one consistent snapshot of the store. It may be called more than once."""
 
     @abstractmethod
     async def judge(self, unmet: tuple[Unmet, ...]) -> None:
@@ -100,6 +108,13 @@ class SqlEventStore:
             raise decision.answer
         answer: A = decision.answer
         return answer
+
+    async def sort_troubles(self) -> bool:
+        """Find the causes of some new failures, so that no reader waits for that. Return whether more are left."""
+        found = await self._read_view(lambda view: sort_troubles(view, view.unsorted(None, SORTED_AT_ONCE)))
+        if found:
+            await self._write_troubles(found)
+        return len(found) == SORTED_AT_ONCE
 
     async def _remember(self, call: c.Query[A], noted: Noted[A]) -> A:
         """Store what an audit has found. Audit again if another call has changed the same rows since its snapshot."""

@@ -6,9 +6,10 @@ import json
 from dataclasses import asdict
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace
+from loom.kernel.calls import Origin
 from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
-from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ, Origin
+from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ
 from loom.kernel.troubles import InProgress, Trouble, TroubleGroup
 from loom_event_store import rows
 from loom_event_store.audits import SqlAuditView

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from loom.kernel import calls as c
@@ -25,15 +26,19 @@ class Wakeups:
     published a little later, with others, because publishing would delay the worker's claim.
     """
 
-    def __init__(self, polls: LongPolls, ends: EndHints, relay: Relay) -> None:
+    def __init__(
+        self, polls: LongPolls, ends: EndHints, relay: Relay, on_change: Callable[[], None] = lambda: None
+    ) -> None:
         self._polls = polls
         self._ends = ends
         self._relay = relay
+        self._on_change = on_change
 
     def on_write(self, call: Any, answer: Any) -> None:
         """Wake the polls and the relay after this call has been committed."""
         if type(call) in _OF_SERVICES:
             return
+        self._on_change()
         self._polls.notify_written(call)
         if list_replied(call):
             self._relay.wake()  # its caller may wait at another event store

@@ -1,48 +1,101 @@
-"""The first page: executions that need attention."""
+"""The first page: what needs attention, and charts of the last hour or day."""
 
 from __future__ import annotations
 
-from htpy import Element, Node, a, article, h1, h2, p
+from collections.abc import Sequence
+from itertools import groupby
 
+from htpy import Node, details, div, h2, p, section, summary
+
+from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.prose.commands import Commands
-from loom_event_store.console.links import HOME, commands_for, link_to, listing_of, loom, show_age, show_lines
+from loom.kernel.prose.needs import PARTIAL, format_headline
+from loom.wire.scopes import Scope
+from loom_event_store.console import charts
+from loom_event_store.console.links import HOME
+from loom_event_store.console.navigation import NEAR_MAX, read_namespaces
+from loom_event_store.console.needs import show_failures, show_needs
+from loom_event_store.console.visit import Visit
+from loom_event_store.counting import locate_tallies
+from loom_event_store.tallies import ALL
+from loom_servicekit.access.judge import EVERYWHERE
 from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import show_card, show_empty, show_header
+
+_SECTIONS = {
+    "finding": "Findings of the audit",
+    "blocked": "Blocked",
+    "failed": "Failed",
+    "approval": "Approvals",
+    "schedule": "Schedules",
+    "": "Queues and timers",
+}
+"""The headings in their order, by the first word of a need's code."""
+
+_ADVICE = "Failures, open approvals and queues without a worker appear here."
 
 
-def show_home(needs: c.Needs, server: str) -> Page:
-    """Return the page: a card for each need, and a line about everything else."""
-    count = sum(need.count for need in needs.items)
-    title = f"{count:,} need{'s' if count == 1 else ''} attention" if count else "Nothing needs you"
-    cards = [_card(need, needs, place, server) for place, need in enumerate(needs.items)]
-    main = (h1[title], cards, p(".quiet")[needs.others])
+async def make_home(visit: Visit) -> Page:
+    """Return the page for the chosen namespace, or for all that the reader may read."""
+    namespaces = await _choose_namespaces(visit)
+    calls = [c.ListNeeds()] if namespaces is None else [c.ListNamespaceNeeds(namespace=each) for each in namespaces]
+    found = [await visit.store.ask(call) for call in calls[:NEAR_MAX]]
+    items = tuple(need for each in found for need in each.items)
+    title, now = format_headline(items), found[0].now if found else Instant(0)
+    others = [each.others for each in found]
+    if namespaces and len(namespaces) > 1:
+        others = [f"In {namespace}: {text} " for namespace, text in zip(namespaces, others, strict=False)]
+    main = (
+        show_header(title, about=others),
+        len(calls) > NEAR_MAX and p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."],
+        any(each.is_partial for each in found) and p(".quiet")[PARTIAL],
+        _show_sections(visit, items, now) or show_card(None, show_empty("All is well", _ADVICE, icon="good")),
+        _show_other_failures(visit, [group for each in found for group in each.other_failures], items, now),
+        await _show_charts(visit, [ALL] if namespaces is None else namespaces[:NEAR_MAX], now),
+    )
     return Page(title=title, main=main, here=HOME, live=True)
 
 
-def _card(need: c.Need, needs: c.Needs, place: int, server: str) -> Element:
-    return article(class_=f"need is-{need.code}")[
-        h2[need.text],
-        p["In ", need.namespace, ", longest wait ", show_age(need.since, needs.now), ": ", _oldest(need)],
-        show_lines(f"{need.code}-{place}", *_lines(need, server)),
+async def _choose_namespaces(visit: Visit) -> Sequence[Namespace] | None:
+    """Return None for all."""
+    if visit.chosen:
+        return [visit.chosen]
+    return None if visit.allows(Scope.READ, EVERYWHERE) else await read_namespaces(visit)
+
+
+def _show_sections(visit: Visit, needs: Sequence[c.Need], now: Instant) -> Node:
+    def section_of(need: c.Need) -> str:
+        return word if (word := need.code.partition("-")[0]) in _SECTIONS else ""
+
+    ordered = sorted(needs, key=lambda need: list(_SECTIONS).index(section_of(need)))
+    sections = [
+        section(id=f"needs-{word}")[h2[_SECTIONS[word]], show_needs(visit, some, now)]
+        for word, some in groupby(ordered, key=section_of)
+    ]
+    return sections and div("#needs.card")[sections]
+
+
+def _show_other_failures(visit: Visit, groups: Sequence[c.FailureGroup], needs: Sequence[c.Need], now: Instant) -> Node:
+    """Fold the groups that need nobody. Leave out children whose error the page already shows for their parents."""
+    shown = {(each.failure.namespace, each.failure.error, each.failure.place) for each in needs if each.failure}
+    handled = [each for each in groups if each.is_child and (each.namespace, each.error, each.place) not in shown]
+    folds = (
+        ("children", "Failures of children that their parents received", handled),
+        ("earlier", "Failures that last happened more than three days ago", [g for g in groups if not g.is_child]),
+    )
+    return [
+        details(".card.needs-fold", id=f"failures-{name}")[
+            summary[f"{text} ({len(some)})"], show_failures(visit, some, now)
+        ]
+        for name, text, some in folds
+        if some
     ]
 
 
-def _oldest(need: c.Need) -> Node:
-    named = [(", " if place else "", link_to(execution)) for place, execution in enumerate(need.oldest)]
-    others = need.count - len(need.oldest)
-    if others <= 0 or need.schedule is not None:
-        return named
-    status = {"blocked": "blocked", "no-worker": None, "finding": None, "approval": None}.get(need.code, "parked")
-    href = listing_of(need.namespace, status=status, workflow=need.workflow)
-    return [named, " and ", a(href=href)[f"{others:,} more"]]
-
-
-def _lines(need: c.Need, server: str) -> tuple[str, ...]:
-    """Return the commands for the execution that has waited longest."""
-    if need.schedule is not None:
-        holder = need.oldest[0].execution_id if need.oldest else None
-        return (Commands(url=server).within(need.namespace).format_for_schedule(need.code, need.schedule, holder),)
-    oldest = need.oldest[0]
-    remedy = commands_for(server, oldest).format_remedy(oldest, need, need.queue)
-    check = Commands(url=server).format("doctor") if need.code == "timer-overdue" else None
-    return tuple(filter(None, (loom(server, "why", oldest), remedy, check)))
+async def _show_charts(visit: Visit, namespaces: Sequence[str], now: Instant) -> Node:
+    if (tallies := locate_tallies(visit.store)) is None:
+        return None
+    span = charts.choose_span(visit)
+    found = [tally for each in namespaces for tally in await tallies.read(span, now, each)]
+    kinds = (charts.STARTS, charts.ENDS, charts.FAILURES, charts.BACKLOG)
+    return charts.show_activity(visit, *(charts.show_chart(kind, found, span, now) for kind in kinds))

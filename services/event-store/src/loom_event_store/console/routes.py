@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from dataclasses import replace
 from functools import partial
 
 from fastapi import APIRouter
 from starlette.requests import Request
 from starlette.responses import Response
 
-from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
-from loom_event_store.console import approvals, executions, home
+from loom_event_store.console import approvals, executions, home, workflows
 from loom_event_store.console.execution import log, overview, steps, values
 from loom_event_store.console.folded_logs import FoldedLogs
 from loom_event_store.console.links import HOME, PAGES, section_of
@@ -22,20 +20,13 @@ from loom_event_store.console.visit import MakePage, Visit
 from loom_servicekit.access.gate import needs
 from loom_servicekit.http.addresses import redirect
 from loom_servicekit.pages.errors import show_error
-from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.live import is_stream, stream_changes
 
-
-async def _home(visit: Visit) -> Page:
-    found = await visit.store.ask(c.ListNeeds())
-    if visit.chosen:
-        found = replace(found, items=tuple(need for need in found.items if need.namespace == visit.chosen), others="")
-    return home.show_home(found, visit.server)
-
-
 MAKERS: dict[str, MakePage] = {
-    "/console": _home,
-    "/console/home/{namespace}": _home,
+    "/console": home.make_home,
+    "/console/home/{namespace}": home.make_home,
+    "/console/workflows/{namespace}": workflows.make_workflows,
+    "/console/workflow/{namespace}": workflows.make_workflow,
     "/console/executions/{namespace}": executions.make_page,
     "/console/executions/{namespace}/{execution_id}": overview.make_overview,
     "/console/executions/{namespace}/{execution_id}/steps": steps.make_steps_page,
@@ -45,7 +36,7 @@ MAKERS: dict[str, MakePage] = {
     "/console/executions/{namespace}/{execution_id}/values/{digest}": values.make_value_page,
     "/console/approvals/{namespace}": approvals.make_page,
 }
-"""A page needs the scope `read` in the namespace of its path, or in all of them if the path names none."""
+"""A page needs the scope `read` in the namespace of its path. If the path names none, the page checks that."""
 
 
 def router(store: EventStore, trace_url: str | None = None) -> APIRouter:
@@ -60,7 +51,7 @@ def router(store: EventStore, trace_url: str | None = None) -> APIRouter:
             return await respond(Visit(store, request, logs=logs, trace_url=trace_url))
 
     for path, make in MAKERS.items():
-        add(path, partial(_serve, make))
+        add(path, partial(_serve, make), anywhere="{namespace}" not in path)
     for section in PAGES:
         if section != HOME:
             add(f"/{section}", partial(_choose_namespace, section), anywhere=True)

@@ -16,7 +16,8 @@ BEGIN
     EXECUTE format('GRANT UPDATE (one) ON event_store.store TO %I', application);
     EXECUTE format('GRANT INSERT, UPDATE ON event_store.leader_leases TO %I', application);
     EXECUTE format('GRANT INSERT, UPDATE, DELETE ON event_store.refusals, event_store.polls TO %I', application);
-    EXECUTE format('GRANT UPDATE ON event_store.troubles TO %I', application);
+    EXECUTE format('GRANT UPDATE ON event_store.troubles, event_store.tally_cursor TO %I', application);
+    EXECUTE format('GRANT INSERT, UPDATE, DELETE ON event_store.tallies TO %I', application);
     EXECUTE format('GRANT INSERT ON event_store.versions TO %I', application);
     EXECUTE format('GRANT UPDATE (attempts, dead_at), DELETE ON event_store.outbox TO %I', application);
 END

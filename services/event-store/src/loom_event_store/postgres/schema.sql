@@ -389,6 +389,26 @@ CREATE INDEX troubles_unsorted ON event_store.troubles (namespace, head) WHERE c
 CREATE INDEX troubles_by_time ON event_store.troubles (namespace, cause, at, head) WHERE cause IS NOT NULL;
 CREATE INDEX troubles_listed ON event_store.troubles (cause, head) WHERE cause IS NOT NULL;
 
+-- Counters for the console's charts (`loom_event_store.tallies`). An empty namespace or workflow stands for all.
+CREATE TABLE event_store.tallies (
+    width     bigint NOT NULL, -- of the interval that begins `at`
+    namespace text COLLATE "C" NOT NULL,
+    workflow  text COLLATE "C" NOT NULL,
+    at        bigint NOT NULL,
+    measure   text COLLATE "C" NOT NULL,
+    least_ms  bigint NOT NULL,
+    number    bigint NOT NULL,
+    total_ms  bigint NOT NULL,
+    PRIMARY KEY (width, namespace, workflow, at, measure, least_ms)
+);
+
+CREATE TABLE event_store.tally_cursor (
+    one           boolean PRIMARY KEY DEFAULT true CHECK (one),
+    counted_until bigint NOT NULL,
+    backlogs      text   NOT NULL, -- JSON: by namespace, at that time
+    round         text   NOT NULL -- the id of the round that wrote this row
+);
+
 CREATE TABLE event_store.outbox (
     id          bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     head        bigint  NOT NULL,

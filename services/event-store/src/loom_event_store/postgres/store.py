@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 from collections.abc import Awaitable, Callable, Mapping
+from contextlib import nullcontext
 from functools import partial
 from random import Random, SystemRandom
 from typing import Any, TypeVar
@@ -21,6 +22,7 @@ from loom.kernel.heads import RefusalRow
 from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
 from loom.kernel.troubles import Trouble
+from loom.kernel.view import View
 from loom_event_store import rows
 from loom_event_store.audits import audit_row
 from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
@@ -34,13 +36,14 @@ from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
 from loom_event_store.postgres.shared_reads import SharedReads
-from loom_event_store.postgres.statements import Statements
+from loom_event_store.postgres.statements import STATEMENTS, Statements
 from loom_event_store.postgres.turns import Turns
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
 from loom_event_store.postgres.view import PostgresView, Unread
 from loom_event_store.sql_store import SqlEventStore
+from loom_event_store.tallies import Tallies
 from loom_event_store.troubles import trouble_row
-from loom_servicekit.database.postgres import Connection, Database, open_pool
+from loom_servicekit.database.postgres import Connection, Database, PostgresTables, open_pool
 from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.settings import Pooler
 
@@ -72,6 +75,7 @@ class PostgresEventStore(SqlEventStore):
         self._turns = Turns(QUEUED_S)
         self._reads = SharedReads(database, self._limits)
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue
+        self.tallies = Tallies(PostgresTables(database, STATEMENTS), self._read_clock)
 
     @classmethod
     async def open(
@@ -132,23 +136,21 @@ class PostgresEventStore(SqlEventStore):
         found: A | None = await self._reads.answer(call)
         if found is not None:
             return found
+        return await self._read_view(lambda view: answer(view, call, self._limits), alone=type(call) in ONE_STATEMENT)
+
+    async def _read_view(self, read: Callable[[View], A], *, alone: bool = False) -> A:
+        """Call `read`, fetch what was missing, and call it again until nothing is. `alone`: it needs one statement."""
 
         async def work(connection: Connection) -> A:
-            if type(call) in ONE_STATEMENT:
-                return await self._answer_on(connection, call)
-            async with connection.transaction(isolation="repeatable_read", readonly=True):
-                return await self._answer_on(connection, call)
+            view, statements = PostgresView(), Statements(connection)
+            async with nullcontext() if alone else connection.transaction(isolation="repeatable_read", readonly=True):
+                while True:
+                    try:
+                        return read(view)
+                    except Unread as question:
+                        await view.answer(question, statements)
 
         return await self._database.run(work)
-
-    async def _answer_on(self, connection: Connection, call: c.Query[A]) -> A:
-        """Answer, read what was missing, and answer again until nothing is. Answering has no effects."""
-        view, statements = PostgresView(), Statements(connection)
-        while True:
-            try:
-                return answer(view, call, self._limits)
-            except Unread as question:
-                await view.answer(question, statements)
 
     async def judge(self, unmet: tuple[Unmet, ...]) -> None:
         async def work(connection: Connection) -> None:
@@ -198,6 +200,9 @@ class PostgresEventStore(SqlEventStore):
 
     async def _ask(self, ask: Callable[[Statements], Awaitable[A]]) -> A:
         return await self._database.run(lambda connection: ask(Statements(connection)))
+
+    async def _read_clock(self) -> Instant:
+        return Instant(await self._ask(lambda at: at.number("instant")))
 
     async def read_outbox(self, after: int, limit: int) -> tuple[tuple[int, Envelope], ...]:
         return await self._ask(lambda at: at.all("read_outbox", rows.numbered_envelope_from, after=after, limit=limit))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from pathlib import Path
 from random import Random, SystemRandom
 from sqlite3 import Connection
@@ -23,6 +24,7 @@ from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import encode
 from loom.kernel.troubles import Trouble
+from loom.kernel.view import View
 from loom.tracing import current, current_length
 from loom_event_store import rows
 from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RefusalKey
@@ -30,10 +32,12 @@ from loom_event_store.levels import Levels, count_from, levels_from
 from loom_event_store.sql_store import SqlEventStore
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
+from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.writes import apply, write_audit
+from loom_event_store.tallies import Tallies
 from loom_event_store.troubles import trouble_row
 from loom_servicekit.database.bridges import read_bridge
-from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, open_file, read_features, read_migrations
+from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, SqliteTables, open_file, read_features, read_migrations
 
 A = TypeVar("A")
 
@@ -52,6 +56,7 @@ class SqliteEventStore(SqlEventStore):
         super().__init__(limits)
         self._file = file
         self._rng = rng or SystemRandom()
+        self.tallies = Tallies(SqliteTables(file, STATEMENTS, flush=False), partial(self._read, lambda at: at.tx.now))
 
     @classmethod
     def open(
@@ -92,6 +97,9 @@ class SqliteEventStore(SqlEventStore):
 
     async def _answer(self, call: c.Query[A]) -> A:
         return await self._read(lambda at: answer(at.view, call, self._limits))
+
+    async def _read_view(self, read: Callable[[View], A]) -> A:
+        return await self._read(lambda at: read(at.view))
 
     async def _write(self, work: Callable[[Snapshot], A], *, flush: bool = True) -> A:
         return await self._file.write(self._on_snapshot(work), flush=flush)

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import PureWindowsPath
 from typing import Any, NamedTuple, Protocol
 
 from loom.ids import Incarnation
+from loom.kernel.calls import Origin
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
 from loom.kernel.kinds import EventKind
@@ -32,21 +33,6 @@ _RAISED = re.compile(r"^(?:[\w.<>]+\.)?(\w+)(?:: (.*))?$", re.MULTILINE)
 _BLOCK = re.compile(r"(?:(\S+): )??([A-Z_]\w*|\w+(?= at ))(?: at (.+?):(\d+) in (\S+)(?: `(.*?)`)?)?: (.*)", re.DOTALL)
 _NOT_OWN = re.compile(r"^<frozen |/(loom/(worker|client|kernel)|pydantic)/|/(python3\.\d+t?|Lib)/(?!\w+-packages)")
 _INSTALLED = re.compile(r"/(site|dist)-packages/")
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Origin:
-    """An error. Texts that aren't known are empty.
-
-    `place` reads `orders.py:42 in charge`, and `source` is that line. `through`: the names of the children and the step
-    that passed the error on, the outermost first.
-    """
-
-    error: str
-    message: str = ""
-    place: str = ""
-    source: str = ""
-    through: tuple[str, ...] = ()
 
 
 class OriginView(Protocol):

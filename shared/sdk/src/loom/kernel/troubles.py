@@ -13,8 +13,9 @@ from dataclasses import dataclass
 from typing import Generic, NamedTuple, Protocol, TypeVar
 
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Sequence
+from loom.kernel.calls import Origin
 from loom.kernel.heads import Head, Status
-from loom.kernel.origins import Origin, OriginView, trace_origins
+from loom.kernel.origins import OriginView, trace_origins
 from loom.kernel.raw_json import encode
 
 SORTED_AT_ONCE = 100

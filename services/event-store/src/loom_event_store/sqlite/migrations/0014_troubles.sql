@@ -29,3 +29,26 @@ END;
 INSERT INTO troubles (head, incarnation, seq, namespace)
 SELECT head, incarnation, coalesce(park_seq, 0), namespace FROM heads
  WHERE status = 'failed' AND rerun_as IS NULL OR status = 'parked' AND instr(waits, '"operator":');
+
+-- Counters for the console's charts (`loom_tallies`). An empty namespace or workflow stands for all.
+CREATE TABLE tallies (
+    width     INTEGER NOT NULL, -- of the interval that begins `at`
+    namespace TEXT NOT NULL,
+    workflow  TEXT NOT NULL,
+    at        INTEGER NOT NULL,
+    measure   TEXT NOT NULL,
+    least_ms  INTEGER NOT NULL,
+    number    INTEGER NOT NULL,
+    total_ms  INTEGER NOT NULL,
+    PRIMARY KEY (width, namespace, workflow, at, measure, least_ms)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE tally_cursor (
+    one           INTEGER PRIMARY KEY CHECK (one = 1),
+    counted_until INTEGER NOT NULL,
+    backlogs      TEXT   NOT NULL, -- JSON: by namespace, at that time
+    round         TEXT   NOT NULL -- the id of the round that wrote this row
+) STRICT;
+INSERT INTO tally_cursor (counted_until, backlogs, round) VALUES (0, '{}', '');
+
+CREATE INDEX heads_by_end ON heads (ended_at) WHERE ended_at IS NOT NULL;

@@ -48,6 +48,21 @@ def add_sorted(view: View, namespace: Namespace | None, answer: A) -> A | Sorted
     return Sorted(answer, sort_troubles(view, heads)) if heads else answer
 
 
+def make_need(group: c.FailureGroup) -> c.Need:
+    """Return the group as a need."""
+    return c.Need(
+        code=group.status,
+        text=group.text,
+        namespace=group.namespace,
+        workflow=group.workflow,
+        count=group.count,
+        more=group.more,
+        since=group.first_at,
+        oldest=group.oldest,
+        failure=group,
+    )
+
+
 def _make_group(group: TroubleGroup, oldest: list[ExecutionRef]) -> c.FailureGroup:
     row, count, more = group.newest, min(group.size, COUNTED_MAX), group.size > COUNTED_MAX
     return c.FailureGroup(
@@ -55,7 +70,7 @@ def _make_group(group: TroubleGroup, oldest: list[ExecutionRef]) -> c.FailureGro
         namespace=row.namespace,
         workflow=row.workflow,
         status=row.status,
-        text=format_failures(row, count=count, more=more),
+        text=format_failures(row.workflow, row.status, row.origin, count=count, more=more),
         error=row.origin.error,
         place=row.origin.place,
         source=row.origin.source,

@@ -10,7 +10,7 @@ from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audits.examination import read_row
 from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
-from loom.kernel.decisions.failing import OLDEST_SHOWN, add_sorted, read_failures
+from loom.kernel.decisions.failing import OLDEST_SHOWN, add_sorted, make_need, read_failures
 from loom.kernel.decisions.showing_schedules import list_schedule_needs
 from loom.kernel.heads import Head, Status
 from loom.kernel.limits import Limits
@@ -45,7 +45,7 @@ def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Lim
     )
     seen: set[int] = set()
     findings, *waits = [list(_group(kind, seen)) for kind in kinds]
-    troubles = [_need_for_failures(group) for group in failures.items if _is_need(group, now)]
+    troubles = [make_need(group) for group in failures.items if _is_need(group, now)]
     troubles += list_schedule_needs(view, namespace, now)
     items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
     holds = _describe_holds(view, namespace, now, seen)
@@ -61,20 +61,6 @@ def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Lim
 
 def _is_need(group: c.FailureGroup, now: Instant) -> bool:
     return group.status == "blocked" or (not group.is_child and now - group.last_at < FAILURE_NEEDS_MS)
-
-
-def _need_for_failures(group: c.FailureGroup) -> c.Need:
-    return c.Need(
-        code=group.status,
-        text=group.text,
-        namespace=group.namespace,
-        workflow=group.workflow,
-        count=group.count,
-        more=group.more,
-        since=group.first_at,
-        oldest=group.oldest,
-        failure=group,
-    )
 
 
 def _describe_holds(view: View, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:

@@ -66,6 +66,17 @@ class Commands:
         verbs = {"schedule-ahead": "resume", "schedule-undeclared": "delete"}
         return self.format(f"schedule {verbs.get(code, 'show')}", name)
 
+    def list_for_need(self, need: Need) -> tuple[str, ...]:
+        """Return the commands that explain and answer the need of the execution that has waited longest."""
+        commands = self.within(need.namespace)
+        if need.schedule is not None:
+            holder = need.oldest[0].execution_id if need.oldest else None
+            return (commands.format_for_schedule(need.code, need.schedule, holder),)
+        first = need.oldest[0]
+        check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
+        lines = commands.format("why", first.execution_id), self.format_remedy(first, need, need.queue), check
+        return tuple(filter(None, lines))
+
 
 def list_words(*arguments: str, **options: Option) -> tuple[str, ...]:
     """Return the words after the verb. An argument that begins with `-` would be an option, unless it follows `--`."""

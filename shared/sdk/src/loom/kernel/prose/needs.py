@@ -6,12 +6,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
 from loom.ids import Instant
-from loom.kernel.calls import Need, Reason
+from loom.kernel.calls import Need, Origin, Reason
 from loom.kernel.heads import Head
-from loom.kernel.origins import Origin
 from loom.kernel.prose.reasons import format_outdated
 from loom.kernel.prose.times import show_second
-from loom.kernel.troubles import Trouble
 
 PARTIAL = "Loom is still finding the causes of some failures, so these numbers may grow."
 
@@ -37,10 +35,10 @@ def format_origin(origin: Origin) -> str:
     return ": ".join(filter(None, (" at ".join(filter(None, (origin.error, origin.place))), origin.message)))
 
 
-def format_failures(newest: Trouble, *, count: int, more: bool) -> str:
-    """Describe the executions that have the same cause as this one."""
-    verb = "failed" if newest.status == "failed" else "is blocked" if count == 1 and not more else "are blocked"
-    return f"{_format_executions(count, more)} of {newest.workflow} {verb}: {format_origin(newest.origin)}"
+def format_failures(workflow: str, status: str, origin: Origin, *, count: int, more: bool) -> str:
+    """Describe the executions that have the same cause."""
+    verb = "failed" if status == "failed" else "is blocked" if count == 1 and not more else "are blocked"
+    return f"{_format_executions(count, more)} of {workflow} {verb}: {format_origin(origin)}"
 
 
 def format_holds(holds: Iterable[Reason], *, more: bool) -> list[str]:

@@ -1,0 +1,113 @@
+"""The rows that name a need or a cause of failure, with the buttons and commands that answer it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from urllib.parse import urlencode
+
+from htpy import Element, Node, a, code, div, li, p, span, strong, ul
+
+from loom.ids import ExecutionRef, Instant
+from loom.kernel import calls as c
+from loom.kernel.decisions.failing import make_need
+from loom.kernel.prose.needs import format_count
+from loom_event_store.console.buttons import RERUN, RESUME, Buttons
+from loom_event_store.console.links import (
+    APPROVALS,
+    SCHEDULES,
+    address_of,
+    link_to,
+    listing_of,
+    queue_of,
+    schedule_of,
+    section_of,
+    show_lines,
+    workflow_of,
+)
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.icons import show_icon
+from loom_servicekit.pages.parts import show_time
+
+NAMED_MAX = 3  # executions in a row
+
+_TONES = {"failed": "bad", "finding": "bad", "approval": "waiting"}
+
+
+def show_needs(visit: Visit, needs: Iterable[c.Need], now: Instant) -> Element:
+    """Return a list that reaches from edge to edge of a card."""
+    return ul(".needs")[[_show_need(visit, need, now) for need in needs]]
+
+
+def show_failures(visit: Visit, groups: Iterable[c.FailureGroup], now: Instant) -> Element:
+    """Return the same list for groups of failures."""
+    return show_needs(visit, map(make_need, groups), now)
+
+
+def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
+    group = need.failure
+    name = group.cause if group else f"{need.code}-{need.oldest[0].incarnation if need.oldest else need.namespace}"
+    tone = "stopped" if group and group.is_child else _TONES.get(need.code, "wanted")
+    times = ["first ", show_time(need.since, now), ", last ", show_time(group.last_at, now)] if group else None
+    facts = (
+        None if visit.chosen else span(".tag")[need.namespace],
+        span[times if need.count > 1 and times else ["first " if need.count > 1 else "", show_time(need.since, now)]],
+        _show_executions(need.oldest, 1 if need.schedule else need.count),
+    )
+    count = (
+        a(".need-count", href=_locate(need))[strong[format_count(need.count, need.more)], need.code] if group else None
+    )
+    lines = visit.commands.list_for_need(need)
+    return li(id=f"need-{name}", class_=f"tone-{tone}")[
+        show_icon(tone),
+        div[
+            _show_cause(need, group) if group else p[a(".need-title", href=_locate(need))[need.text]],
+            div(".need-facts.quiet")[facts, lines and show_lines(name, *lines)],
+        ],
+        count,
+        div(".need-buttons")[_show_buttons(visit, need)],
+    ]
+
+
+def _show_cause(need: c.Need, group: c.FailureGroup) -> Node:
+    path: Node = [
+        a(href=workflow_of(group.namespace, group.workflow))[group.workflow],
+        [f" › {n}" for n in group.through],
+    ]
+    return (
+        p[
+            a(".need-title", href=_locate(need), title=group.text)[group.error or group.message or group.status],
+            group.error and span(".need-message")[group.message],
+        ],
+        p(".need-place.quiet")[span[path], group.place and code[group.place], group.source and code[group.source]],
+    )
+
+
+def _show_executions(oldest: Sequence[ExecutionRef], count: int) -> Node:
+    named = [(", " if place else "", link_to(execution)) for place, execution in enumerate(oldest[:NAMED_MAX])]
+    return named and span[named, ", …" if count > len(named) else None]
+
+
+def _locate(need: c.Need) -> str:
+    """Return the address of the page that shows more about a need."""
+    if need.failure:
+        return listing_of(need.namespace, cause=need.failure.cause, status=need.failure.status)
+    if need.code == "approval":
+        return section_of(APPROVALS, need.namespace)
+    if need.schedule is not None:
+        return schedule_of(need.namespace, need.schedule) if need.count == 1 else section_of(SCHEDULES, need.namespace)
+    if need.queue is not None:
+        return queue_of(need.namespace, need.queue)
+    return address_of(need.oldest[0]) if need.oldest else listing_of(need.namespace)
+
+
+def _show_buttons(visit: Visit, need: c.Need) -> Node:
+    buttons = Buttons(visit.request)
+    if need.failure and not need.failure.is_child:
+        verb = RESUME if need.code == "blocked" else RERUN
+        if need.count == 1:
+            return buttons.link(verb, need.namespace, id=need.oldest[0].execution_id)
+        group = urlencode({"cause": need.failure.cause, "status": need.failure.status})
+        return buttons.link(verb, need.namespace, f"{verb.label} all", group=group)
+    if need.code == "approval" and need.count == 1:
+        return buttons.to_decide(need.namespace, need.oldest[0].execution_id, need.key or "")
+    return a(".button", href=_locate(need))["Review"] if need.code == "approval" else None

@@ -1,0 +1,160 @@
+"""The list of a namespace's workflows, and the page of one: its versions, rates, durations and causes of failure."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+from urllib.parse import quote
+
+from htpy import Element, Node, a, code, div, p, span, td, tr
+
+from loom.errors import Invalid
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.arguments import format_parameters
+from loom.kernel.decisions.explaining import POLL_SEEN_MS
+from loom.kernel.prose.events import shorten
+from loom.kernel.prose.needs import PARTIAL
+from loom_event_store.console import charts
+from loom_event_store.console.buttons import Buttons
+from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
+from loom_event_store.console.needs import show_failures
+from loom_event_store.console.visit import Visit
+from loom_event_store.counting import locate_tallies
+from loom_event_store.tallies import DAY, Tally
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import (
+    show_card,
+    show_command,
+    show_empty,
+    show_header,
+    show_status,
+    show_table,
+    show_time,
+)
+
+VERSIONS_MAX = 1_000  # that a page reads
+SUMMARY_CHARS_MAX = 120
+
+
+async def make_workflows(visit: Visit) -> Page:
+    """Return the list of the workflows that workers know, or that have started or ended in the last day."""
+    known, tallies = await _read_versions(visit, None), locate_tallies(visit.store)
+    versions, totals = defaultdict[str, list[c.KnownWorkflow]](list), defaultdict[str, list[Tally]](list)
+    for item in known.items:
+        versions[item.workflow].append(item)
+    for tally in await tallies.read_totals(DAY, known.now, visit.namespace) if tallies else ():
+        totals[tally.workflow].append(tally)
+    rows = [_show_row(visit, name, versions[name], totals[name], known.now) for name in sorted({*versions, *totals})]
+    columns = ("Workflow", "Workers", "Queue", ">Started", ">Completed", ">Failed", ">Median duration")
+    empty = show_empty("No workflows yet", "Start a worker:", _show_run(visit), icon="Workflows")
+    main = (
+        show_header("Workflows", about="The numbers cover the last day."),
+        show_card(None, show_table("Workflows", columns, rows) if rows else empty),
+        known.cursor and p(".quiet")[f"The list ends after {VERSIONS_MAX:,} versions. `loom workflows` prints all."],
+    )
+    return Page(title="Workflows", main=main, here=WORKFLOWS, live=True)
+
+
+async def make_workflow(visit: Visit) -> Page:
+    """Return the page of the workflow that the query names. Raises Invalid if it names none."""
+    if not (name := visit.query.get("name")):
+        raise Invalid("the address names no workflow: choose one from the list of workflows")
+    known = await _read_versions(visit, name)
+    failures = await visit.store.ask(c.ListFailures(namespace=visit.namespace, workflow=name))
+    newest = next(iter(known.items), None)
+    summary, _, rest = ((newest and newest.description) or "").partition("\n\n")
+    actions = (
+        a(".button", href=listing_of(visit.namespace, workflow=name, scope="all"))["Executions"],
+        Buttons(visit.request).to_start(visit.namespace, name, newest.queue if newest else None),
+    )
+    trail = [a(href=section_of(WORKFLOWS, visit.namespace))["Workflows"]]
+    main = (
+        show_header(name, trail=trail, badge=_show_workers(known.items, known.now), about=summary, actions=actions),
+        rest and show_card(None, div(".docstring")[rest], id="docstring"),
+        await _show_charts(visit, name, known.now),
+        _show_causes(visit, failures),
+        _show_versions(visit, known),
+    )
+    return Page(title=name, main=main, here=WORKFLOWS, live=True)
+
+
+async def _read_versions(visit: Visit, workflow: str | None) -> c.Workflows:
+    call = c.ListWorkflows(namespace=visit.namespace, workflow=workflow)
+    found = await visit.store.ask(call)
+    while found.cursor is not None and len(found.items) < VERSIONS_MAX:
+        page = await visit.store.ask(replace(call, cursor=found.cursor))
+        found = replace(page, items=found.items + page.items)
+    return found
+
+
+def _show_row(
+    visit: Visit, name: str, versions: Sequence[c.KnownWorkflow], totals: Sequence[Tally], now: Instant
+) -> Element:
+    started, completed, failed = (
+        sum(tally.number for tally in totals if tally.measure == measure)
+        for measure in ("started", "completed", "failed")
+    )
+    summary = next((item.description for item in versions if item.description), "").partition("\n")[0]
+    queues = dict.fromkeys(item.queue for item in versions)
+    failures = a(
+        ".marked.tone-bad", href=listing_of(visit.namespace, workflow=name, status="failed", since="24h", scope="all")
+    )
+    return tr(id=f"workflow-{quote(name)}")[
+        td(".workflow-name")[
+            a(href=workflow_of(visit.namespace, name))[name], div(".quiet")[shorten(summary, SUMMARY_CHARS_MAX)]
+        ],
+        td[_show_workers(versions, now)],
+        td[[(", " if n else "", a(href=queue_of(visit.namespace, queue))[queue]) for n, queue in enumerate(queues)]],
+        td(".number")[f"{started:,}"],
+        td(".number")[f"{completed:,}"],
+        td(".number")[failures[f"{failed:,}"] if failed else "0"],
+        td(".number")[charts.format_percentile(charts.read_durations(totals), 0.5)],
+    ]
+
+
+def _show_workers(versions: Sequence[c.KnownWorkflow], now: Instant) -> Element:
+    is_polled = any(item.polled_at is not None and now - item.polled_at < POLL_SEEN_MS for item in versions)
+    return show_status("polling", "good") if is_polled else show_status("none polling", "wanted")
+
+
+async def _show_charts(visit: Visit, name: str, now: Instant) -> Node:
+    if (tallies := locate_tallies(visit.store)) is None:
+        return None
+    over = charts.choose_span(visit)
+    found = await tallies.read(over, now, visit.namespace, name)
+    cards = (charts.show_chart(kind, found, over, now) for kind in (charts.STARTS, charts.ENDS, charts.FAILURES))
+    return charts.show_activity(visit, *cards, charts.show_durations(found))
+
+
+def _show_causes(visit: Visit, failures: c.Failures) -> Element:
+    none = p(".quiet")["No execution of this workflow is failed or blocked."]
+    return show_card(
+        "Causes of failure",
+        failures.is_partial and p(".quiet")[PARTIAL],
+        show_failures(visit, failures.items, failures.now) if failures.items else none,
+        id="causes",
+    )
+
+
+def _show_versions(visit: Visit, known: c.Workflows) -> Element:
+    if not known.items:
+        return show_card("Versions", p(".quiet")["No worker has polled for this workflow."], _show_run(visit))
+    firsts = {item.queue: item for item in reversed(known.items)}
+    rows = (
+        tr[
+            td(".nowrap")[item.code_version, " ", item is firsts[item.queue] and span(".tag")["gets new starts"]],
+            td[a(href=queue_of(visit.namespace, item.queue))[item.queue]],
+            td[_show_workers([item], known.now)],
+            td["long ago" if item.polled_at is None else show_time(item.polled_at, known.now)],
+            td[code[format_parameters(item.input_schema.parse()) or "none"] if item.input_schema else "unknown"],
+        ]
+        for item in known.items
+    )
+    columns = ("Version", "Queue", "Workers", "Last poll", "Arguments")
+    return show_card("Versions", show_table("Versions", columns, rows), id="versions")
+
+
+def _show_run(visit: Visit) -> Element:
+    return show_command(visit.commands.format("run", "FILE"))

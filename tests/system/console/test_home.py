@@ -1,0 +1,115 @@
+"""The first page, and the pages of workflows."""
+
+import re
+
+import httpx
+import pytest
+
+from loom.kernel import calls as c
+from loom.kernel.decisions.needing import LOOKED_MAX
+from loom_conformance.failures import failure
+from loom_conformance.harness import WORKFLOW, Harness, mint_grant_secret
+from loom_conformance.waits import message, operator, timer
+from loom_event_store.app import build_service
+from loom_event_store.settings import EventStoreSettings
+from loom_event_store.tallies import SETTLE_MS
+from loom_servicekit.access.gate import open_gate
+from loom_servicekit.access.judge import Allowance, Caller
+from loom_servicekit.access.keys import new_key
+from loom_servicekit.access.settings import AccessSettings
+from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.process.app import create_app
+from tests.fixtures.stores import sqlite
+from tests.system.console.test_pages import HOSTILE, read, words
+
+
+@pytest.fixture
+async def shop(tmp_path):
+    """Yield a harness of a SQLite store, which has tallies."""
+    async with sqlite(tmp_path) as subject:
+        yield Harness(subject, "e")
+
+
+def browse(shop, tmp_path=None, *allowances):
+    """Return a client of the console, with a key if it has allowances."""
+    gate, headers = None, {}
+    if allowances:
+        text, key = new_key(Caller("ada", tuple(map(Allowance.parse, allowances))))
+        (tmp_path / "keys").write_text(f"{key}\n")
+        gate, headers = open_gate(AccessSettings(keys=tmp_path / "keys")), {"Authorization": f"Bearer {text}"}
+    app = create_app([build_service(EventStoreSettings(dev=True), store=shop.store, bus=InProcessBus())], gate=gate)
+    return httpx.AsyncClient(base_url="http://loom", transport=httpx.ASGITransport(app), headers=headers)
+
+
+async def fail(shop, form):
+    """Fail an execution, and count it."""
+    await (await shop.start()).end("EXECUTION_FAILED", form)
+    await shop.pass_time(SETTLE_MS + 1)
+    await shop.store.tallies.count()
+
+
+async def test_home_lists_the_failed_and_not_the_healthy(shop):
+    """Nine subscriptions listen for `cancel`. Nothing suggests sending it, and they count once."""
+    http = browse(shop)
+    assert "Nothing needs you" in words(await read(http, "/console"))
+    for _ in range(9):
+        await shop.start_parked(message("cancel"), timer(3_600_000))
+    await shop.start_parked(operator("the code has changed"))
+    await shop.start_parked(timer(1))
+    await shop.start(workflow="nightly")
+    await shop.pass_time(20_000)
+    await fail(shop, failure())
+
+    page = await read(http, "/console")
+
+    text = words(page)
+    assert "4 things need attention" in text
+    assert "No action needed: 9 listening for a message." in text
+    assert "cancel" not in text
+    assert re.search("code has changed.*Declined.*shop.py:12 in charge.*nightly@0 has no worker.*woken up", text)
+    assert re.findall(r"<strong>(\d+)</strong><span", page) == ["13", "1", "1", "1"]
+
+
+def test_home_reads_a_limited_number_of_executions(harness):
+    """Those beyond the limit don't count as healthy."""
+    for _ in range(LOOKED_MAX + 1):
+        harness.start()
+
+    needs = harness.do(c.ListNeeds())
+
+    assert [need.text for need in needs.items] == ["500+ executions of w@0 have no worker on the queue default"]
+    assert needs.others == "No other executions are in progress."
+
+
+async def test_home_shows_a_key_only_its_namespaces(shop, tmp_path):
+    """This includes the charts."""
+    for shop.namespace in ("tea", "cake", "secret"):
+        await fail(shop, failure(f"No{shop.namespace}"))
+
+    page = await read(browse(shop, tmp_path, "read:tea", "read:cake"), "/console")
+
+    assert ("Notea" in page, "Nocake" in page, "secret" in page, "Rerun" in page) == (True, True, False, False)
+    assert re.findall(r"<strong>(\d+)</strong><span", page) == ["2", "2", "2", "0"]
+
+
+async def test_a_workflow_shows_its_versions_rates_and_causes_as_text(shop):
+    """Its docstring, its worker's name and its errors are the user's."""
+    at = {"namespace": shop.namespace, "queue": shop.queue}
+    item = c.WorkflowDescription(workflow=WORKFLOW, code_version="7", description=f"Sells {HOSTILE}\n\nTea {HOSTILE}")
+    await shop.store.ask(c.DescribeWorkflows(**at, items=(item,)))
+    poll = c.ClaimRunnable(**at, workflows=(f"{WORKFLOW}@7",), max=1, grant_secret=mint_grant_secret(), owner=HOSTILE)
+    await shop.store.ask(poll)
+    slow = await shop.start()
+    await shop.pass_time(2_500)
+    await slow.end()
+    await fail(shop, failure(HOSTILE, text=HOSTILE))
+    http = browse(shop)
+
+    listed = await read(http, f"/console/workflows/{shop.namespace}")
+    page = await read(http, f"/console/workflow/{shop.namespace}?name={WORKFLOW}&span=day")
+
+    assert words(listed).endswith(f"{shop.queue}2112.5s")
+    for text in (f"Sells {HOSTILE}", f"Tea {HOSTILE}", "Median duration2.5s", "shop.py:12", "7 gets new starts"):
+        assert text in words(page)
+    assert "<script>alert" not in listed + page + await read(http, "/console")
+    await read(http, f"/console/workflow/{shop.namespace}", 400)
