@@ -411,6 +411,12 @@ async def _describe_workflows(harness: Harness) -> c.DescribeWorkflows:
     return c.DescribeWorkflows(namespace=harness.namespace, queue=harness.queue, items=(item,))
 
 
+@makes(c.ListWorkers)
+async def _list_workers(harness: Harness) -> c.ListWorkers:
+    await _list_workflows(harness)
+    return c.ListWorkers(namespace=harness.namespace, queue=harness.queue)
+
+
 @makes(c.ListWorkflows)
 async def _list_workflows(harness: Harness) -> c.ListWorkflows:
     await harness.store.ask(await _describe_workflows(harness))

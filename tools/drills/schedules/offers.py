@@ -458,6 +458,11 @@ def describe_workflows(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
+def list_workers(scenario: Scenario) -> Iterator[Any]:
+    yield c.ListWorkers(namespace=scenario.namespace)
+
+
+@_offer
 def list_workflows(scenario: Scenario) -> Iterator[Any]:
     yield c.ListWorkflows(namespace=scenario.namespace)
 

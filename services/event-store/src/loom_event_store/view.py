@@ -352,6 +352,10 @@ class SqlView(SqlTroubleView, SqlScheduleView):
         wanted = {"queue": call.queue, "workflow": call.workflow, "code_version": call.code_version, "since": since}
         return self._all("workflows", _workflow_from, namespace=call.namespace, **wanted, skipped=skipped, limit=limit)
 
+    def workers(self, call: c.ListWorkers, since: Instant, limit: int) -> tuple[c.KnownWorker, ...]:
+        wanted = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow_key, "since": since}
+        return self._all("workers", _worker_from, **wanted, limit=limit)
+
     def busy(self, head: Head, now: Instant) -> int:
         wanted = {"namespace": head.namespace, "queue": head.queue, "workflow": head.workflow_key}
         return self._number("busy", **wanted, now=now, replay=head.replay)
@@ -366,6 +370,10 @@ def _workflow_from(row: Row) -> c.KnownWorkflow:
     }
     members |= {name: RawJson(row[name]) for name in ("input_schema", "result_schema") if row[name] is not None}
     return c.KnownWorkflow(**members)
+
+
+def _worker_from(row: Row) -> c.KnownWorker:
+    return c.KnownWorker(queue=row["queue"], owner=row["owner"], workflows=row["workflows"], polled_at=row["polled_at"])
 
 
 def _instant_from(row: Row) -> Instant:

@@ -43,6 +43,7 @@ from loom_conformance import (
     tracing,
     turns,
     value_types,
+    workers,
 )
 from loom_conformance.case import Case, Outcome, Report, Suite, run_case, run_cases
 from loom_conformance.subject import NotReachable, Subject
@@ -80,6 +81,7 @@ SUITES: tuple[Suite, ...] = (
     schedules.SUITE,
     fleet.SUITE,
     descriptions.SUITE,
+    workers.SUITE,
     failures.SUITE,
     rates.SUITE,
     tracing.SUITE,

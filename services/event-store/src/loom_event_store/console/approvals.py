@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from functools import partial
 
-from htpy import Element, Node, a, div, p, pre, td, tr
+from htpy import Element, Node, a, div, p, pre, span, td, tr
 from starlette.requests import Request
 
 from loom.ids import Instant
@@ -81,7 +81,7 @@ def show_approval(approval: Approval, now: Instant) -> Element:
         "Workflow": approval.workflow,
         "Who may decide": _format_by(approval),
         "Asked": show_time(approval.requested_at, now),
-        "Expires": "never" if approval.expires_at is None else show_time(approval.expires_at, now),
+        "Expires": _show_deadline(approval, now),
     }
     details = {name: pre[_format_value(value, 2)] for name, value in _split(approval.show).items()}
     return div(".approval")[details and show_facts(details), _show_problem(approval), show_facts(facts)]
@@ -91,7 +91,8 @@ def _show_question(visit: Visit, alike: Sequence[Approval], now: Instant) -> Ele
     first, is_mine = alike[0], may_decide(visit.request, alike[0])
     place = {"id": first.execution_id, "key": first.key, "alike": visit.query.get("cursor", "")}
     for_all = Buttons(visit.request).link(DECIDE, first.namespace, f"Decide all {len(alike)}", **place)
-    title = _name(first), " in ", a(href=workflow_of(first.namespace, first.workflow))[first.workflow]
+    workflow = a(href=workflow_of(first.namespace, first.workflow))[first.workflow]
+    title = _name(first), span(".quiet")[" · asked by the workflow "], workflow
     columns = ["Execution", "Details", "Who may decide", "Asked", "Expires", *[">Decision"] * is_mine]
     rows = (_show_row(each, now, is_mine and _show_answers(visit, each)) for each in alike)
     return show_card(title, show_table(_name(first), columns, rows), actions=is_mine and len(alike) > 1 and for_all)
@@ -101,9 +102,9 @@ def _show_row(approval: Approval, now: Instant, answers: Node) -> Element:
     return tr(".approval", id=f"approval-{approval.number}")[
         td(".nowrap")[_link(approval)],
         td[_show_briefly(approval.show), _show_problem(approval)],
-        td[_format_by(approval)],
-        td[show_time(approval.requested_at, now)],
-        td[show_time(approval.expires_at, now)],
+        td(data_label="for")[_format_by(approval)],
+        td(data_label="asked")[show_time(approval.requested_at, now)],
+        td(data_label="expires")[_show_deadline(approval, now)],
         answers and td(".number")[answers],
     ]
 
@@ -119,6 +120,10 @@ def _show_answers(visit: Visit, approval: Approval) -> Node:
     if not is_yes_or_no(approval):
         return show_row(link())
     return show_row(*(link(label, decision=answer) for answer, (label, _) in ANSWERS.items()))
+
+
+def _show_deadline(approval: Approval, now: Instant) -> Node:
+    return "never" if approval.expires_at is None else show_time(approval.expires_at, now)
 
 
 def _show_problem(approval: Approval) -> Node:

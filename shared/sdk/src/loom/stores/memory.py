@@ -78,7 +78,7 @@ from loom.kernel.wellformed import check_wellformed
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
 from loom.stores.memory_troubles import TroubleRows
-from loom.stores.memory_workflows import list_known
+from loom.stores.memory_workflows import list_known, list_polling
 from loom.tracing import current, current_length
 
 A = TypeVar("A")
@@ -346,6 +346,9 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
 
     def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
         return list_known(self.versions, self.polls, self.descriptions, call, since)[skipped : skipped + limit]
+
+    def workers(self, call: c.ListWorkers, since: Instant, limit: int) -> tuple[c.KnownWorker, ...]:
+        return list_polling(self.polls, call, since)[:limit]
 
     def busy(self, head: Head, now: Instant) -> int:
         place = (head.namespace, head.queue)

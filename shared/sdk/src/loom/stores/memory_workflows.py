@@ -1,7 +1,8 @@
-"""The list of workflows in the memory store, from its versions, polls and descriptions."""
+"""The lists of workflows and workers in the memory store, from its versions, polls and descriptions."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import asdict
 from itertools import groupby
@@ -31,6 +32,21 @@ def list_known(
     groups = (enumerate(keys) for _, keys in groupby(chosen, key=lambda key: key[:3]))
     listed = (key for group in groups for place, key in group if place == 0 or key in live)
     return tuple(_build_item(key, polled_at[key], descriptions.get(key)) for key in listed)
+
+
+def list_polling(polls: Polls, call: c.ListWorkers, since: Instant) -> tuple[c.KnownWorker, ...]:
+    """Return everything that `View.workers` has for the call."""
+    times = defaultdict[tuple[str, str], list[Instant]](list)
+    for (namespace, queue, workflow, quarantined, owner), (seen, _) in polls.items():
+        is_wanted = (
+            namespace == call.namespace and call.queue in (None, queue) and call.workflow_key in (None, workflow)
+        )
+        if is_wanted and not quarantined and seen > since:
+            times[queue, owner].append(seen)
+    return tuple(
+        c.KnownWorker(queue=queue, owner=owner, workflows=len(seen), polled_at=max(seen))
+        for (queue, owner), seen in sorted(times.items())
+    )
 
 
 def _read_last_poll(polls: Polls, version: Version) -> Instant | None:

@@ -76,6 +76,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.ListExecutions, READ, "GET", _N + "/executions", "List executions"),
     Path(c.CountExecutions, READ, "GET", _N + "/counts", "Count executions by status"),
     Path(c.ListWorkflows, READ, "GET", _N + "/workflows", "List workflows with their schemas"),
+    Path(c.ListWorkers, READ, "GET", _N + "/workers", "List the workers that poll"),
     Path(c.DescribeWorkflows, WORK, "POST", _N + "/descriptions", "Publish the schemas of a worker's workflows"),
     Path(c.ListSchedules, READ, "GET", _N + "/schedules", "List schedules"),
     Path(c.SetSchedule, START, "POST", _S + "/definition", "Create or redefine a schedule"),

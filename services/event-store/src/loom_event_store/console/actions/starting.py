@@ -35,7 +35,7 @@ async def _ask(press: Press) -> Question:
         title=f"Start {known.workflow}",
         text=(known.description or "").partition("\n\n")[0],
         back=listing_of(press.namespace, workflow=known.workflow),
-        shown=(div(".subject")[key, span(".quiet")[f"on the queue {known.queue}"]], pin(known.code_version)),
+        shown=(div(".subject")[span[key], span(".quiet")[f"on the queue {known.queue}"]], pin(known.code_version)),
         fields=(arguments, ID),
         note=(READABLE, " An empty optional field gets its default.", _offer_json(press, arguments)),
         choices=(Choice("Start it"),),

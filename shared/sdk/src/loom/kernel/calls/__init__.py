@@ -27,5 +27,6 @@ from loom.kernel.calls.permitting import *
 from loom.kernel.calls.reading import *
 from loom.kernel.calls.rerunning import *
 from loom.kernel.calls.scheduling import *
+from loom.kernel.calls.staffing import *
 from loom.kernel.calls.starting import *
 from loom.kernel.calls.writing import *

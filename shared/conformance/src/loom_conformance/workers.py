@@ -1,0 +1,47 @@
+"""The list of workers."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from loom.kernel import calls as c
+from loom_conformance.case import Suite
+from loom_conformance.checks import check_equal
+from loom_conformance.harness import Harness, mint_grant_secret
+
+SUITE = Suite("workers")
+
+
+async def _poll(harness: Harness, owner: str, *workflows: str, queue: str | None = None) -> None:
+    at: dict[str, Any] = {"namespace": harness.namespace, "queue": queue or harness.queue}
+    await harness.store.ask(
+        c.ClaimRunnable(**at, workflows=workflows, max=1, grant_secret=mint_grant_secret(), owner=owner)
+    )
+    await harness.pass_time(2)
+
+
+async def _list(harness: Harness, **members: Any) -> tuple[list[tuple[str, int]], bool]:
+    found = await harness.store.ask(c.ListWorkers(namespace=harness.namespace, queue=harness.queue, **members))
+    return [(item.owner, item.workflows) for item in found.items], found.more
+
+
+@SUITE.case
+async def workers_are_listed_by_name_with_their_workflows(harness: Harness) -> None:
+    """Those of other queues are left out."""
+    await _poll(harness, "b", "order@1", "order@2")
+    await _poll(harness, "a", "order@1")
+    await _poll(harness, "c", "order@1", queue=f"{harness.queue}-2")
+
+    check_equal(await _list(harness), ([("a", 1), ("b", 2)], False))
+    check_equal(await _list(harness, workflow_key="order@2"), ([("b", 1)], False))
+    check_equal(await _list(harness, limit=1), ([("a", 1)], True))
+
+
+@SUITE.case
+async def a_worker_that_has_stopped_polling_is_not_listed(harness: Harness) -> None:
+    """Otherwise each deployment would make the list longer."""
+    await _poll(harness, "old", "order@1")
+    await harness.pass_days(1)
+    await _poll(harness, "new", "order@1")
+
+    check_equal(await _list(harness), ([("new", 1)], False))
