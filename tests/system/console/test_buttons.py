@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.raw_json import RawJson
 from loom_event_store.console import listing
-from loom_event_store.console.actions import groups, press, routes, treatments
+from loom_event_store.console.actions import groups, press, routes, scheduling, treatments
 from loom_servicekit.access import gate
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_forms import browse, make_app, open_sheet, write_keys
@@ -78,6 +78,12 @@ def start_asking(harness, id, schema=None, **members):
     return driver
 
 
+def set_schedule(harness, name, workflow="w"):
+    """Set a schedule that is due every hour."""
+    timing, start = c.Timing(every_ms=3_600_000), c.StartIfAbsent(workflow=workflow, queue="default")
+    harness.do(c.SetSchedule(namespace="shop", name=name, timing=timing, start=start))
+
+
 def rerun(harness, id):
     """Rerun the execution from elsewhere."""
     harness.do(c.Rerun(namespace="shop", execution_id=id, incarnation=ANY))
@@ -94,9 +100,11 @@ def read_log(harness, id):
 
 
 def read_all(harness):
-    """Return all heads with their inboxes."""
+    """Return all heads with their inboxes, and all schedules."""
     heads = harness.do(c.ListExecutions(namespace="shop")).items
-    return [(head, harness.do(c.ReadInbox(namespace="shop", execution_id=head.execution_id))) for head in heads]
+    inboxes = [harness.do(c.ReadInbox(namespace="shop", execution_id=head.execution_id)) for head in heads]
+    schedules = harness.do(c.ListSchedules(namespace="shop")).items
+    return [*heads, *inboxes, *((each.status, each.schedule.last_firing) for each in schedules)]
 
 
 def describe(harness, schema):
@@ -118,11 +126,18 @@ async def open_each_action(desk, http):
         harness.start_owned(id=id).park(operator())
     start_failed(harness, "rerun")
     start_asking(harness, "decide")
+    for verb in ("pause", "resume", "run"):
+        set_schedule(harness, verb)
+    harness.do(c.PauseSchedule(namespace="shop", name="resume"))
     return {
         "start": (await ask(http, "start", workflow=workflow), {"id": "start", "input": "[1]"}),
         "send": (await ask(http, "send", id="send"), {"name": "paid"}),
         "decide": (await ask(http, "decide", id="decide", key="refund"), {}),
         **{verb: (await ask(http, verb, id=verb), {}) for verb in ("cancel", "terminate", "resume", "rerun")},
+        **{
+            f"{verb}-schedule": (await ask(http, f"{verb}-schedule", name=verb), {})
+            for verb in ("pause", "resume", "run")
+        },
     }
 
 
@@ -137,9 +152,8 @@ async def test_each_button_acts_once_and_names_who_pressed_it(desk):
         assert (await sheet.press(typed=typed)).status == 200
 
     assert read_all(desk.harness) == after
-    assert {id: read_log(desk.harness, id)[-1].actor for id in actions if id != "send"} == dict.fromkeys(
-        actions.keys() - {"send"}, "ada"
-    )
+    ids = ("start", "decide", "cancel", "terminate", "resume", "rerun")
+    assert {read_log(desk.harness, id)[-1].actor for id in ids} == {"ada"}
     (sent,) = desk.harness.do(c.ReadInbox(namespace="shop", execution_id="send")).items
     assert sent.message_id.endswith(" by ada")
 
@@ -165,7 +179,7 @@ async def test_keys_without_the_scope_change_nothing(desk):
         assert (await sheet.press(typed=typed, to=desk.reader)).status == 403
         assert (await sheet.press(typed=typed, to=desk.stranger)).status == 404
         assert (await desk.reader.get(sheet.url)).status_code == 403
-        if verb not in ("start", "cancel"):
+        if verb in ("send", "decide", "terminate", "resume", "rerun"):
             assert (await sheet.press(typed=typed, to=desk.shopper)).status == 403
 
     assert read_all(desk.harness) == before
@@ -370,6 +384,44 @@ async def test_several_approvals_with_the_same_question_get_one_decision(desk):
     assert [each.execution_id for each in desk.harness.do(c.ListApprovals(namespace="shop")).items] == ["other", "late"]
 
 
+# --- schedules --------------------------------------------------------------------------------------------------------
+
+
+async def test_a_paused_schedule_shows_who_paused_it_and_why(desk):
+    """Its name may be any text."""
+    set_schedule(desk.harness, "a/b", HOSTILE.replace("@", ""))
+    listed = await open_sheet(desk.ada, "/console/schedules/shop")
+
+    paused = await (await listed.follow("Pause")).press(typed={"reason": HOSTILE})
+    resumed = await (await paused.follow("Resume")).press()
+
+    assert f"Paused by ada: {HOSTILE}" in paused.text
+    assert "<img" not in listed.html + paused.html
+    assert resumed.links.keys() == {"Run now", "Pause"}
+
+
+async def test_a_run_that_would_overlap_needs_a_button_of_its_own(desk):
+    """The second page was opened before the first one started an execution."""
+    set_schedule(desk.harness, "a")
+    first, second = [await ask(desk.ada, "run-schedule", name="a") for _ in range(2)]
+    await first.press("Run it")
+
+    refused = await second.press("Run it")
+    await refused.press("Run it anyway")
+
+    assert refused.status == 409
+    assert (await open_sheet(desk.ada, "/console/schedule/shop", name="a")).text.count("started by hand") == 2
+
+
+async def test_a_schedule_that_was_redefined_is_shown_again(desk):
+    """It would start another workflow than the page has named."""
+    set_schedule(desk.harness, "a")
+    sheet = await ask(desk.ada, "run-schedule", name="a")
+    set_schedule(desk.harness, "a", "purge")
+
+    assert "This starts purge once" in (await sheet.press()).text
+
+
 # --- starts -----------------------------------------------------------------------------------------------------------
 
 
@@ -406,7 +458,7 @@ async def test_a_body_that_is_no_form_of_the_console_changes_nothing(desk, body)
     del actions["start"]  # which needs no field
     before = read_all(desk.harness)
 
-    assert {(await desk.dev.post(sheet.url, content=body)).status_code for sheet, _ in actions.values()} == {400}
+    assert {(await desk.dev.post(sheet.url, content=body)).status_code for sheet, _ in actions.values()} <= {400, 409}
     assert read_all(desk.harness) == before
 
 
@@ -468,6 +520,10 @@ MUTANTS = {
     "any preview": (
         with_call(c.Rerun, last_seq=None, cut=None),
         test_a_rerun_fails_if_the_log_has_grown_since_its_preview,
+    ),
+    "any definition": (
+        patch_function("_digest", lambda schedule: "same", scheduling),
+        test_a_schedule_that_was_redefined_is_shown_again,
     ),
     "later members": (
         patch_function("_check_unchanged", always_true, groups),

@@ -47,6 +47,9 @@ RERUN = Verb("rerun", "Rerun", c.Rerun, "primary")
 RESUME = Verb("resume", "Resume", c.Resume, "primary")
 CANCEL = Verb("cancel", "Cancel", c.Cancel)
 TERMINATE = Verb("terminate", "Terminate", c.Terminate, "danger")
+PAUSE_SCHEDULE = Verb("pause-schedule", "Pause", c.PauseSchedule)
+RESUME_SCHEDULE = Verb("resume-schedule", "Resume", c.ResumeSchedule, "primary")
+RUN_SCHEDULE = Verb("run-schedule", "Run now", c.RunSchedule)
 
 _FOR_OPEN_GROUPS = (SEND, CANCEL, TERMINATE)
 _FOR_GROUPS = {
