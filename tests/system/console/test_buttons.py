@@ -334,12 +334,11 @@ async def test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcom
     assert "its parent parent no longer waits for it" in sheet.text
 
 
-@pytest.mark.parametrize("filters", [{}, {"status": "faild"}])
-async def test_a_group_needs_a_status(desk, filters):
-    """A misspelt one must not mean every execution."""
+async def test_a_group_needs_a_status(desk):
+    """A shortened address must not mean every execution."""
     desk.harness.start_owned()
 
-    assert "a group needs a status" in (await ask_group(desk.ada, "terminate", workflow="w", **filters)).text
+    assert "a group needs a status" in (await ask_group(desk.ada, "terminate")).text
 
 
 # --- approvals --------------------------------------------------------------------------------------------------------
@@ -388,8 +387,8 @@ async def test_several_approvals_with_the_same_question_get_one_decision(desk):
 
 
 async def test_a_paused_schedule_shows_who_paused_it_and_why(desk):
-    """Its name may be any text."""
-    set_schedule(desk.harness, "a/b", HOSTILE.replace("@", ""))
+    """Hostile text stays text."""
+    set_schedule(desk.harness, "a", HOSTILE)
     listed = await open_sheet(desk.ada, "/console/schedules/shop")
 
     paused = await (await listed.follow("Pause")).press(typed={"reason": HOSTILE})

@@ -22,7 +22,9 @@ from loom.wire.ends import ENDS
 from loom.wire.paths import PATHS, Path
 from loom.wire.scopes import Scope, parse_scope
 from loom_event_store.clients.routes import OPERATIONS
-from loom_servicekit.access.gate import ANYWHERE, SCOPES
+from loom_event_store.console.actions.routes import ALL as ACTIONS
+from loom_event_store.console.buttons import ACTIONS as ACTIONS_AT
+from loom_servicekit.access.gate import ANYWHERE, COOKIE, SCOPES
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
 from tests.fixtures.bus.waiting import until
@@ -33,7 +35,7 @@ from tools.drills.access.identity import AUDIENCE, ISSUER, WRONG, jwks
 
 ALL = Scope(-1)
 TABLES = {(path.method, path.template): path for path in (*PATHS, ENDS, SCHEDULE, RETIRE, READ, REDRIVE, *RETENTION)}
-OWN_BUSINESS = ("clock", "leader_leases", "nodes", "polls")
+OWN_BUSINESS = ("clock", "leader_leases", "nodes", "polls", "tallies")
 """Tables that services change all the time without a request."""
 
 
@@ -98,7 +100,7 @@ class Strangers:
             "a wrong key": good[:-1] + ("a" if good[-1] != "a" else "b"),
             "an expired key": expired,
         }
-        needed = {path.scope for path in (*TABLES.values(), *OPERATIONS)}
+        needed = {path.scope for path in (*TABLES.values(), *OPERATIONS, *(each.verb for each in ACTIONS))}
         without = {scope: keys.make(Allowance(ALL & ~scope)) for scope in needed}
         own, foreign = keys.make(Allowance(ALL, OWN)), keys.make(Allowance(ALL, FOREIGN))
         return cls({**nobodies, **wrong}, foreign, own, without)
@@ -163,6 +165,15 @@ def routes_of(url: str) -> Iterator[Route]:
             yield Route(url, method.upper(), template_here, scope, operation.get(ANYWHERE, False))
 
 
+def routes_of_buttons(url: str) -> Iterator[Route]:
+    """Yield the routes behind the console's buttons, which OpenAPI doesn't have."""
+    for action in ACTIONS:
+        template = f"/{ACTIONS_AT}/{{namespace}}/{action.verb.name}"
+        yield Route(url, "GET", template, Scope.READ, anywhere=False)
+        yield Route(url, "POST", template, action.verb.scope, anywhere=False)
+        yield Route(url, "POST", f"{template}/commands", Scope.READ, anywhere=False)
+
+
 def cells_of(route: Route, strangers: Strangers) -> Iterator[Cell]:
     """Yield requests of each caller without access to the route, and with a foreign execution in each place."""
     if route.scope is None:
@@ -199,6 +210,8 @@ def holes_in(cells: list[Cell]) -> list[str]:
     with httpx.Client(trust_env=False, timeout=30) as client:
         for cell in cells:
             headers = {"Authorization": f"Bearer {cell.key}"} if cell.key else {}
+            if cell.route.template.startswith("/console/"):
+                headers = {"Cookie": f"{COOKIE}={cell.key}"}
             answer = client.send(_with(cell.request, headers))
             if answer.status_code != cell.expected:
                 line = f"{answer.status_code} instead of {cell.expected}"
@@ -243,6 +256,7 @@ def ask_everywhere(folder: Folder, *, dev: bool = False) -> Findings:
         asyncio.run(start_in_both(urls["event-store"], tester))
         asyncio.run(await_first_sweep(urls["retention"], tester))
         routes = [route for url in urls.values() for route in routes_of(url)]
+        routes += routes_of_buttons(urls["event-store"])
         cells = [cell for route in routes for cell in cells_of(route, strangers)]
         before = contents_of(folder)
         holes = holes_in(cells)

@@ -125,7 +125,7 @@ async def _foresee(treatment: Treatment, press: Press, head: Head) -> Prospect:
 
 async def _read_portion(press: Press, cursor: str | None) -> tuple[list[Head], str | None]:
     asked = Filter.of({**_read_filters(press), "cursor": cursor or ""})
-    if not asked.status:  # the list ignores one that it doesn't know, and would have every execution
+    if not asked.status:
         raise Invalid("a group needs a status: choose one in the list of executions")
     listing = await read_listing(press, press.namespace, asked)
     return [head for head, _ in listing.found], listing.cursor
