@@ -191,12 +191,13 @@ def open_approval_and_requests(scenario: Scenario) -> None:
     it.send(message_id="received")
     it.send(message_id="unread")
     it.append(requested(), event("MESSAGE_CONSUMED", message_id="received"))
-    scenario.put(it=it)
+    scenario.put(it=it, other=_start_owned(scenario, "b"))
 
 
 def parked_on_approval(scenario: Scenario) -> None:
-    """Park an execution on an approval, and on a timer that is due."""
+    """Park an execution with an unread message on an approval, and on a timer that is due."""
     it = _start_owned(scenario)
+    it.send(message_id="unread")
     it.append(requested())
     scenario.put(it=it.park(timer(), FOR_DECISION))
 

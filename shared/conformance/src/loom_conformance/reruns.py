@@ -22,6 +22,7 @@ from loom.kernel.features import REPLAY_5
 from loom.kernel.heads import Status
 from loom.kernel.raw_json import RawJson
 from loom_conformance.approvals import FOR_DECISION, decide_call, requested
+from loom_conformance.auditing import damage
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
@@ -263,6 +264,17 @@ async def approvals_behind_the_cut_are_asked_again(harness: Harness) -> None:
     listed = await harness.store.ask(c.ListApprovals(**last.at))
     check_equal([approval.incarnation for approval in listed.items], [last.ref.incarnation])
     await check_refused(IllegalTransition, last.append(requested()))
+
+
+@SUITE.case
+async def a_head_that_differs_from_its_log_is_not_rerun(harness: Harness) -> None:
+    """It says that it has ended although its log hasn't, or it has missed the end of its log."""
+    stranded, behind = await harness.start(), await start_failed(harness)
+    await damage(stranded, status=Status.FAILED)
+    await damage(behind, last_seq=2)
+
+    for execution in (stranded, behind):
+        await check_refused(IllegalTransition, harness.store.ask(rerun_call(execution)))
 
 
 async def _start_failed_parent(harness: Harness) -> tuple[Execution, dict[str, Execution]]:

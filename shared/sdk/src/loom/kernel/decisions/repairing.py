@@ -21,6 +21,7 @@ from loom.kernel.decisions.parking import hint_parked
 from loom.kernel.decisions.resuming import is_held, reopen
 from loom.kernel.guards import matches_seen, require_live
 from loom.kernel.heads import Head, Status
+from loom.kernel.parks import Edge
 from loom.kernel.raw_json import encode
 from loom.kernel.view import View
 
@@ -137,9 +138,9 @@ def _correct_parents(changes: ChangeBuilder, facts: Facts) -> list[dict[str, Any
     wrong = list_wrong_parents(facts)
     end = changes.view.terminal_event(changes.head.row_id) if wrong and changes.head.ended else None
     for seen in wrong:
-        edge = changes.view.edge(seen.parent, seen.child_key)
+        edge = changes.view.edge(seen.parent, seen.child_key) or _locate_moved(changes, seen.child_key)
         if edge is None:
-            continue  # its parent has continued as new, so the next audit finds the edge there
+            continue  # its parent has been deleted
         edge = replace(edge, child=changes.head.ref, judged=False)
         if end is None:
             changes.write_edge(replace(edge, status="open", outcome=None, types=None))
@@ -149,6 +150,14 @@ def _correct_parents(changes: ChangeBuilder, facts: Facts) -> list[dict[str, Any
         {"parent": seen.parent, "child_key": seen.child_key, "status": seen.status, "digest": seen.outcome_digest}
         for seen in wrong
     ]
+
+
+def _locate_moved(changes: ChangeBuilder, child_key: str) -> Edge | None:
+    """Return the edge after its parent has continued as new, which needs no lock of the child.
+
+    Postgres locks an edge that a decision writes and then decides again, so a wrong guess is never written.
+    """
+    return next((edge for edge in changes.view.edges_of_child(changes.head.ref) if edge.child_key == child_key), None)
 
 
 def _announce_park(changes: ChangeBuilder) -> None:

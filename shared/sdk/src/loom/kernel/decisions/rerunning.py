@@ -22,6 +22,7 @@ from loom.kernel.features import REPLAY_5
 from loom.kernel.guards import require_live
 from loom.kernel.heads import EDGE_STATUS, Head, InboxMessage, Status
 from loom.kernel.kinds import REPLY_KINDS
+from loom.kernel.kinds import TERMINAL_KINDS
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.parks import Edge
 from loom.kernel.raw_json import encode
@@ -143,6 +144,7 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
 
 
 def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives) -> _Plan:
+    _check_agreement(old, log)
     started = {entry.child for entry in log if entry.kind == K.CHILD_STARTED}
     lost = {
         key
@@ -162,6 +164,15 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost)
     _check_selection(plan, set(results))
     return plan
+
+
+def _check_agreement(old: Head, log: list[Entry]) -> None:
+    """Reject a damaged head. A cut that it suggests could lie anywhere, and the repair would revive the old run."""
+    if old.last_seq != len(log) or old.ended != any(entry.kind in TERMINAL_KINDS for entry in log):
+        name = old.execution_id
+        raise IllegalTransition(
+            f"the head of {name} doesn't match its event log: run `loom audit {name}`", execution_id=name
+        )
 
 
 def _check_selection(plan: _Plan, replaced: set[str]) -> None:
