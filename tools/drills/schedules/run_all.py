@@ -1,6 +1,6 @@
 """`make schedules`: every schedule of every pair of the store's calls, of some triples and sets, and on broken stores.
 
-run_all.py [--jobs N] [--most N] [--only append,resume]
+run_all.py [--jobs N] [--most N] [--only append,resume] [--with claim,rerun]
 """
 
 from __future__ import annotations
@@ -167,13 +167,16 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=2 * (os.cpu_count() or 1), help="number of processes")
     parser.add_argument("--most", type=int, default=MERGES, help="limit of schedules for each race")
     parser.add_argument("--only", help="run only this pair of calls, such as append,resume")
+    parser.add_argument("--with", dest="calls", help="leave out pairs without one of these calls, such as claim,rerun")
     options = parser.parse_args()
     with running_postgres() as postgres:
         if options.only:
             first, second = options.only.split(",")
             pairs = [pair for pair in pairs_of_port() if set(pair) == {first, second}]
             return _only(postgres, pairs, options.most)
-        return _run(postgres, options.jobs, options.most)
+        wanted = set(options.calls.split(",")) if options.calls else None
+        pairs = [pair for pair in pairs_of_port() if wanted is None or wanted & set(pair)]
+        return _run(postgres, pairs, options.jobs, options.most)
 
 
 def _only(postgres: Postgres, pairs: Sequence[Pair], most: int) -> int:
@@ -187,10 +190,10 @@ def _only(postgres: Postgres, pairs: Sequence[Pair], most: int) -> int:
     return int(any(report.violations for report in reports))
 
 
-def _run(postgres: Postgres, jobs: int, most: int) -> int:
+def _run(postgres: Postgres, pairs: Sequence[Pair], jobs: int, most: int) -> int:
     began = time.monotonic()
     reports = []
-    pairs = sorted(pairs_of_port(), key=lambda pair: not READS.isdisjoint(pair))
+    pairs = sorted(pairs, key=lambda pair: not READS.isdisjoint(pair))
     for report in _reports(postgres.url, pairs, jobs, most):
         reports.append(report)
         _print_violations(report)

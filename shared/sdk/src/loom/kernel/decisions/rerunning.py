@@ -21,8 +21,7 @@ from loom.kernel.events import NewEvent
 from loom.kernel.features import REPLAY_5
 from loom.kernel.guards import require_live
 from loom.kernel.heads import EDGE_STATUS, Head, InboxMessage, Status
-from loom.kernel.kinds import REPLY_KINDS
-from loom.kernel.kinds import TERMINAL_KINDS
+from loom.kernel.kinds import REPLY_KINDS, TERMINAL_KINDS
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.parks import Edge
 from loom.kernel.raw_json import encode
