@@ -98,3 +98,12 @@ def test_timeline_marks_a_step_that_may_have_run_twice() -> None:
 def test_unknown_payloads_are_printed_as_they_are(kind: str, raw: str) -> None:
     """Payloads from an owner or a newer server, or deeply nested ones, must not break the command."""
     assert format_event(an_event(kind, RawJson(raw)))
+
+
+@pytest.mark.parametrize("kind", ["STEP_RETRIED", "EXECUTION_STEP_DELAYED"])
+def test_an_attempt_after_a_park_is_not_marked_as_run_again(kind: str) -> None:
+    """The token has changed, but no attempt was running."""
+    step = {"command": "0/pay/0", "type": "step"}
+    events = [an_event("STEP_STARTED", step), an_event(kind, step), an_event("STEP_COMPLETED", step, counter=3)]
+
+    assert [*format_events(events)][2] == "0/pay/0"

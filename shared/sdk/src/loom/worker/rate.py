@@ -11,7 +11,7 @@ from dataclasses import KW_ONLY, dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum
-from inspect import iscoroutinefunction
+from inspect import iscoroutinefunction, ismethod
 from typing import Any
 from uuid import UUID
 
@@ -93,19 +93,20 @@ def digest_key(rate: Rate, function: Callable[..., Any], args: tuple[Any, ...], 
     if rate.key is None:
         return None
     try:
-        form = _describe_key(_call_key(rate.key, function, args, kwargs))
+        form = _describe_key(call_as_step(rate.key, function, args, kwargs))
     except TypeError as error:
         raise TypeError(f"the key of the rate {rate.name} failed: {error}") from error
     return hashlib.sha256(json.dumps([rate.name, form]).encode()).hexdigest()
 
 
-def _call_key(key: Callable[..., object], function: Callable[..., Any], args: Any, kwargs: Any) -> object:
+def call_as_step(key: Callable[..., object], function: Callable[..., Any], args: Any, kwargs: Any) -> object:
     """Call `key` in the same way, whether the step got its arguments by position, by keyword or from defaults."""
     bound = read_signature(function).bind(*args, **kwargs)
     bound.apply_defaults()
     names = _list_names(key)
-    if names is not None and bound.arguments.keys() >= names:
-        return key(**{name: bound.arguments[name] for name in names})
+    named = bound.arguments | ({"self": function.__self__} if ismethod(function) else {})
+    if names is not None and named.keys() >= names:
+        return key(**{name: named[name] for name in names})
     return key(*bound.args, **bound.kwargs)
 
 

@@ -14,6 +14,7 @@ from loom.client.payloads.annotations import read_result_type
 from loom.clock import Duration, ms_of
 from loom.hooks import HOOKS
 from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.labels import Label, check_label
 from loom.worker.rate import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, Retry, choose_retry, read_retry
 from loom.worker.step_calls.functions import call_function, submit_alone
@@ -53,11 +54,12 @@ class Step(Generic[P, R, T]):
         timeout: Duration | None = None,
         *,
         rate: Rate | None = None,
+        label: Label | None = None,
         non_retryable: tuple[type[BaseException], ...] = (),  # in addition to those of whichever policy applies
     ) -> None:
         functools.update_wrapper(self, function)
         self.name = name
-        self.label: str | None = None
+        self.label = check_label(label)
         self.retry = read_retry(retry)
         self.timeout_ms = ms_of(timeout)
         self.rate = read_rate(rate)
@@ -79,15 +81,14 @@ class Step(Generic[P, R, T]):
         retry: Retry | None = _UNCHANGED,
         timeout: Duration | None = _UNCHANGED,
         rate: Rate | None = _UNCHANGED,
-        label: str | None = None,
+        label: Label | None = None,
     ) -> Self:
         """Return the same step with other options: `await charge.options(timeout=5, label="deposit")(order)`.
 
-        `retry`, `timeout` and `rate` are those of @loom.step. `label` is a text for people, which the event log has
-        beside the step's name. A replay doesn't compare it, so you may change it at any time.
+        The options are those of @loom.step.
         """
         step = copy.copy(self)
-        step.label = label or self.label
+        step.label = check_label(label) or self.label
         if retry is not _UNCHANGED:
             step.retry = read_retry(retry)
         if timeout is not _UNCHANGED:
@@ -142,6 +143,7 @@ def step(
     retry: Retry | None = DEFAULT_RETRY,
     timeout: Duration | None = None,
     rate: Rate | None = None,
+    label: Label | None = None,
 ) -> StepDecorator: ...
 def step(
     function: Any = None,
@@ -151,6 +153,7 @@ def step(
     retry: Retry | None = DEFAULT_RETRY,
     timeout: Duration | None = None,
     rate: Rate | None = None,
+    label: Label | None = None,
 ) -> Any:
     """Make a function with side effects a step, which a workflow function calls: `receipt = await charge(order)`.
 
@@ -162,12 +165,14 @@ def step(
       the worker applies. If they have none, the step fails after five attempts, which end within three seconds
     - `timeout`: how long each attempt may take, in seconds or as a timedelta
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
+    - `label`: a text beside the step's name in the timeline, or a function that makes it from some of the arguments:
+      `lambda order: order.id`. You may change it at any time. A worker with a codec doesn't call the function
 
     A sync function runs in a thread. After a timeout that thread isn't stopped: it runs until the function returns.
     """
 
     def decorate(function: Callable[..., Any]) -> Step[..., Any, Any]:
-        return Step(function, name or function.__name__, retry, timeout, rate=rate)
+        return Step(function, name or function.__name__, retry, timeout, rate=rate, label=label)
 
     return decorate if function is None else decorate(function)
 

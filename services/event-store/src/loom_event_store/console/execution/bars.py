@@ -102,12 +102,12 @@ def _draw(row: Row, axis: Axis) -> Iterator[Element]:
         if part.kind == "failed" or right - left >= BAR_MIN:
             yield _rect(_SPANS[part.kind], left, right)
     left = min(end, axis.place(row.attempt_began_at))
-    if row.state in ("retrying", "blocked") and row.kind == "step":
+    if row.state in ("retrying", "blocked", "waiting") and row.kind == "step":
         yield _rect("thread", left, end)
     elif row.kind not in _WORK and row.ended_at == row.began_at:
         yield _rect("moment", left, left)
     else:
-        is_wait = row.kind not in _WORK or row.state == "unfinished" or (row.state, row.kind) == ("waiting", "step")
+        is_wait = row.kind not in _WORK or row.state == "unfinished"
         yield _rect("wait" if is_wait else "bar child" if row.kind == "child" else "bar", left, end)
 
 

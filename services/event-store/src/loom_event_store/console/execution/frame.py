@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from htpy import Element, Node, a
+from htpy import Element, Node, a, header, section
 
 from loom.kernel import calls as c
 from loom.kernel.guards import require_not_deleted
@@ -24,8 +24,8 @@ def make_page(head: Head, title: str, *content: Node, badge: Node = None, under:
 
 def make_view(head: Head, view: str, *content: Node) -> Page:
     """Return one of the views between which the tabs switch."""
-    header = show_title(head)
-    return Page(title=f"{view} · {head.execution_id}", main=(header, show_views(head, view), *content), here=EXECUTIONS)
+    card = section(".card", id="view")[header[show_views(head, view)], content]
+    return Page(title=f"{view} · {head.execution_id}", main=(show_title(head), card), here=EXECUTIONS)
 
 
 def show_title(head: Head, buttons: Node = None) -> Element:

@@ -46,15 +46,13 @@ async def make_log_page(visit: Visit) -> Page:
         if seq
     }
     note = f"{'Searched events' if filters else 'Events'} {min(first, last):,} to {last:,} of {head.last_seq:,}"
-    card = show_card(
-        None,
+    content = (
         _form(address, filters),
         show_events(found, head) if found else show_empty("No event matches"),
         show_pager(links, note),
         show_lines("log", curl(visit.server, head, "/events")),
-        id="events",
     )
-    return make_view(head, LOG, card)
+    return make_view(head, LOG, *content)
 
 
 async def _search(visit: Visit, head: Head, first: int, filters: dict[str, str]) -> tuple[list[tuple[Event, str]], int]:

@@ -38,13 +38,12 @@ async def make_steps_page(visit: Visit) -> Page:
         for text, other in others.items()
         if other != page and 1 <= other <= pages
     }
-    card = show_card(
-        None,
+    content = (
         _form(address, filters),
         show_timeline(rows[(page - 1) * ROWS_MAX : page * ROWS_MAX], reading) if rows else show_empty("No row matches"),
         bool(rows) and show_pager(links, f"{format_counts(rows)}. Failures come first. Page {page:,} of {pages:,}."),
     )
-    return make_view(reading.head, STEPS, card)
+    return make_view(reading.head, STEPS, *content)
 
 
 def _matches(row: Row, filters: dict[str, str]) -> bool:
@@ -58,7 +57,7 @@ def _matches(row: Row, filters: dict[str, str]) -> bool:
 
 def _form(address: str, filters: dict[str, str]) -> Element:
     return form(".filters", action=address)[
-        label["Text", input(name="q", value=filters.get("q"), placeholder="in a name, label, result or error")],
+        label["Text", input(name="q", value=filters.get("q"), placeholder="name, label or result")],
         label["Group", input(name="group", value=filters.get("group"), placeholder="the name of a step")],
         show_choice("Type", "type", get_args(Kind), filters.get("type")),
         show_choice("State", "state", get_args(State), filters.get("state")),

@@ -18,6 +18,7 @@ from loom.kernel.raw_json import RawJson
 from loom.kernel.values import read_reference
 
 _CODED = re.compile(r'\{"loom\.coded":"[A-Za-z0-9+/=]*"\}')
+_DELAYED = K.EXECUTION_STEP_DELAYED
 
 
 def format_event(event: Event) -> str:
@@ -39,8 +40,10 @@ def format_events(events: Iterable[Event]) -> Iterator[str]:
     began: dict[str, Token] = {}
     for event in events:
         text, step = format_event(event), _step_of(event)
-        if step is not None and began.setdefault(step, event.fence) != event.fence:
+        if step is not None and began.setdefault(step, event.fence) != event.fence and event.kind != _DELAYED:
             text += f" (run again: begun under token {began[step].display})"
+        if step is not None and event.kind != K.STEP_STARTED:  # the next attempt may follow a park
+            del began[step]
         yield f"{text} (by {event.actor})".lstrip() if event.actor else text
 
 
@@ -59,7 +62,7 @@ def list_running_steps(events: Iterable[Event], before: Iterable[str] = ()) -> t
 
 
 def _step_of(event: Event) -> str | None:
-    if event.kind not in (K.STEP_STARTED, K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED):
+    if event.kind not in (K.STEP_STARTED, K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED, _DELAYED):
         return None
     try:
         return str(event.payload.parse()["command"])

@@ -14,6 +14,7 @@ from loom.kernel.events import Event
 from loom.kernel.kinds import TERMINAL_KINDS, kind_of
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.prose.events import format_block, format_event, format_failure, format_value, shorten
+from loom.kernel.rates import rate_of
 from loom.kernel.reruns.entries import name_in
 from loom.kernel.timeline.rows import Kind, Row, Span, State
 
@@ -92,6 +93,14 @@ class Timeline:
         row = replace(row, spans=spans, failures=row.failures + 1, due_at=retry_at, state=state, text=_cut(error))
         self._update(("step", form["command"]), event, row)
 
+    def _delay_step(self, event: Event, form: Form) -> None:
+        key, note = ("step", form["command"]), _cut(f"rate {form['rate']}")
+        self._tokens.pop(key, None)  # it hasn't run
+        row, at = self._end_attempt(event, form)
+        until = max(at, _read_time(form.get("until")) or at)
+        spans = _add_spans(row, Span(kind="turn", began_at=row.attempt_began_at, ended_at=until))
+        self._update(key, event, replace(row, spans=spans, due_at=until, state="waiting", note=note))
+
     def _end_step(self, event: Event, form: Form) -> None:
         command, type = _read_text(form, "command"), form.get("type")
         state: State
@@ -138,7 +147,7 @@ class Timeline:
     def _begin_wait(self, event: Event, wait: p.Wait) -> Key | None:
         """Open a row for the wait unless it has one, and return its key. Children, approvals and steps have theirs."""
         match wait:
-            case p.TimerWait(timer=timer) if ("step", wait.id) not in self._open:
+            case p.TimerWait(timer=timer) if ("step", wait.id) not in self._open and not rate_of(wait):
                 self._begin_timer(event, wait.id, timer.wake_at)
                 return "wait", wait.id
             case p.MessageWait(message=message) if message.name != DECISION:
@@ -292,6 +301,7 @@ _APPLY: dict[str, Callable[[Timeline, Event, Form], None]] = {
     K.EXECUTION_STARTED: Timeline._start,
     K.STEP_STARTED: Timeline._begin_step,
     K.STEP_RETRIED: Timeline._retry_step,
+    K.EXECUTION_STEP_DELAYED: Timeline._delay_step,
     K.STEP_COMPLETED: Timeline._end_step,
     K.STEP_FAILED: Timeline._end_step,
     K.EXECUTION_SUSPENDED: Timeline._park,

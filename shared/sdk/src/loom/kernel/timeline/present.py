@@ -10,10 +10,7 @@ from loom.kernel.calls import TokenRecord
 from loom.kernel.heads import Head
 from loom.kernel.parks import Edge
 from loom.kernel.timeline.folding import Timeline, format_outcome, make_child, read_state
-from loom.kernel.timeline.rows import Row, State
-
-NOTICED_MS = 250
-"""A shorter wait for a worker has no row. Every start and every resume has such a wait."""
+from loom.kernel.timeline.rows import NOTICED_MS, Row, State
 
 
 def list_rows(
@@ -61,7 +58,7 @@ def _apply_head(row: Row, head: Head, now: int) -> Row:
         state: State = "failed" if row.state == "blocked" else "unfinished"
         return replace(row, state=state, ended_at=max(row.began_at, head.ended_at))
     is_worked_on = head.unfenced or (head.owner is not None and (head.lease_until or 0) > now)
-    if row.state == "retrying" and is_worked_on and (row.due_at or 0) <= now:
+    if row.kind == "step" and row.state in ("retrying", "waiting") and is_worked_on and (row.due_at or 0) <= now:
         return replace(row, state="running")
     if row.state == "running" and not is_worked_on:
         return replace(row, state="waiting", note="no worker runs it now")

@@ -13,6 +13,9 @@ State = Literal[
 ]
 """`unfinished`: the log has no end for it, and nothing works on it or waits for it."""
 
+NOTICED_MS = 250
+"""A shorter wait for a worker or a turn isn't mentioned. Every start and every step has such a wait."""
+
 OPEN: frozenset[State] = frozenset({"running", "waiting", "retrying", "blocked"})
 TROUBLED: frozenset[State] = frozenset({"failed", "blocked"})
 
@@ -74,9 +77,11 @@ def format_remarks(row: Row, now: int) -> str:
     """Return what is special about the row, such as `attempt 3, next in 4s`. Empty for most rows."""
     is_paused = row.state in ("retrying", "blocked")
     attempts = row.failures + (not is_paused)
+    waited = sum(min(now, span.ended_at) - span.began_at for span in row.spans if span.kind == "turn")
     remarks = (
         row.failures and (f"attempt {attempts} failed" if is_paused else f"attempt {attempts}"),
         _format_due(row, now),
+        waited >= NOTICED_MS and row.state != "waiting" and f"waited {show_duration(waited)}",
         row.note,
     )
     return ", ".join(remark for remark in remarks if remark)

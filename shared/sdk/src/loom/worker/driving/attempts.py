@@ -54,11 +54,16 @@ class RunningAttempt:
     variables: Context
     task: asyncio.Future[object] = field(init=False)  # for a straggler, a future with the end that the worker gave it
     has_begun: bool = False
+    began_at: float = 0.0  # on the loop's clock
     has_place: bool = False
     cancels: int = 0  # how often the worker or the timeout has cancelled the task
     timers: list[asyncio.TimerHandle] = field(default_factory=list)  # cancelled when the attempt ends
     has_left: bool = False  # the function has returned, also in its thread
     call: Future[Any] | None = None  # the call in its thread, if the function is sync
+
+    def count_ms(self) -> int:
+        """Return the time since the attempt began."""
+        return round((asyncio.get_running_loop().time() - self.began_at) * 1000)
 
     def is_last(self, error: BaseException, now: Instant) -> bool:
         """Return whether no attempt follows this one, which failed with `error`."""
@@ -178,6 +183,7 @@ class Attempts:
         step = running.request.step
         await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
         running.has_begun = running.has_place = True
+        running.began_at = asyncio.get_running_loop().time()
 
         def submit(call: Callable[[], Any]) -> Future[Any]:
             running.call = self._threads.submit(call)

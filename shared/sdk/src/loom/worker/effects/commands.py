@@ -383,7 +383,7 @@ class Commands:
 
         Raises ValueError if the step's name or label is too long or unprintable.
         """
-        if step.label:
+        if isinstance(step.label, str):
             check_name(step.label)
         if result_type is UNKNOWN:
             result_type = self.converter.read_result_type(step.plain)

@@ -52,6 +52,6 @@ class BlockedNote:
 
 def _describe(command: Command, error: StepFailed) -> str:
     assert isinstance(command.request, RunStep)
-    label = f"{command.request.step.label}: " if command.request.step.label else ""
+    label = f"{command.request.step.label}: " if isinstance(command.request.step.label, str) else ""
     text = shorten(" ".join(f"{label}{error.type_name}: {error.message}".split()), ERROR_CHARS_MAX)
     return "".join(char if char.isprintable() else "?" for char in text)

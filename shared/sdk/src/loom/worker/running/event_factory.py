@@ -12,15 +12,16 @@ from loom.ids import Instant, Sequence
 from loom.kernel import blocked_steps, progress
 from loom.kernel.events import NewEvent
 from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import encode
+from loom.kernel.raw_json import RawJson, encode
 from loom.worker.driving import defaults
 from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, Command, Emit, RunStep
+from loom.worker.labels import make_label
 
 
-def step_started(command: Command, **more: Any) -> NewEvent:
+def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
     """Build the event that precedes the command's side effects."""
-    label = command.request.step.label if isinstance(command.request, RunStep) else None
+    label = _read_label(command.request, has_codec) if isinstance(command.request, RunStep) else None
     given = {name: text for name, text in (("label", label), ("key", command.key)) if text}
     return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **more)
 
@@ -89,6 +90,11 @@ def step_blocked(command: Command, attempt: int, error: BaseException, at: Insta
     return _event(EventKind.STEP_RETRIED, command, **members, at=at, retry_at=at)
 
 
+def add_duration(event: NewEvent, ran_ms: int) -> NewEvent:
+    """Add to the end of an attempt how long it ran. The time before that, it waited for a worker or a place."""
+    return replace(event, payload=RawJson(f'{event.payload[:-1]},"ran_ms":{ran_ms}}}'))
+
+
 def cancel_heard(request: Sequence, at: Instant) -> NewEvent:
     """Build the event that fixes the place in the log where the workflow gets this cancel request."""
     return NewEvent(kind=EventKind.CANCEL_HEARD, payload=encode({"request": request, "at": at}))
@@ -114,6 +120,14 @@ def message_set_aside(consumed_seq: Sequence, error: StepFailed) -> NewEvent:
 def outcome_consumed(wait: str, child_key: str) -> NewEvent:
     """Build the event that passes a child's outcome to a wait."""
     return NewEvent(kind=EventKind.CHILD_OUTCOME, child_key=child_key, wait=wait)
+
+
+def _read_label(request: RunStep, has_codec: bool) -> str | None:
+    """With a codec no label is made from the arguments, because the store would get it as readable text."""
+    step = request.step
+    if not callable(step.label):
+        return step.label
+    return None if has_codec else make_label(step.name, step.label, step.plain, request.copy_arguments)
 
 
 def _describe_arguments(command: Command) -> dict[str, Any]:

@@ -360,7 +360,7 @@ class Run:
             if isinstance(command.request, Emit):
                 yield event_factory.emitted_events(command, now)
             elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
-                yield (event_factory.step_started(command, **news),)
+                yield (event_factory.step_started(command, has_codec=self._runtime.codec is not None, **news),)
                 news = {}
         if self._is_busy() or any(isinstance(command.request, RunStep) for command in new_commands):
             sleeps, self._undated = self._undated, []
@@ -483,7 +483,10 @@ class Run:
 
     async def _record(self, running: RunningAttempt) -> None:
         await running.view.finish_reports()
+        ran_ms = running.count_ms()
         event = await self._event_for(running)
+        if event is not None and running.has_begun:
+            event = event_factory.add_duration(event, ran_ms)
         if event is None or not await self._record_end(running.command, event):
             return
         if running.command.ended and self._has_traces(running):
