@@ -1,4 +1,4 @@
-"""Start a workflow every day at the same local times, like cron.
+"""A calendar of your own, as a workflow that sleeps and starts others. Most programs only need `loom.Cron`.
 
 loom dev examples/cron.py
 loom start cron report '["06:30", "18:00"]' Europe/Berlin --id report-schedule

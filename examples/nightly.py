@@ -1,9 +1,9 @@
 """A pipeline that processes 500 items every night, at most 20 at a time.
 
-loom dev examples/nightly.py examples/cron.py
-loom start cron nightly '["02:30"]' Europe/Berlin --id nightly-schedule   # every night
-loom start nightly 2026-12-24T00:00Z                                      # by hand
-loom list --workflow nightly                                              # shows how far it is, such as "137 of 500"
+loom dev examples/nightly.py
+loom schedule show nightly             # every night
+loom start nightly 2026-12-24T00:00Z   # by hand
+loom list --workflow nightly           # shows how far it is, such as "137 of 500"
 """
 
 import asyncio
@@ -46,9 +46,10 @@ def write_report(night: datetime, results: dict[str, str]) -> str:
     return str(path)
 
 
-@loom.workflow
-async def nightly(ctx: loom.Context, night: datetime) -> str:
+@loom.workflow(schedule=loom.Cron("30 2 * * *", zone="Europe/Berlin"))
+async def nightly(ctx: loom.Context, night: datetime | None = None) -> str:
     """Process all items, and return the path of the report. A broken item doesn't stop the others."""
+    night = night or ctx.scheduled_at or ctx.now()
     items = await list_items(night)
     results: dict[str, str] = {}
     slots = asyncio.Semaphore(PARALLEL)

@@ -177,7 +177,7 @@ monitoring:
     runnableSeconds: 60
     # `LoomParkedSatisfied` fires if an execution stays parked for longer than this after its children have ended.
     satisfiedSeconds: 300
-    # `LoomTimerLagHigh` fires if a timer is later than this.
+    # `LoomTimerLagHigh` and `LoomSchedulesLate` fire if a timer or a schedule is later than this.
     timerSeconds: 30
     # `LoomOutboxStalled` fires if a message waits longer than this for Kafka.
     outboxSeconds: 60

@@ -50,6 +50,13 @@ spec:
           annotations:
             summary: Sleeps and timeouts end late.
             runbook_url: {{ .runbooks }}#loomtimerlaghigh
+        - alert: LoomSchedulesLate
+          expr: max(loom_schedule_oldest_due_seconds{namespace=~"{{ $in }}"}) > {{ .timerSeconds }}
+          for: 5m
+          labels: {severity: page, namespace: {{ $.Release.Namespace }}}
+          annotations:
+            summary: Schedules start their workflows late.
+            runbook_url: {{ .runbooks }}#loomscheduleslate
         - alert: LoomOutboxStalled
           expr: max(loom_outbox_oldest_seconds{namespace=~"{{ $in }}"}) > {{ .outboxSeconds }}
           for: 5m

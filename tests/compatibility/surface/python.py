@@ -48,7 +48,7 @@ NOT_CONSTRUCTED = {"ChildHandle", "Context", *RETURNED}
 
 INTERNAL = {
     "Checkpoint": {"ref", "used"},
-    "Context": {"add_outcome", "advance_time", "arrivals_of", "board", "forget_children", "own_keys"},
+    "Context": {"add_outcome", "advance_time", "arrivals_of", "board", "forget_children", "own_keys", "take_schedule"},
     "Head": {"JSON_PROPERTIES", "delay_ms", "grant_hash", "lease_ms", "parent_head", "row_id"},
     "LoomDurability": {
         "durable_sleep", "engine_spec", "get_default_conversation_id", "get_default_run_id",
@@ -58,7 +58,8 @@ INTERNAL = {
     "MemoryEventStore": {"commit", "rows", "tx"},
     "ThisStep": {"end", "finish_reports", "has_traces"},
     "WorkflowRef": {
-        "arrange_input", "chosen", "encode_input", "is_exact", "pack_input", "read_options", "read_result_type",
+        "arrange_input", "check_arguments", "chosen", "encode_input", "is_exact", "pack_input", "read_options",
+        "read_result_type",
     },
 }  # fmt: skip
 """Members without an underscore that only Loom itself or an agent framework uses."""

@@ -8,7 +8,7 @@ from typing import Any
 from loom_conformance.approvals import KEY, start_asking
 from loom_conformance.harness import Harness
 from loom_conformance.requests import ID, start_replied
-from loom_event_store.clients import asking, deciding, listing, results, sending, starting
+from loom_event_store.clients import asking, deciding, listing, results, scheduling, sending, starting
 from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.updates import route as updates
 
@@ -64,3 +64,8 @@ async def _get_reply(harness: Harness) -> Parts:
 @makes(deciding.DECIDE)
 async def _decide_approval(harness: Harness) -> Parts:
     return {**(await start_asking(harness)).at, "key": KEY}, {"cents": 900}
+
+
+@makes(scheduling.PUT)
+async def _put_schedule(harness: Harness) -> Parts:
+    return {"namespace": "shop", "name": "nightly"}, {"workflow": "report", "cron": "0 3 * * *", "input": ["acme"]}

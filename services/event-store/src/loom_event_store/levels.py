@@ -11,7 +11,7 @@ from typing import Protocol
 from loom import metrics
 from loom.errors import Contended
 from loom.ids import Incarnation, Instant, Sequence
-from loom.kernel.calls import ListDue
+from loom.kernel.calls import ListDue, ListDueSchedules
 from loom.stores.event_store import EventStore
 from loom_event_store.rows import Row
 from loom_event_store.settings import EventStoreSettings
@@ -30,6 +30,7 @@ GAUGES = (
     metrics.EXECUTIONS,
     metrics.RUNNABLE_OLDEST,
     metrics.PARKED_SATISFIED_OLDEST,
+    metrics.SCHEDULE_OLDEST_DUE,
     metrics.OUTBOX_PENDING,
     metrics.OUTBOX_OLDEST,
     metrics.FENCE_CANARY_OK,
@@ -110,6 +111,8 @@ class Gauges:
         metrics.OUTBOX_OLDEST.set(_age_s(levels.now, levels.outbox_since))
         metrics.RUNNABLE_OLDEST.set(_age_s(levels.now, levels.runnable_since))
         metrics.AUDIT_FINDINGS.set(levels.findings)
+        schedules = await self._store.ask(ListDueSchedules(limit=1))
+        metrics.SCHEDULE_OLDEST_DUE.set(_age_s(schedules.now, schedules.items[0].look_at if schedules.items else None))
         holds = await self._store.does_fence_hold()
         if holds is not None:
             metrics.FENCE_CANARY_OK.set(int(holds))

@@ -6,6 +6,7 @@ import asyncio
 import logging
 from random import Random
 
+from loom import metrics
 from loom.errors import Contended, NotFound, NotYet
 from loom.ids import Instant
 from loom.kernel import calls as c
@@ -54,6 +55,7 @@ class ScheduleFirer:
             level = logging.DEBUG if isinstance(error, NotYet) else logging.WARNING
             log.log(level, "could not fire the schedule %s: %r", name, error, exc_info=not isinstance(error, Contended))
             return False
+        metrics.SCHEDULE_FIRINGS.add(outcome=fired.outcome)
         if fired.outcome == "faulty":
             log.warning("paused the schedule %s, because it can't fire: see `loom schedule show`", name)
         return True

@@ -28,12 +28,7 @@ from loom_cli.waiting import report_end
 
 def _declare_start(parser: ArgumentParser) -> None:
     parser.add_argument("workflow", metavar="WORKFLOW", help="name or name@version (default: the newest version)")
-    parser.add_argument("args", metavar="ARG", nargs="*", default=[], help="argument, as JSON or text; repeatable")
-    parser.add_argument(
-        "--arg-file", action="append", metavar="FILE", help="JSON file with a further argument; - is stdin; repeatable"
-    )
-    parser.add_argument("--input", type=json_text, metavar="JSON", help="the whole input, instead of ARG")
-    parser.add_argument("--input-file", metavar="FILE", help="JSON file with the whole input; - is stdin")
+    declare_input(parser)
     parser.add_argument("--id", type=filled_text, help="execution ID (default: workflow name and a random suffix)")
     parser.add_argument("--queue", default="default", help="queue of the workers that may run it (default: default)")
     parser.add_argument(
@@ -53,9 +48,19 @@ def _declare_start(parser: ArgumentParser) -> None:
     declare_server(parser)
 
 
+def declare_input(parser: ArgumentParser) -> None:
+    """Add the arguments that `choose_input` reads."""
+    parser.add_argument("args", metavar="ARG", nargs="*", default=[], help="argument, as JSON or text; repeatable")
+    parser.add_argument(
+        "--arg-file", action="append", metavar="FILE", help="JSON file with a further argument; - is stdin; repeatable"
+    )
+    parser.add_argument("--input", type=json_text, metavar="JSON", help="the whole input, instead of ARG")
+    parser.add_argument("--input-file", metavar="FILE", help="JSON file with the whole input; - is stdin")
+
+
 async def _start(args: Namespace, session: Session) -> Exit:
     output, workflow = session.output, workflow_ref(args.workflow)
-    given, codec = _choose_input(args, output), load_codec(args.codec, output.warn)
+    given, codec = choose_input(args, output), load_codec(args.codec, output.warn)
     async with session.connect(args.url) as server:
         input = await Values(server.store.ask, args.namespace, codec, args.subject).write_packed(given)
         call = c.Start(
@@ -81,11 +86,11 @@ async def _start(args: Namespace, session: Session) -> Exit:
                 output.warn(doubt.text)
         if args.wait:
             return await report_end(server.store, output, call.namespace, call.execution_id, None, codec)
-    _report_started(output, started, args.codec)
+    report_started(output, started, args.codec)
     return Exit.COMPLETED
 
 
-def _choose_input(args: Namespace, output: Output) -> Packed:
+def choose_input(args: Namespace, output: Output) -> Packed:
     """Return the input from ARG, --input or the files. Raises Invalid."""
     if bool(args.args or args.arg_file) + (args.input is not None) + (args.input_file is not None) > 1:
         raise Invalid("--input and --input-file are the whole input: pass one of them, or arguments")
@@ -94,7 +99,8 @@ def _choose_input(args: Namespace, output: Output) -> Packed:
     return read_arguments(args.args, args.arg_file, output.warn) if args.input is None else read_input(args.input)
 
 
-def _report_started(output: Output, started: c.Started, codec: str | None) -> None:
+def report_started(output: Output, started: c.Started, codec: str | None) -> None:
+    """Print the execution's id, and the commands that follow it."""
     execution = started.execution.execution_id
     output.value(started, execution)
     done = f"started {execution}" if started.created else f"{execution} already exists"

@@ -70,6 +70,10 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
             return f"{CHECK_URL}, and that the server isn't older than this command"
         case e.NotFound() if "namespace" in error.extensions:
             return "pass --namespace or set LOOM_NAMESPACE to a namespace that your API key may use"
+        case e.NotFound() if "schedule" in error.extensions:
+            return commands.format("schedule list")
+        case e.IllegalTransition() if "schedule" in error.extensions:
+            return commands.format("schedule show", str(error.extensions["schedule"]))
         case e.NotFound() if "key" in error.extensions:
             return commands.format("approvals")
         case e.NotFound() | e.Gone():

@@ -15,6 +15,7 @@ from loom.client.values import Codec, Values
 from loom.errors import Contended
 from loom.kernel import calls as c
 from loom.kernel.prose.commands import quote
+from loom.kernel.prose.schedules import format_timing
 from loom.stores.event_store import EventStore
 from loom.worker.isolation.trial import is_trial
 from loom.worker.leases.names import NameTaken
@@ -275,6 +276,8 @@ def _announce(args: Namespace, output: Output, workflows: Sequence[AnyWorkflow],
         else:
             place = f"queue {args.queue} in namespace {args.namespace} at {args.url}"
             output.note(f"{owner} runs {workflow.key} from {place}")
+        if workflow.timing is not None:
+            output.note(f"{workflow.name} has the schedule {format_timing(workflow.timing)}")
         if not args.start:
             output.hint(_suggest_start(args, output, workflow, _name_among(workflow, workflows)))
     if not args.dev:

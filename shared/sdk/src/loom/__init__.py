@@ -3,6 +3,7 @@
 from loom import old_spellings
 from loom.client.background import wait
 from loom.client.executions import Client
+from loom.client.timings import Cron, Every
 from loom.client.values import Codec
 from loom.client.workflow_ref import workflow_ref
 from loom.errors import (
@@ -30,7 +31,9 @@ __all__ = [
     "Client",
     "Codec",
     "Context",
+    "Cron",
     "Detached",
+    "Every",
     "ExecutionFailed",
     "Fatal",
     "MessageTimeout",

@@ -90,6 +90,15 @@ TIMER_LAG = Histogram(
 TIMER_OLDEST_DUE = Gauge(
     "loom_timer_oldest_due_seconds", "How long the oldest timer that is due has not fired", fed_by=_TIMERS, unit="s"
 )
+SCHEDULE_OLDEST_DUE = Gauge(
+    "loom_schedule_oldest_due_seconds", "How long the oldest due schedule has not been fired", fed_by=_STORE, unit="s"
+)
+SCHEDULE_FIRINGS = Counter(
+    "loom_schedule_firings_total",
+    "Decisions about due schedules; held: the time waits for an execution, outdated: another replica was first",
+    fed_by=_TIMERS,
+    labels={"outcome": frozenset({"started", "skipped", "missed", "exists", "held", "faulty", "outdated"})},
+)
 REDRIVE_PENDING = Gauge(
     "loom_redrive_pending", "Resumes that were contended and are waiting for their next attempt", fed_by=_TIMERS
 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from loom_event_store.clients import asking, cancelling, deciding, listing, results, sending, starting
+from loom_event_store.clients import asking, cancelling, deciding, listing, results, scheduling, sending, starting
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.updates import route as updates
 from loom_servicekit.api.routes import Route
@@ -19,6 +19,7 @@ OPERATIONS = (
     asking.ASK,
     asking.REPLY,
     deciding.DECIDE,
+    scheduling.PUT,
 )
 
 SCHEMAS: dict[str, Any] = {

@@ -23,6 +23,7 @@ from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
 from loom.client.reruns import Code, Planner, Wish, apply_plan
 from loom.client.runs import Place, Runs
+from loom.client.schedules import ScheduleMethods, ask_about_schedules
 from loom.client.status import read_status
 from loom.client.values import Codec, Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
@@ -87,7 +88,7 @@ class LogEvent:
     run: int = field(default=1, compare=False)
 
 
-class Client:
+class Client(ScheduleMethods):
     """Starts and controls the executions of one namespace.
 
     ```python
@@ -141,6 +142,14 @@ class Client:
         ref = as_ref(workflow)
         started = await self.store.ask(await self._outgoing.build_start(ref, args, kwargs))
         return Execution(client=self, started=started, result_type=ref.result_type)
+
+    async def run_schedule(self, name: str, *, force: bool = False) -> Execution[Any]:
+        """Start a schedule's workflow now, also if it is paused: `execution = await client.run_schedule("report")`.
+
+        Raises IllegalTransition if its last execution hasn't ended, unless it allows overlaps or you set `force`.
+        """
+        call = c.RunSchedule(namespace=self.namespace, name=name, force=force, batch_id=secrets.token_hex(16))
+        return Execution(client=self, started=await ask_about_schedules(self.store, call), result_type=Any)
 
     async def send(
         self,

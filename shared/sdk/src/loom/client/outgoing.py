@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from dataclasses import replace
 from typing import Any
 
 from loom.client.payloads.converter import Converter
@@ -49,6 +50,14 @@ class Outgoing:
             group=options.get("group"),
             priority=options.get("priority"),
         )
+
+    async def build_scheduled_start(
+        self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any
+    ) -> c.StartIfAbsent:
+        """Return the start for `Client.schedule`. A schedule outlives deploys, so only a named version is kept."""
+        workflow.check_arguments(args, kwargs)
+        start = workflow.describe_start(args, self._converter, DEFAULT_QUEUE, kwargs)
+        return await self._values.write_start(start if workflow.is_exact else replace(start, code_version=None))
 
     async def build_send(
         self,

@@ -9,7 +9,7 @@ from difflib import get_close_matches
 from loom.client.payloads.converter import split_input
 from loom.client.values import Asker
 from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
-from loom.ids import WorkflowKey
+from loom.ids import ExecutionId, Namespace, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.arguments import format_parameters, list_faults
 from loom.kernel.decisions.explaining import POLL_SEEN_MS
@@ -36,6 +36,15 @@ async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) ->
     if not neighbours and not elsewhere:
         return None
     return Doubt(_explain_unknown(start, neighbours, elsewhere), UnknownWorkflow if neighbours else None)
+
+
+async def doubt_schedule(
+    ask: Asker, start: c.StartIfAbsent, namespace: Namespace, *, is_typed: bool = False
+) -> Doubt | None:
+    """Check the start that each time of a schedule makes, as `locate_doubt` does."""
+    members = {name: getattr(start, name) for name in ("workflow", "code_version", "queue", "input")}
+    like = c.Start(namespace=namespace, execution_id=ExecutionId("any"), batch_id="any", **members)
+    return await locate_doubt(ask, like, is_typed=is_typed)
 
 
 def _check_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) -> Doubt | None:

@@ -6,6 +6,7 @@ import copy
 from collections.abc import Callable, Sequence
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
+from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import Converter, Packed
 from loom.clock import Duration, ms_of
 from loom.kernel.calls import StartIfAbsent
@@ -101,14 +102,24 @@ class WorkflowRef(Generic[P, R]):
             raise TypeError(f"pass all arguments of {self.name} by position, or all by name")
         return kwargs or list(args)
 
+    def check_arguments(self, args: Sequence[Any], kwargs: dict[str, Any]) -> None:
+        """Raise TypeError if this program has the workflow's function, and it can't be called with these arguments."""
+        try:
+            if self._definition is not None:
+                read_signature(self._definition).bind(None, *args, **kwargs)
+        except TypeError as error:
+            raise TypeError(f"the schedule's arguments don't fit {self.name}: {error}") from None
+
     def pack_input(self, arguments: list[Any] | dict[str, Any], converter: Converter) -> Packed:
         """Return the input for arranged arguments. Raises UnsupportedValue if one wouldn't arrive whole."""
         return converter.pack_input(arguments, f"the arguments of {self.name}", self._definition)
 
-    def describe_start(self, args: Sequence[Any], converter: Converter, queue: str | None = None) -> StartIfAbsent:
-        """Return the start for a message whose receiver doesn't exist. `queue` is the default for that option."""
+    def describe_start(
+        self, args: Sequence[Any], converter: Converter, queue: str | None = None, kwargs: dict[str, Any] | None = None
+    ) -> StartIfAbsent:
+        """Return the start for a schedule, or for a message without a receiver. `queue`: that option's default."""
         options = self.read_options("queue", "delay", "timeout", "recreate", "subject", "group", "priority")
-        input = self.pack_input(self.arrange_input(args, {}), converter)
+        input = self.pack_input(self.arrange_input(args, kwargs or {}), converter)
         return StartIfAbsent(
             workflow=self.name,
             code_version=self.version,

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, time, tzinfo
+from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from difflib import get_close_matches
-from functools import cache
+from functools import cache, lru_cache
 from importlib.resources import files
 from zoneinfo import ZoneInfo
 
@@ -66,6 +66,10 @@ class Calendar:
             step_ms = (until - last) // 2
         return last
 
+    def offset_at(self, at: Instant) -> int:
+        """Return by how many seconds the zone is ahead of UTC at this instant."""
+        return round((datetime.fromtimestamp(at // 1000, self.zone).utcoffset() or timedelta()).total_seconds())
+
     def parse_time(self, text: str, *, is_end: bool) -> Instant:
         """Return the instant of a text in ISO 8601. A date alone is its first moment, or its last. Raises Invalid."""
         try:
@@ -91,6 +95,7 @@ def read_calendar(timing: Timing) -> Calendar:
     return Calendar(None, UTC, timing.every_ms)
 
 
+@lru_cache(maxsize=1024)
 def _read_expression(given: str) -> str:
     expression = _NICKNAMES.get(given.strip().lower(), given)
     fields = expression.split()

@@ -104,7 +104,8 @@ class LocalStore(MemoryEventStore):
         """Return the loop's time of the next instant at which a service or a worker has something to do."""
         now = self.rows.now()
         instants = (at for head in self.rows.list_next_due(now) for at in self._list_instants(head, now))
-        future = [at for at in instants if at is not None and at > now]
+        looks = (schedule.look_at for schedule in self.rows.next_schedules(1))
+        future = [at for at in (*instants, *looks) if at is not None and at > now]
         return to_loop_time(min(future)) if future else None
 
     def _check_progress(self) -> None:

@@ -6,6 +6,7 @@ from typing import Any, Literal
 
 from loom.errors import LoomError
 from loom.kernel import calls as c
+from loom.kernel.firing_plans import plan_firing
 from loom.stores.event_store import EventStore
 
 KINDS: tuple[Literal["overdue", "satisfied", "cancels", "deadlines", "closes"], ...] = (
@@ -18,7 +19,7 @@ KINDS: tuple[Literal["overdue", "satisfied", "cancels", "deadlines", "closes"], 
 
 
 async def sweep(store: EventStore) -> int:
-    """Resume parks whose timer or children are done, and enforce deadlines. Return how many executions have changed."""
+    """Resume parks whose timer or children are done, enforce deadlines, and fire schedules. Count the changes."""
     changed = 0
     for kind in KINDS:
         for due in (await store.ask(c.ListDue(kind=kind))).items:
@@ -27,7 +28,14 @@ async def sweep(store: EventStore) -> int:
                 changed += 1
             except LoomError:  # it has changed since the sweep saw it
                 continue
-    return changed
+    return changed + await _fire_schedules(store)
+
+
+async def _fire_schedules(store: EventStore) -> int:
+    due = await store.ask(c.ListDueSchedules())
+    for schedule in due.items:
+        await store.ask(plan_firing(schedule, due.now))
+    return len(due.items)
 
 
 def _decide_call(kind: str, due: c.Due) -> c.Call[Any]:

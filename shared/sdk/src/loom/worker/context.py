@@ -6,7 +6,7 @@ import asyncio
 import uuid
 from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator
 from contextlib import AbstractAsyncContextManager
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta, timezone
 from functools import partial
 from random import Random
 from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
@@ -80,6 +80,7 @@ class Context:
         self.maps = Maps()
         self.patches = Patches()
         self._now = Instant(0)
+        self._scheduled_at: datetime | None = None
         self._generators: dict[str, Random] = {}
         self._seed = execution.incarnation
 
@@ -87,6 +88,14 @@ class Context:
     def execution_id(self) -> str:
         """The id that this execution was started with."""
         return self.execution.execution_id
+
+    @property
+    def scheduled_at(self) -> datetime | None:
+        """The time for which a schedule has started this execution, however late it runs. None without a schedule.
+
+        It has the offset of the schedule's zone, so `ctx.scheduled_at.date()` is the local day.
+        """
+        return self._scheduled_at
 
     # Steps.
 
@@ -576,6 +585,10 @@ class Context:
     def advance_time(self, at: Instant) -> None:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""
         self._now = max(self._now, at)
+
+    def take_schedule(self, time: Instant, offset_s: int) -> None:
+        """Set `scheduled_at` from the first event."""
+        self._scheduled_at = datetime.fromtimestamp(time / 1000, timezone(timedelta(seconds=offset_s)))
 
     def take_origin(self, execution: ExecutionRef, run: int) -> None:
         """Act as the run that began a copied log, so that random values and keys are those that the log has."""

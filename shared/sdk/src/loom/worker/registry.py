@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from typing import Any, Concatenate, Literal, ParamSpec, TypeVar, overload
 
 from loom.client.payloads.annotations import read_result_type, read_signature
+from loom.client.timings import Cron, Every, read_timing
 from loom.client.workflow_ref import WorkflowRef
 from loom.ids import WorkflowKey
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
@@ -30,6 +31,8 @@ class Workflow(WorkflowRef[P, R]):
         version: str,
         on_bug: Literal["block", "fail"] = "block",
         retry: Retry | None = DEFAULT_RETRY,
+        *,
+        schedule: Cron | Every | None = None,
     ) -> None:
         if not inspect.iscoroutinefunction(function):
             raise TypeError(f"workflow {name} must be an async function")
@@ -42,6 +45,9 @@ class Workflow(WorkflowRef[P, R]):
         self.function = self._definition = function
         self.on_bug = on_bug
         self.retry = read_retry(retry)
+        self.timing = None if schedule is None else read_timing(schedule)
+        if schedule is not None:
+            self.check_arguments((), {})
         self.key = str(WorkflowKey(name, version))  # by which workers claim executions
 
     @functools.cached_property
@@ -79,6 +85,7 @@ def workflow(
     version: str = "0",
     on_bug: Literal["block", "fail"] = "block",
     retry: Retry | None = DEFAULT_RETRY,
+    schedule: Cron | Every | None = None,
 ) -> Callable[[Callable[Concatenate[Any, P], Awaitable[R]]], Workflow[P, R]]: ...
 def workflow(
     function: Any = None,
@@ -88,6 +95,7 @@ def workflow(
     version: str = "0",
     on_bug: Literal["block", "fail"] = "block",
     retry: Retry | None = DEFAULT_RETRY,
+    schedule: Cron | Every | None = None,
 ) -> Any:
     """Make an async function a workflow. Its first parameter is the Context.
 
@@ -101,12 +109,13 @@ def workflow(
       `fail` it fails, for children whose parent must react
     - `retry`: the policy for its steps that have none, such as `loom.Retry(duration=3600)`. None means one attempt.
       Without it, the worker's applies: by default five attempts, which end within three seconds
+    - `schedule`: its workers have it started at these times, such as `loom.Cron("0 6 * * *")` or `loom.Every(900)`
 
-    Raises TypeError if the function isn't async.
+    Raises TypeError if the function isn't async, or has a `schedule` and needs arguments.
     """
 
     def decorate(function: Callable[..., Any]) -> Workflow[..., Any]:
-        return Workflow(function, name or function.__name__, version, on_bug, retry)
+        return Workflow(function, name or function.__name__, version, on_bug, retry, schedule=schedule)
 
     return decorate if function is None else decorate(function)
 

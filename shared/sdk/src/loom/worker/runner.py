@@ -24,6 +24,7 @@ from loom.kernel.limits import Limits
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import why_unguarded
 from loom.worker.client_options import choose_codec, choose_namespace
+from loom.worker.declaring import declare_schedules, list_declared
 from loom.worker.isolation.quarantine import Quarantine
 from loom.worker.isolation.trial import Trial, open_trial
 from loom.worker.leases.names import WorkerName
@@ -108,6 +109,7 @@ class Worker:
             raise ValueError(f"concurrency and ttl_ms must be positive, not {concurrency} and {ttl_ms}")
         self._store, self._owns_store = open_store(store)
         self._workflows = register(workflows)
+        self._schedules = list_declared(self._workflows.values(), queue)
         self._queue = queue
         self._namespace = choose_namespace(store, namespace)
         self._ttl_ms = ttl_ms
@@ -223,6 +225,9 @@ class Worker:
             if isinstance(self._store, HttpEventStore):  # only a server has clients that need descriptions
                 publishing = publish_workflows(self._store, self._namespace, self._queue, self._workflows.values())
                 tasks.create_task(self._wait_unless_stopping(publishing))
+            if self._schedules:
+                declaring = declare_schedules(self._store, self._namespace, self._schedules)
+                tasks.create_task(self._wait_unless_stopping(declaring))
             if runtime.tries_alone:
                 self._quarantine = Quarantine(runtime, partial(self._make_claim_call, 1, 0, quarantined=True))
                 tasks.create_task(self._quarantine.run())

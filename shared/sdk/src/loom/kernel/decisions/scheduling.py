@@ -271,7 +271,7 @@ def run_schedule(view: View, call: c.RunSchedule, tx: TxContext) -> Change:
 
 def _check_sound(schedule: c.ScheduleState) -> None:
     if schedule.fault is not None:
-        raise IllegalTransition(f"{schedule.name} is paused, because {schedule.fault}")
+        raise IllegalTransition(f"{schedule.name} is paused, because {schedule.fault}", schedule=schedule.name)
 
 
 def _build_started(head: Head) -> c.Started:
@@ -294,7 +294,8 @@ def backfill_schedule(view: View, call: c.BackfillSchedule, tx: TxContext) -> Ch
     if schedule.backfill_at is not None:
         if (schedule.backfill_since, schedule.backfill_until) == (times[0], times[-1]):  # a retry
             return shown
-        raise IllegalTransition(f"{call.name} has a backfill, of which {format_backfill(schedule)}: wait, or stop it")
+        left = format_backfill(schedule)
+        raise IllegalTransition(f"{call.name} has a backfill, and {left}: wait, or stop it", schedule=call.name)
     draft.update(backfill_since=times[0], backfill_at=times[0], backfill_until=times[-1], backfill_at_once=call.at_once)
     return draft.show(draft.announce())
 
@@ -456,5 +457,6 @@ def _open_execution(draft: _Draft, execution_id: ExecutionId, time: Instant, sta
     check_payload_size(start.input, "an input", draft.tx.limits, start.types)
     address = (draft.schedule.namespace, execution_id)
     changes = open_head(draft.view, draft.tx, start, None, address=address, queue=start.queue)
-    record_start(changes, start, schedule={"name": draft.schedule.name, "time": time})
+    offset_s = read_calendar(draft.schedule.timing).offset_at(time)  # recorded, because the rules of a zone may change
+    record_start(changes, start, schedule={"name": draft.schedule.name, "time": time, "offset_s": offset_s})
     return changes

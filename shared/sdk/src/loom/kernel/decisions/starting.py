@@ -191,7 +191,7 @@ def record_start(
 ) -> None:
     """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
 
-    `schedule`: the `name` of the schedule that has started the chain, and the scheduled `time`.
+    `schedule`: the `name` of the schedule that has started the chain, the `time`, and its zone's `offset_s`.
     """
     head = changes.head
     payload = {

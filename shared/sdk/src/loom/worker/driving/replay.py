@@ -252,6 +252,8 @@ class WorkflowInstance:
 
     def _begin(self, event: Event, payload: Any) -> None:
         self.context.advance_time(event.recorded_at)
+        if schedule := payload.get("schedule"):
+            self.context.take_schedule(schedule["time"], schedule["offset_s"])
         if origin := payload.get("rerun"):
             self._copied = origin["copied"]
             self.context.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])

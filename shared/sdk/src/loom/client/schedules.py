@@ -1,0 +1,175 @@
+"""The methods of `Client` for schedules, and what they return."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from dataclasses import dataclass, replace
+from datetime import UTC, date, datetime
+from typing import Any, ParamSpec, TypeVar, overload
+
+from loom.client.outgoing import Outgoing
+from loom.client.timings import Cron, Every, read_timing
+from loom.client.workflow_ref import WorkflowRef, as_ref
+from loom.errors import NO_ROUTE, NotFound
+from loom.ids import Instant, Namespace
+from loom.kernel import calls as c
+from loom.stores.event_store import EventStore
+
+P = ParamSpec("P")
+A = TypeVar("A")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Schedule:
+    """A schedule. `when`: its times in words. `upcoming`: when the next ones start, in UTC.
+
+    `last_id`: the execution that it has started last. `is_backfilling`: a backfill has times left. `trouble`: why it
+    needs action, or None.
+    """
+
+    name: str
+    workflow: str
+    when: str
+    paused: bool
+    upcoming: tuple[datetime, ...]
+    last_id: str | None
+    is_backfilling: bool
+    trouble: str | None
+
+    @classmethod
+    def of(cls, shown: c.ShownSchedule) -> Schedule:
+        """Return the schedule in a response of the store."""
+        state = shown.schedule
+        return cls(
+            name=state.name,
+            workflow=state.start.workflow,
+            when=shown.when,
+            paused=state.paused,
+            upcoming=tuple(map(_to_datetime, shown.upcoming)),
+            last_id=state.last_id,
+            is_backfilling=state.backfill_at is not None,
+            trouble=None if shown.trouble is None else shown.trouble.text,
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Firing:
+    """The fate of a scheduled `time`. `outcome` is `started`, `skipped`, `missed` or `exists`, and `text` says why.
+
+    `execution_id`: the execution of this time, or the one because of which it was skipped. `status`: its status now.
+    """
+
+    time: datetime
+    outcome: str
+    execution_id: str | None
+    status: str | None
+    text: str
+
+
+def _to_datetime(at: Instant) -> datetime:
+    return datetime.fromtimestamp(at / 1000, UTC)
+
+
+async def ask_about_schedules(store: EventStore, call: c.Call[A]) -> A:
+    """Make a call. Raises NotFound with the reason if the server is older than schedules."""
+    try:
+        return await store.ask(call)
+    except NotFound as error:
+        if error.detail == NO_ROUTE:
+            raise NotFound("this server has no schedules: upgrade it, or check its URL") from None
+        raise
+
+
+async def list_schedules(store: EventStore, call: c.ListSchedules) -> AsyncIterator[c.ShownSchedule]:
+    """Yield the schedules of all pages."""
+    while True:
+        page = await ask_about_schedules(store, call)
+        for shown in page.items:
+            yield shown
+        if page.after is None:
+            return
+        call = replace(call, after=page.after)
+
+
+class ScheduleMethods:
+    """The part of `Client` that manages schedules. Methods that need an existing one raise NotFound without it."""
+
+    store: EventStore
+    namespace: Namespace
+    _outgoing: Outgoing
+
+    @overload
+    async def schedule(
+        self, name: str, when: Cron | Every, workflow: WorkflowRef[P, Any], /, *args: P.args, **kwargs: P.kwargs
+    ) -> Schedule: ...
+    @overload
+    async def schedule(
+        self, name: str, when: Cron | Every, workflow: str, /, *args: Any, **kwargs: Any
+    ) -> Schedule: ...
+    async def schedule(self, name: str, when: Cron | Every, workflow: Any, /, *args: Any, **kwargs: Any) -> Schedule:
+        """Create or replace a schedule: `await client.schedule("sync-acme", loom.Every(900), sync, "acme")`.
+
+        Setting the same schedule again changes nothing, and never ends a pause. The workflow may have options for each
+        of its executions, such as `queue`, `timeout` and `group`. These get its newest version, unless you name it as
+        `name@version`.
+
+        Raises TypeError if the arguments don't fit the workflow's function, and Invalid for a name that isn't made of
+        letters, digits, `.`, `_` and `-`.
+        """
+        timing = read_timing(when)
+        start = await self._outgoing.build_scheduled_start(as_ref(workflow), args, kwargs)
+        return await self._show(c.SetSchedule(namespace=self.namespace, name=name, timing=timing, start=start))
+
+    async def get_schedule(self, name: str) -> Schedule:
+        """Return a schedule with its next five times: `(await client.get_schedule("report")).upcoming`."""
+        return await self._show(c.ReadSchedule(namespace=self.namespace, name=name))
+
+    async def schedules(self, *, prefix: str | None = None) -> AsyncIterator[Schedule]:
+        """Yield the schedules by name, each with its next time: `async for each in client.schedules()`."""
+        async for shown in list_schedules(self.store, c.ListSchedules(namespace=self.namespace, prefix=prefix or None)):
+            yield Schedule.of(shown)
+
+    async def firings(self, name: str) -> AsyncIterator[Firing]:
+        """Yield what became of the last 1,000 times, newest first: `async for each in client.firings("report")`."""
+        call = c.ListFirings(namespace=self.namespace, name=name, limit=100)
+        while True:
+            page = await ask_about_schedules(self.store, call)
+            for each in page.items:
+                members = {member: getattr(each, member) for member in ("outcome", "execution_id", "status", "text")}
+                yield Firing(time=_to_datetime(each.time), **members)
+            if page.cursor is None:
+                return
+            call = replace(call, cursor=page.cursor)
+
+    async def pause_schedule(self, name: str, *, reason: str | None = None) -> Schedule:
+        """Let a schedule's times pass without a start: `await client.pause_schedule("report")`."""
+        return await self._show(c.PauseSchedule(namespace=self.namespace, name=name, reason=reason))
+
+    async def resume_schedule(self, name: str) -> Schedule:
+        """Continue with the first time from now on: `await client.resume_schedule("report")`."""
+        return await self._show(c.ResumeSchedule(namespace=self.namespace, name=name))
+
+    async def backfill(self, name: str, since: date | str, until: date | str, *, at_once: bool = False) -> Schedule:
+        """Start the past times that have no execution: `await client.backfill("report", "2027-01-01", "2027-01-31")`.
+
+        Both ends are included. They are dates, datetimes or texts in ISO 8601. Without an offset they are in the
+        schedule's zone. The executions have the lowest priority. They run one after the other, unless you set `at_once`
+        or the schedule allows overlaps. The call returns before they start.
+        """
+        first, last = (end if isinstance(end, str) else end.isoformat() for end in (since, until))
+        call = c.BackfillSchedule(namespace=self.namespace, name=name, since=first, until=last, at_once=at_once)
+        return await self._show(call)
+
+    async def stop_backfill(self, name: str) -> Schedule:
+        """Start no further times of a backfill: `await client.stop_backfill("report")`."""
+        return await self._show(c.StopBackfill(namespace=self.namespace, name=name))
+
+    async def delete_schedule(self, name: str) -> bool:
+        """Delete a schedule, and return whether it existed: `await client.delete_schedule("sync-acme")`.
+
+        Its executions go on. If a running worker declares it, it comes back within a minute.
+        """
+        return (await ask_about_schedules(self.store, c.DeleteSchedule(namespace=self.namespace, name=name))).existed
+
+    async def _show(self, call: c.Call[c.ShownSchedule]) -> Schedule:
+        return Schedule.of(await ask_about_schedules(self.store, call))

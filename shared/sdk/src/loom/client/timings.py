@@ -1,0 +1,78 @@
+"""The times of a schedule, as programs write them: `Cron` and `Every`."""
+
+from __future__ import annotations
+
+from typing import get_args
+
+from loom.clock import Duration, ms_of
+from loom.errors import Invalid
+from loom.kernel.calendars import read_calendar
+from loom.kernel.calls import CatchUp, Overlap, Timing
+from loom.kernel.prose.schedules import format_timing
+
+
+class When:
+    """The times of a schedule and its policies. Make a `Cron` or an `Every`."""
+
+    def __init__(self, timing: Timing) -> None:
+        for name, policy in (("overlap", Overlap), ("catch_up", CatchUp)):
+            if (given := getattr(timing, name)) not in get_args(policy):
+                raise ValueError(f"{name} must be one of {', '.join(get_args(policy))}, not {given!r}")
+        try:
+            read_calendar(timing)
+        except Invalid as error:
+            raise ValueError(error.detail) from None
+        self.timing = timing
+
+    def __repr__(self) -> str:
+        return f"<{format_timing(self.timing)}>"
+
+
+class Cron(When):
+    """The times of a cron expression: `loom.Cron("0 6 * * MON-FRI", zone="Europe/Berlin")`.
+
+    - `expression`: minute, hour, day of month, month and day of week, or a name such as `@daily`
+    - `zone`: the IANA name of a time zone, by default UTC
+    - `overlap`: while the last execution hasn't ended, a time is skipped (`skip`), waits for it (`wait`), cancels it
+      (`cancel`), or starts beside it (`allow`)
+    - `catch_up`: of the times that were missed, for example in an outage, the `latest` starts, or `all`, or `none`
+    - `spread`: delay each start by a fixed part of this duration, so that many schedules don't start at once
+
+    Raises ValueError if the expression is invalid or never fires, and for an unknown zone.
+    """
+
+    def __init__(
+        self,
+        expression: str,
+        *,
+        zone: str | None = None,
+        overlap: Overlap = "skip",
+        catch_up: CatchUp = "latest",
+        spread: Duration = 0,
+    ) -> None:
+        name = None if zone is None else str(zone)  # also of a ZoneInfo
+        super().__init__(
+            Timing(cron=str(expression), zone=name, spread_ms=ms_of(spread), overlap=overlap, catch_up=catch_up)
+        )
+
+
+class Every(When):
+    """Times at a fixed interval, in whole seconds or as a timedelta: `loom.Every(900, spread=60)`.
+
+    The times are the multiples of the interval since 1970 in UTC, so `Every(900)` fires at each quarter of an hour. The
+    other arguments are those of `Cron`. Raises ValueError for less than a second.
+    """
+
+    def __init__(
+        self, interval: Duration, *, overlap: Overlap = "skip", catch_up: CatchUp = "latest", spread: Duration = 0
+    ) -> None:
+        if isinstance(interval, str):
+            raise TypeError(f"the interval must be a number of seconds or a timedelta, not {interval!r}")
+        super().__init__(Timing(every_ms=ms_of(interval), spread_ms=ms_of(spread), overlap=overlap, catch_up=catch_up))
+
+
+def read_timing(when: object) -> Timing:
+    """Return the timing of a `Cron` or an `Every`. Raises TypeError for anything else."""
+    if not isinstance(when, When):
+        raise TypeError(f"a schedule needs loom.Cron('0 6 * * *') or loom.Every(seconds), not {when!r}")
+    return when.timing

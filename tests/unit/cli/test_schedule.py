@@ -1,0 +1,63 @@
+"""`loom schedule`."""
+
+import pytest
+
+from loom.testing.sweeps import sweep
+
+SET = ("schedule", "set", "nightly", "report", "17", "--cron", "0 3 * * *", "--zone", "Europe/Berlin")
+
+
+async def test_show_prints_the_next_five_times_and_the_fate_of_the_last_ones(shell):
+    """All times are in the schedule's zone."""
+    await shell(*SET, "--group", "acme")
+    for days in (3, 1):
+        shell.clock.advance(days * 24 * 3_600_000)
+        await sweep(shell.store)
+
+    lines = [" ".join(line.split()) for line in (await shell("schedule", "show", "nightly")).out.splitlines()]
+
+    assert {"when 0 3 * * * (Europe/Berlin)", "input [17]", "group acme"} <= set(lines)
+    assert (lines[-11], lines[-10]) == ("NEXT TIMES", "Sun 2023-11-19 03:00:00 CET in 3h46m")
+    assert lines[-3:] == [
+        "Sat 2023-11-18 03:00:00 CET nightly~20231117T020000Z skipped, because the last execution was still waiting "
+        "for a worker",
+        "Fri 2023-11-17 03:00:00 CET nightly~20231117T020000Z started 20h13m late, waiting for a worker",
+        "Wed 2023-11-15 03:00:00 CET - missed, like all times until Thu 2023-11-16 03:00:00 CET: a later time had come "
+        "when the schedule could fire",
+    ]
+
+
+async def test_each_act_reaches_the_schedule(shell):
+    """A second run would overlap the first, and a second deletion finds nothing."""
+    await shell(*SET)
+    acts = (
+        ["pause"],
+        ["resume"],
+        ["run"],
+        ["run"],
+        ["run", "--force"],
+        ["backfill", "--from=2023-11-01", "--to=2023-11-02"],
+    )
+
+    exits = [(await shell("schedule", act[0], "nightly", *act[1:])).exit for act in (*acts, ["backfill", "--stop"])]
+
+    (listed,) = (await shell("schedule", "--json")).document["items"]
+    assert (exits, listed["status"], listed["schedule"]["last_firing"]) == ([0, 0, 0, 1, 0, 0, 0], "active", 2)
+    assert [(await shell("schedule", "delete", "nightly")).exit for _ in range(2)] == [0, 6]
+
+
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [
+        (("set", "a", "w"), "either --cron"),
+        (("set", "a", "w", "--every", "1h", "--zone", "UTC"), "has no zone"),
+        (("pause", "a", "--priority", "0"), "doesn't take --priority"),
+        (("show",), "needs the name"),
+        (("backfill", "a", "--from", "2023-01-01"), "needs --from and --to"),
+    ],
+)
+async def test_a_wrong_command_says_what_is_wrong(shell, words, message):
+    """It exits as for any wrong usage."""
+    result = await shell("schedule", *words)
+
+    assert (result.exit, message in result.err) == (2, True), result.err
