@@ -18,16 +18,14 @@ from loom.stores.timer_store import REDRIVE, WAKE, ClaimDue, Schedule, TimerKey,
 from loom_conformance import Subject
 from loom_conformance.approvals import requested
 from loom_conformance.checks import attempt
+from loom_conformance.flow import place, poll
 from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
 from loom_event_store.tallies import SETTLE_MS
 from loom_retention.catalogue import Catalogue
 from tests.fixtures.policies import set_policy
 
-UNREACHED = (
-    "INSERT INTO {at}namespaces (name, limits, paused) VALUES ('dumped', NULL, {false})",
-    "INSERT INTO {at}queues (namespace, name, paused) VALUES ('dumped', 'q', {false})",
-)
+UNREACHED = ("INSERT INTO {at}namespaces (name, limits, paused) VALUES ('dumped', NULL, {false})",)
 """Tables that no call writes yet."""
 
 
@@ -36,6 +34,7 @@ async def fill_store(store: Any) -> None:
     harness = Harness(Subject(name="dump", store=store), "dump")
     await harness.start()
     await harness.start_unfenced(timeout_ms=3_600_000)
+    await _fill_lanes(Harness(harness.subject, "lanes"))
     parent = await harness.start_owned()
     await parent.set_meta({"step": 2}, name="nightly", tags=("a", "b"), state="loading")
     await parent.put_transcript("turns/1", bytes(range(256)))
@@ -137,3 +136,12 @@ async def fill_catalogue(catalogue: Catalogue) -> None:
     )
     await catalogue.archives.begin_batch("n/batch", Instant(2))
     await catalogue.archives.extend_batch("n/batch", 1, [manifest])
+
+
+async def _fill_lanes(harness: Harness) -> None:
+    """Leave a limit, a held lane, a change and a paused queue."""
+    await harness.store.ask(c.SetLimit(**place(harness), group="*", running=0))
+    await harness.start(group="acme", priority=1)
+    await poll(harness)
+    await harness.start(group="globex")
+    await harness.store.ask(c.PauseQueue(**place(harness)))

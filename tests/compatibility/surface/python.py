@@ -31,6 +31,7 @@ NAMED = {
     "loom.stores.event_store": ("EventStore",),
     "loom.stores.memory": ("MemoryEventStore",),
     "loom.reruns": ("DryReplay",),
+    "loom.flow": ("Limit",),
     "loom.subjects": ("KeyedCodec",),
     "loom.testing.fixtures": ("local_loom",),
     "loom_conformance.pytest_plugin": ("assert_passes", "each_case"),

@@ -423,6 +423,7 @@ COMPARED = (
     - OF_SCHEDULES
     - {c.DescribeWorkflows, c.Heartbeat, c.SwitchFeature}
 )
+COMPARED -= {c.SetLimit, c.UnsetLimit, c.DeclareLimits, c.PauseQueue, c.ResumeQueue}  # see test_lanes.py
 
 
 async def _outcome(answer: Awaitable[Any]) -> Any:

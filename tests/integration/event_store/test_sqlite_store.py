@@ -192,11 +192,13 @@ def test_every_sql_statement_is_used_and_complete(database: str):
 SCANNED = {
     "counts": ("8 CONSTANT ROWS", "known", "found"),  # a row per status
     "ended_workflows": ("4 CONSTANT ROWS", "endings"),  # a row per final status
-    "live_counts": ("heads",),  # for a metric, read less often the longer it takes
+    "live_counts": ("heads", "queues"),  # for a metric, read less often the longer it takes
     "levels": ("audits USING INDEX audits_open",),  # which only has open findings
     "oldest_approvals": ("approvals USING INDEX approvals_oldest",),  # which only has open ones; up to a limit
     "numbers_in_all": ("watched", "logs", "kept"),  # rows that another step has found
     "count_ended": ("found",),
+    "oldest_unclaimed": ("oldest",),
+    "unheld": ("plain", "laned"),
     "backlogs": ("found",),
     "count_heads_between": ("found",),
     "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day

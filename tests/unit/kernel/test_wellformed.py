@@ -87,6 +87,13 @@ CALLS = (
     c.BackfillSchedule(**NAMED, since="2027-01-04", until="2027-01-05"),
     c.FireSchedule(**NAMED, incarnation=Incarnation(1), revision=1, fault="why"),
     c.Heartbeat(instance="timers.one", role="timers", version="1", features=("redrives",)),
+    c.SetLimit(namespace=SHOP, queue="q", group="*", running=1, open=2, weight=3),
+    c.UnsetLimit(namespace=SHOP, queue="q", group="acme"),
+    c.DeclareLimits(
+        namespace=SHOP, queue="q", workflows=("w",), limits=(c.DeclaredLimit(workflow="w", group="*", open=1),)
+    ),
+    c.PauseQueue(namespace=SHOP, queue="q"),
+    c.ResumeQueue(namespace=SHOP, queue="q"),
     c.SwitchFeature(name="redrives", on=True),
     c.ReadEvents(**AT, limit=10),
     c.ListExecutions(namespace=SHOP, workflow="w", id_prefix="e", cursor="5"),

@@ -457,6 +457,38 @@ async def _list_failed(harness: Harness) -> c.ListFailed:
     return c.ListFailed(namespace=harness.namespace, cause=group.cause, limit=1)
 
 
+@makes(c.PauseQueue)
+async def _pause_queue(harness: Harness) -> c.PauseQueue:
+    return c.PauseQueue(namespace=harness.namespace, queue=harness.queue)
+
+
+@makes(c.ResumeQueue)
+async def _resume_queue(harness: Harness) -> c.ResumeQueue:
+    return c.ResumeQueue(namespace=harness.namespace, queue=harness.queue)
+
+
+@makes(c.SetLimit)
+async def _set_limit(harness: Harness) -> c.SetLimit:
+    return c.SetLimit(namespace=harness.namespace, queue=harness.queue, group="acme", running=5)
+
+
+@makes(c.UnsetLimit)
+async def _unset_limit(harness: Harness) -> c.UnsetLimit:
+    return c.UnsetLimit(namespace=harness.namespace, queue=harness.queue, group="acme")
+
+
+@makes(c.ListLimits)
+async def _list_limits(harness: Harness) -> c.ListLimits:
+    await harness.store.ask(await _set_limit(harness))
+    return c.ListLimits(namespace=harness.namespace, queue=harness.queue)
+
+
+@makes(c.DeclareLimits)
+async def _declare_limits(harness: Harness) -> c.DeclareLimits:
+    limit = c.DeclaredLimit(workflow="export", group="*", running=2)
+    return c.DeclareLimits(namespace=harness.namespace, queue=harness.queue, workflows=("export",), limits=(limit,))
+
+
 @makes(c.ListQueues)
 async def _list_queues(harness: Harness) -> c.ListQueues:
     return c.ListQueues()

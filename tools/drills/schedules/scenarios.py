@@ -294,6 +294,24 @@ def free_schedule(scenario: Scenario) -> None:
     scenario.it.append("EXECUTION_FAILED")
 
 
+def last_slot(scenario: Scenario) -> None:
+    """Start two executions of a group that may run one."""
+    scenario.do(c.SetLimit(namespace=scenario.namespace, queue="default", group="*", running=1))
+    scenario.put(it=scenario.start("a", group="g"), other=scenario.start("b", group="g"))
+
+
+def full_group(scenario: Scenario) -> None:
+    """Let one execution have the only slot of its group, while another waits for it."""
+    last_slot(scenario)
+    scenario.put(it=scenario.it.claim(**LONG))
+
+
+def paused_queue(scenario: Scenario) -> None:
+    """Pause the queue of a pending execution."""
+    pending_execution(scenario)
+    scenario.do(c.PauseQueue(namespace=scenario.namespace, queue="default"))
+
+
 SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     no_execution,
     two_running_executions,
@@ -324,6 +342,9 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     free_schedule,
     due_schedule,
     cancelling_schedule,
+    last_slot,
+    full_group,
+    paused_queue,
 )
 
 

@@ -14,6 +14,7 @@ import asyncpg
 from loom.errors import LoomError
 from loom.kernel import calls as c
 from loom.kernel.approvals import Approval
+from loom.kernel.calls import GroupLimit, QueueState
 from loom.kernel.change import (
     Write,
     WriteApproval,
@@ -29,10 +30,12 @@ from loom.kernel.change import (
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Pin
 from loom.kernel.hints import Envelope
+from loom.kernel.lanes import Place, WriteLimits, WriteQueue
 from loom.kernel.parks import Edge
 from loom.kernel.schedules import WriteSchedule
 from loom.stores.memory import Rows
 from loom_event_store import rows
+from loom_event_store.lanes import limit_from, state_from
 from loom_event_store.schedules import firing_from, whole_schedule_from
 
 
@@ -57,6 +60,8 @@ class Tables:
     hints: dict[int, list[Envelope]] = field(default_factory=lambda: defaultdict(list))
     leader_leases: list[LeaderLease] = field(default_factory=list)
     schedules: list[WriteSchedule] = field(default_factory=list)  # each with all its firings
+    limits: list[tuple[Place, GroupLimit]] = field(default_factory=list)
+    pauses: list[QueueState] = field(default_factory=list)
 
     def head_of(self, incarnation: int) -> Head | None:
         return next((head for head in self.heads.values() if head.incarnation == incarnation), None)
@@ -78,6 +83,8 @@ def from_memory(memory: Rows) -> Tables:
         pins=defaultdict(list, {head: list(pins.values()) for head, pins in memory.pin_rows.items()}),
         grants=defaultdict(list, {head: list(grants) for head, grants in memory.granted.items()}),
         hints=hints,
+        limits=[(place, limit) for place, limits in memory.limit_rows.items() for limit in limits],
+        pauses=list(memory.paused_queues(100)),
         approvals=approvals,
         leader_leases=list(memory.leader_leases.values()),
         schedules=[
@@ -105,6 +112,8 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
     writes += [WritePin(of(head), pin) for head, pins in tables.pins.items() for pin in pins]
     writes += [WriteGrant(of(head), grant) for head, grants in tables.grants.items() for grant in grants]
     writes += [WriteHint(of(head), envelope) for head, envelopes in tables.hints.items() for envelope in envelopes]
+    writes += [WriteLimits(place, limit.group, (limit,), (), limit.set_at) for place, limit in tables.limits]
+    writes += map(WriteQueue, tables.pauses)
     writes += [WriteLeaderLease(leader_lease) for leader_lease in tables.leader_leases]
     return writes + list(tables.schedules)
 
@@ -136,6 +145,14 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
         query = f"SELECT {table}.* FROM event_store.{table} {_OF_HEADS.format(table)} ORDER BY {order}"
         for row in await connection.fetch(query, namespaces):
             getattr(place[row["head"]], name)[row["head"]].append(of(row))
+    for row in await connection.fetch(
+        "SELECT * FROM event_store.limits WHERE namespace = ANY($1) ORDER BY id", namespaces
+    ):
+        found[row["namespace"]].limits.append((Place(row["namespace"], row["queue"]), limit_from(row)))
+    for row in await connection.fetch(
+        "SELECT * FROM event_store.queues WHERE namespace = ANY($1) AND paused", namespaces
+    ):
+        found[row["namespace"]].pauses.append(state_from(row))
     for row in await connection.fetch(_EDGES, namespaces):
         found[row["parent_namespace"]].edges.append(rows.edge_from(row))
     for row in await connection.fetch("SELECT * FROM event_store.leader_leases WHERE name = ANY($1)", namespaces):
@@ -174,6 +191,7 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     edges = sorted(tables.edges, key=lambda edge: (places[edge.parent.incarnation], edge.child_key))
     lines += [repr(replace(edge, judged=False)) for edge in edges]  # a sweep's mark, which depends on other executions
     lines += map(repr, tables.leader_leases)
+    lines += sorted(map(repr, (*tables.limits, *tables.pauses)))
     lines += map(repr, sorted(tables.schedules, key=lambda each: each.schedule.name))
     text = _replace_names(namespace, "\n".join(lines))
     return _INSTANT.sub("when", text) if timeless else text

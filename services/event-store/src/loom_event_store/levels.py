@@ -25,7 +25,7 @@ SLOW_EVERY_S = 60.0
 SLOW_SHARE = 0.01  # slow readings take at most this share of the time, so larger tables are read less often
 PAGES_MAX = 10  # of satisfied parks, 500 each; enough to see that the longest wait grows
 
-SHOWN = ("pending", "runnable", "running", "parked", "blocked")
+SHOWN = ("pending", "limited", "runnable", "running", "parked", "blocked")
 GAUGES = (
     metrics.EXECUTIONS,
     metrics.RUNNABLE_OLDEST,

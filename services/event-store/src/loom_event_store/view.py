@@ -22,6 +22,7 @@ from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom_event_store import rows
+from loom_event_store.lanes import SqlFlowView
 from loom_event_store.rows import GREATEST, Row
 from loom_event_store.schedules import SqlScheduleView
 from loom_event_store.troubles import SqlTroubleView, range_of
@@ -32,7 +33,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView(SqlTroubleView, SqlScheduleView):
+class SqlView(SqlFlowView, SqlTroubleView, SqlScheduleView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod
@@ -137,11 +138,6 @@ class SqlView(SqlTroubleView, SqlScheduleView):
     def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
         wanted = {**range_of(namespace), "limit": limit}
         return self._all("queues", lambda row: (Namespace(row["namespace"]), row["queue"]), **wanted)
-
-    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
-        return self._all("list_unclaimed", rows.head_from, namespace=namespace, queue=queue, now=now, limit=limit)
-
-    # The log.
 
     def event(self, head: int, seq: Sequence) -> Event | None:
         return self._first("event", rows.event_from, head=head, seq=seq)

@@ -114,6 +114,8 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), schedules=tuple(f"{call.namespace}/{item.name}" for item in call.items))
         case _ if type(call).__module__ == c.ScheduleState.__module__:
             return Locks(frozenset(), schedules=(f"{call.namespace}/{call.name}",))
+        case c.SetLimit() | c.UnsetLimit() | c.DeclareLimits() | c.PauseQueue() | c.ResumeQueue():
+            return Locks(frozenset())  # the decision locks its queue
         case c.DeleteEnded() | c.Postpone():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items))
         case c.AppendBatch():

@@ -79,11 +79,28 @@ CREATE INDEX heads_created ON event_store.heads (created_at);
 -- list_needs: by queue, the longest wait first
 CREATE INDEX heads_runnable ON event_store.heads (namespace, queue, status_at, head)
     WHERE status IN ('pending', 'running') AND queue IS NOT NULL;
--- claim_runnable: executions without an owner, by workflow; its name is hashed, because it may be too long for an index
-CREATE INDEX heads_free ON event_store.heads (
+-- claim_runnable: plain executions without an owner, by workflow; its name is hashed, because it may be too long
+CREATE INDEX heads_plain ON event_store.heads (
     namespace, queue, hashtextextended(workflow || '@' || code_version, 0), ((quarantined_at IS NOT NULL)::integer),
     ((not_before IS NOT NULL)::integer), coalesce(not_before, created_at), head
-) WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL;
+) WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL
+    AND "group" IS NULL AND priority IS NULL;
+-- claim_runnable: the view `waiting`
+CREATE INDEX heads_waiting ON event_store.heads (
+    (namespace || '/' || queue), coalesce("group", ''),
+    hashtextextended(
+        workflow || '@' || code_version,
+        (replay * 1024 + coalesce(priority, 0)) * 8 + (quarantined_at IS NOT NULL)::integer * 4
+            + (lease_ms IS NULL AND parent_head IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
+    ),
+    coalesce(not_before, created_at), head
+) WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
+       AND ("group" IS NOT NULL OR priority IS NOT NULL);
+-- claim_runnable: the view `slots`
+CREATE INDEX heads_slots ON event_store.heads (
+    (namespace || '/' || queue), "group", CAST(status = 'running' AND grant_hash IS NOT NULL AS integer),
+    CAST(parent_head IS NULL AS integer)
+) WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');
 -- claim_runnable: executions whose lease may have expired
 CREATE INDEX heads_owned ON event_store.heads (namespace, queue, head)
     WHERE status = 'running' AND queue IS NOT NULL AND grant_hash IS NOT NULL;
@@ -474,8 +491,104 @@ CREATE TABLE event_store.queues (
     namespace text COLLATE "C" NOT NULL,
     name      text COLLATE "C" NOT NULL,
     paused    boolean NOT NULL DEFAULT false,
+    paused_at bigint,
+    paused_by text,
+    turn      bigint NOT NULL DEFAULT 0, -- of the executions without a group and a priority
     PRIMARY KEY (namespace, name)
 );
+CREATE SEQUENCE event_store.turns;
+
+-- The limits of groups. Those of an operator have no workflow.
+CREATE TABLE event_store.limits (
+    id        bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    namespace text COLLATE "C" NOT NULL,
+    queue     text COLLATE "C" NOT NULL,
+    "group"   text COLLATE "C" NOT NULL, -- `*` for each group
+    workflow  text COLLATE "C",
+    running   integer,
+    open      integer,
+    weight    integer,
+    set_by    text,
+    set_at    bigint NOT NULL
+);
+CREATE INDEX limits_by_group ON event_store.limits (namespace, queue, "group");
+CREATE INDEX limits_declared ON event_store.limits ((namespace || '/' || queue), id) WHERE workflow IS NOT NULL;
+
+-- Waiting executions of a group that are alike for a poll. Only claims write these rows, from the view `waiting`.
+CREATE TABLE event_store.lanes (
+    place       text COLLATE "C" NOT NULL, -- namespace/queue
+    "group"     text COLLATE "C" NOT NULL, -- empty for executions that only have a priority
+    track       bigint  NOT NULL,
+    workflow    text COLLATE "C" NOT NULL, -- name@version
+    replay      integer NOT NULL,
+    quarantined boolean NOT NULL,
+    priority    integer NOT NULL,
+    is_new      boolean NOT NULL,
+    due_at      bigint, -- 0 if the first can be claimed, the end of its delay, or null while a limit holds them
+    turn        bigint NOT NULL,
+    served      integer NOT NULL, -- executions in this turn
+    PRIMARY KEY (place, "group", track)
+) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 2000);
+CREATE INDEX lanes_in_turn ON event_store.lanes (place, hashtextextended(workflow, 0), quarantined, (-priority), turn) WHERE due_at = 0 AND turn > 0;
+CREATE INDEX lanes_due ON event_store.lanes (place, due_at) WHERE due_at IS NOT NULL;
+
+-- Groups whose lanes may be out of date.
+CREATE TABLE event_store.lane_changes (
+    id       bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    place    text COLLATE "C" NOT NULL,
+    "group"  text COLLATE "C" NOT NULL,
+    priority integer NOT NULL, -- the highest of the executions that it may concern
+    freed_at bigint -- when a slot became free, or a limit changed
+) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 2000);
+CREATE INDEX lane_changes_in_order ON event_store.lane_changes (place, (-priority), id) WHERE id > 0;
+CREATE INDEX lane_changes_by_group ON event_store.lane_changes ("group", place);
+
+-- Executions with a group or a priority and without an owner. `track` has everything by which a poll selects.
+CREATE VIEW event_store.waiting AS
+SELECT head, incarnation, token, namespace || '/' || queue AS place, coalesce("group", '') AS "group",
+    hashtextextended(
+        workflow || '@' || code_version,
+        (replay * 1024 + coalesce(priority, 0)) * 8 + (quarantined_at IS NOT NULL)::integer * 4
+            + (lease_ms IS NULL AND parent_head IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
+    ) AS track,
+    coalesce(not_before, created_at) AS at, not_before, workflow || '@' || code_version AS workflow, replay,
+    quarantined_at IS NOT NULL AS quarantined, coalesce(priority, 0) AS priority,
+    lease_ms IS NULL AND parent_head IS NULL AS is_new
+  FROM event_store.heads
+ WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
+       AND ("group" IS NOT NULL OR priority IS NOT NULL);
+
+-- Executions of a group that have begun and not ended, with the limits for which they count.
+CREATE VIEW event_store.slots AS
+SELECT head, namespace || '/' || queue AS place, "group",
+       CAST(status = 'running' AND grant_hash IS NOT NULL AS integer) AS running,
+       CAST(parent_head IS NULL AS integer) AS open
+  FROM event_store.heads
+ WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');
+
+-- Executions in queues. Before `limited_until` they wait for a pause or a limit, and then for a worker. A freed slot
+-- that no poll has noticed for five seconds shows that workers are missing.
+CREATE VIEW event_store.backlog AS
+SELECT head, h.namespace, queue, status_at, lease_until, not_before, unfenced, unknown_tail, CASE
+        WHEN (SELECT paused FROM event_store.queues WHERE namespace = h.namespace AND name = h.queue) THEN 9223372036854775807
+        WHEN "group" IS NULL OR grant_hash IS NOT NULL OR (
+            SELECT 1 FROM event_store.lanes
+             WHERE place = h.namespace || '/' || h.queue AND "group" = h."group" AND due_at IS NULL
+               AND is_new = (h.lease_ms IS NULL AND h.parent_head IS NULL) LIMIT 1
+        ) IS NULL THEN 0
+        ELSE coalesce((
+            SELECT min(freed_at) + 5000 FROM event_store.lane_changes
+             WHERE "group" = h."group" AND place = h.namespace || '/' || h.queue
+        ), 9223372036854775807)
+    END AS limited_until
+  FROM event_store.heads AS h
+ WHERE status IN ('pending', 'running') AND queue IS NOT NULL;
+
+-- `functions/lanes_v1.sql` has the function's text.
+CREATE FUNCTION event_store.note_head() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+CREATE TRIGGER note_lanes AFTER INSERT OR UPDATE ON event_store.heads FOR EACH ROW
+    WHEN ((NEW."group" IS NOT NULL OR NEW.priority IS NOT NULL) AND (NEW.status <> 'running' OR NEW.grant_hash IS NULL))
+    EXECUTE FUNCTION event_store.note_head();
 
 CREATE TABLE event_store.polls (
     namespace text COLLATE "C" NOT NULL,

@@ -222,7 +222,10 @@ class PostgresEventStore(SqlEventStore):
         return await self._ask(ask)
 
     async def count_live(self) -> dict[str, int]:
-        return dict(await self._ask(lambda at: at.all("live_counts", count_from)))
+        async def ask(at: Statements) -> dict[str, int]:
+            return dict(await at.all("live_counts", count_from, now=await at.number("instant")))
+
+        return await self._ask(ask)
 
     async def does_fence_hold(self) -> bool | None:
         return await does_fence_hold(self._database)

@@ -10,12 +10,14 @@ from typing import Any, TypeVar
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.heads import Head, Pin
+from loom.kernel.lanes import Place, Room
 from loom.kernel.pages import PAGE_BYTES
 from loom.kernel.parks import Edge
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta
 from loom.kernel.view import PendingItems
 from loom_event_store import rows
+from loom_event_store.lanes import name_place, room_from
 from loom_event_store.postgres.statements import From, Statements
 from loom_event_store.view import EdgeKey, SqlView, unheard_from
 
@@ -113,6 +115,12 @@ class PostgresView(SqlView):
 
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
         return self._all("stored_values", rows.digest_from, namespace=namespace, digests=digests)
+
+    def lock_queue(self, place: Place) -> None:
+        self._first("lock_queue", lambda row: None, place=str(place))
+
+    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]:
+        return dict(self._all("rooms", room_from, **name_place(place), groups=groups))
 
     def now(self) -> Instant:
         return self._first("clock", lambda row: Instant(row["now"])) or Instant(0)

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import Any, assert_never
 
 from loom.kernel import change as k
+from loom.kernel.lanes import WriteLimits, WriteQueue
 from loom.kernel.schedules import RemoveSchedule, WriteSchedule
 from loom_event_store import audits, rows, schedules
 
@@ -87,6 +88,11 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("rate", rows.plain_row(rate))
         case k.ForgetRates():
             return _row("forget_rates", rows.plain_row(write))
+        case WriteLimits(place=place, group=group, limits=limits, changed=changed):
+            listed = list(map(rows.plain_row, limits))
+            return _row("limits", {**place._asdict(), "group": group, "limits": listed, "changed": changed})
+        case WriteQueue(state=state):
+            return _row("queue", rows.plain_row(state))
         case k.WriteLeaderLease(leader_lease=leader_lease):
             return _row("leader_lease", rows.plain_row(leader_lease))
         case k.WriteNode(node=node):

@@ -37,10 +37,3 @@ WITH RECURSIVE firsts (head) AS (
       FROM firsts JOIN own.heads AS heads ON heads.head = firsts.head
 )
 SELECT heads.namespace, heads.queue FROM firsts JOIN own.heads AS heads ON heads.head = firsts.head LIMIT :limit;
-
--- name: list_unclaimed
--- oldest first
-SELECT * FROM own.heads
- WHERE namespace = :namespace AND queue = :queue AND status IN ('pending', 'running')
-   AND (lease_until IS NULL OR lease_until <= :now) AND (not_before IS NULL OR not_before <= :now)
- ORDER BY status_at, head LIMIT :limit;

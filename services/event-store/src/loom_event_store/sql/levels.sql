@@ -5,14 +5,17 @@ SELECT (SELECT count(*) FROM own.outbox WHERE dead_at IS NULL) AS outbox_pending
        (SELECT count(*) FROM own.audits WHERE findings IS NOT NULL) AS findings,
        (SELECT min(CASE WHEN not_before > coalesce(lease_until, status_at) THEN not_before
                         ELSE coalesce(lease_until, status_at) END)
-          FROM own.heads
-         WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND unfenced = false AND unknown_tail = false
+          FROM own.backlog
+         WHERE limited_until <= :now AND unfenced = false AND unknown_tail = false
            AND (lease_until IS NULL OR lease_until <= :now) AND (not_before IS NULL OR not_before <= :now)
        ) AS runnable_since;
 
 -- name: live_counts
--- by the status that is displayed; reads every head, because no index covers all executions that have not ended
-SELECT CASE WHEN status = 'running' AND owner IS NULL AND unfenced = false THEN 'runnable'
+-- by the status that is displayed, or `limited`; reads every head, because no index covers all executions that have not ended
+SELECT CASE WHEN status <> 'parked' AND owner IS NULL AND coalesce(not_before, 0) <= :now
+                 AND ("group" IS NOT NULL OR (namespace, queue) IN (SELECT namespace, name FROM own.queues WHERE paused))
+                 AND (SELECT limited_until FROM own.backlog WHERE head = heads.head) > :now THEN 'limited'
+            WHEN status = 'running' AND owner IS NULL AND unfenced = false THEN 'runnable'
             WHEN status = 'parked' AND CAST(waits AS text) LIKE '%"operator":%' THEN 'blocked'
             ELSE status END AS shown,
        count(*) AS count

@@ -12,7 +12,10 @@ from loom.kernel.change import Change
 from loom.kernel.decisions.claiming import claim_runnable, free, is_still_held, list_still_held, place_in_queue
 from loom.kernel.digests import grant_hash
 from loom.kernel.heads import Head
+from loom.kernel.lanes import Place
+from loom.stores.lanes import LanedClaim
 from loom_event_store import rows
+from loom_event_store.sqlite.lanes import SqliteLanes
 from loom_event_store.sqlite.snapshot import Snapshot
 from loom_event_store.sqlite.writes import apply
 
@@ -24,7 +27,10 @@ def has_work_for(at: Snapshot, call: c.ClaimRunnable) -> bool:
     """Return True if a poll would claim something or free an expired lease. Takes no lock."""
     if any(is_still_held(call, head, at.tx) for head in _list_granted(at, call)) or _find_lost(at, call, 1):
         return True
-    return any(True for _ in _runnable(at, replace(call, max=1)))
+    place, lanes = Place(call.namespace, call.queue), SqliteLanes(at.statements)
+    has_plain = any(True for _ in _runnable(at, replace(call, max=1)))
+    has_work = has_plain or (lanes.needs_lanes(place, at.tx.now) and lanes.has_work_for(call, at.tx.now))
+    return has_work and at.view.queue_state(place).paused_at is None
 
 
 def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
@@ -33,6 +39,12 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
     if held.items:
         return Change((), held)
     apply(at.statements, free(_find_lost(at, call, FREED_MAX), at.tx).writes)
+    place, lanes = Place(call.namespace, call.queue), SqliteLanes(at.statements)
+    if at.view.queue_state(place).paused_at is not None:
+        return Change((), c.Claims(items=()))
+    if lanes.needs_lanes(place, at.tx.now):
+        plain = _runnable(at, call)
+        return LanedClaim(at.view, lanes, lambda write: apply(at.statements, [write]), call, plain, at.tx).run()
     return claim_runnable(at.view, call, _runnable(at, call), at.tx)
 
 

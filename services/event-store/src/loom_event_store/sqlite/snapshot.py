@@ -16,13 +16,16 @@ from loom.kernel.audit_rows import Wanted
 from loom.kernel.change import TxContext
 from loom.kernel.events import Event, TraceLength
 from loom.kernel.heads import Head
+from loom.kernel.lanes import Place, Room
 from loom.kernel.limits import Limits
 from loom.kernel.pages import fit
 from loom.kernel.parks import Edge
 from loom.kernel.raw_json import encode
 from loom.kernel.records import Meta
 from loom.kernel.view import PendingItems
+from loom.stores.lanes import read_room
 from loom_event_store import rows
+from loom_event_store.sqlite.lanes import SqliteLanes
 from loom_event_store.sqlite.statements import From, Statements
 from loom_event_store.view import EdgeKey, SqlView, unheard_from
 
@@ -46,6 +49,12 @@ class SqliteView(SqlView):
         encoded = {name: None if items is None else encode(items) for name, items in lists.items()}
         filters = {**rows.filters_row(call), **encoded, "before": before, "limit": limit}
         return self._all("executions", rows.head_from, **filters)
+
+    def lock_queue(self, place: Place) -> None:
+        pass  # the transaction has locked the whole file
+
+    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]:
+        return {group: read_room(SqliteLanes(self._statements), place, group) for group in groups}
 
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
         return self._all("stored_values", rows.digest_from, namespace=namespace, digests=encode(digests))
@@ -99,7 +108,7 @@ class Origin(NamedTuple):
 
 def take_snapshot(connection: Connection, now: Instant, limits: Limits, rng: Random, origin: Origin) -> Snapshot:
     """Return the state that the open transaction of `connection` sees, for a call made at `now`."""
-    statements = Statements(connection)
+    statements = Statements(connection, now)
     generation = statements.first("generation", dict)
     assert generation is not None, "the schema creates this row"
     tx = TxContext(

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any, TypeVar
 
+from loom.ids import Instant
 from loom_servicekit.database.tables import read_statements
 
 STATEMENTS = {**read_statements("loom_event_store", None), **read_statements(__package__, None)}
@@ -19,8 +20,9 @@ From = Callable[[sqlite3.Row], T]
 class Statements:
     """Runs statements on one connection, inside a transaction."""
 
-    def __init__(self, connection: sqlite3.Connection) -> None:
+    def __init__(self, connection: sqlite3.Connection, now: Instant) -> None:
         self._connection = connection
+        self.now = now  # of the transaction
 
     def run(self, name: str, /, **parameters: Any) -> int:
         """Run a statement and return how many rows it changed."""

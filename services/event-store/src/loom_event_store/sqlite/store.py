@@ -180,7 +180,7 @@ class SqliteEventStore(SqlEventStore):
         return await self._read(work)
 
     async def count_live(self) -> dict[str, int]:
-        return dict(await self._read(lambda at: at.statements.all("live_counts", count_from)))
+        return dict(await self._read(lambda at: at.statements.all("live_counts", count_from, now=at.tx.now)))
 
     async def does_fence_hold(self) -> bool | None:
         return None  # a file has one writer at a time

@@ -8,9 +8,12 @@ from typing import assert_never
 
 from loom.kernel import change as k
 from loom.kernel.audit_rows import AuditRow
+from loom.kernel.lanes import WriteLimits, WriteQueue, is_laned
 from loom.kernel.pins import AUDIT_OWNER
 from loom.kernel.schedules import RemoveSchedule, WriteSchedule
+from loom.stores.lanes import note_head
 from loom_event_store import audits, rows, schedules
+from loom_event_store.sqlite.lanes import SqliteLanes
 from loom_event_store.sqlite.statements import Statements
 
 
@@ -24,6 +27,9 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
     match write:
         case k.WriteHead(head=head):
             row = rows.head_row(head)
+            if is_laned(head):
+                before = statements.first("head_of", rows.head_from, incarnation=head.incarnation)
+                apply(statements, note_head(SqliteLanes(statements), before, head, statements.now))
             if not statements.run("move_head", **row):
                 statements.run("write_head", **row)
             if head.ended:
@@ -98,6 +104,10 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             statements.run("write_rate", **rows.plain_row(rate))
         case k.ForgetRates():
             statements.run("forget_rates", **rows.plain_row(write))
+        case WriteLimits():
+            SqliteLanes(statements).write_limits(write)
+        case WriteQueue(state=state):
+            statements.run("write_queue", **rows.plain_row(state))
         case k.WriteLeaderLease(leader_lease=leader_lease):
             statements.run("write_leader_lease", **rows.plain_row(leader_lease))
         case k.WriteNode(node=node):

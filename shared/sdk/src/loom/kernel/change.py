@@ -15,6 +15,7 @@ from loom.kernel.calls.describing import WorkflowDescription
 from loom.kernel.events import Event, TraceLength
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin
 from loom.kernel.hints import Envelope
+from loom.kernel.lanes import WriteLimits, WriteQueue
 from loom.kernel.limits import Limits
 from loom.kernel.parks import Edge
 from loom.kernel.rates import RateRow
@@ -336,6 +337,8 @@ JsonWrite = (
     | WriteDescription
     | WriteRate
     | ForgetRates
+    | WriteLimits
+    | WriteQueue
     | WriteLeaderLease
     | WriteNode
     | ForgetNodes

@@ -112,6 +112,8 @@ GROUP = TextForm(
 PRIORITY = NumberForm(
     rule=f"must be a whole number from -{PRIORITY_MAX} to {PRIORITY_MAX}", least=-PRIORITY_MAX, greatest=PRIORITY_MAX
 )
+SLOTS = NumberForm(rule="must be a whole number from 0 to 1000000", greatest=1_000_000)
+WEIGHT = NumberForm(rule="must be a whole number from 1 to 1000", least=1, greatest=1000)
 
 
 def _text_form(cls: Any, member: str) -> TextForm:
@@ -147,6 +149,8 @@ def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:
         return PRIORITY
     if member == "interval_us":
         return NumberForm(rule=f"must be 1 to {INTERVAL_MAX_US} microseconds", least=1, greatest=INTERVAL_MAX_US)
+    if cls in (c.SetLimit, c.DeclaredLimit):
+        return WEIGHT if member == "weight" else SLOTS
     if member == "replay":
         return NumberForm(rule="must be the number of a set of replay rules", greatest=32_767)
     if member == "attempt":

@@ -13,6 +13,7 @@ from loom.kernel.audit_rows import AuditView
 from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.lanes import FlowView
 from loom.kernel.parks import Edge, EdgeStatus
 from loom.kernel.pins import Ties
 from loom.kernel.rates import RateRow
@@ -48,7 +49,7 @@ class StoreRow:
     database: str | None = None  # `postgres` or `sqlite`
 
 
-class View(AuditView, ScheduleView, TroubleView, Protocol):
+class View(FlowView, AuditView, ScheduleView, TroubleView, Protocol):
     """Read access to a store, without waiting.
 
     Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take
@@ -274,4 +275,4 @@ class View(AuditView, ScheduleView, TroubleView, Protocol):
         """Return the queues with running or waiting executions, ordered by namespace and name."""
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
-        """Return heads of the queue that could be claimed at `now`."""
+        """Return heads of the queue that could be claimed at `now`, without those that a limit or a pause holds."""

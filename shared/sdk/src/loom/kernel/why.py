@@ -37,11 +37,14 @@ BY_URGENCY = (
     "unknown-tail",
     "circle",
     "quarantined",
+    "paused",
     "no-worker",
     "workers-full",
     "timer-overdue",
     "approval",
     "message",
+    "running-limit",
+    "open-limit",
     "satisfied",
     "not-before",
     "runnable",
@@ -92,6 +95,7 @@ class Diagnostics:
     noted: tuple[Wait, ...] = ()
     blocked_steps: tuple[Reason, ...] = ()
     error: str | None = None  # with which it has failed
+    limited: Reason | None = None  # the pause or the limit that holds it
 
 
 def why(head: Head, diagnostics: Diagnostics) -> tuple[Reason, ...]:
@@ -183,6 +187,9 @@ def _why_not_running(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
 def _why_unclaimed(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
     if head.owner is not None:
         yield Reason(code="lease-expired", owner=head.owner, since=head.lease_until)
+    if diagnostics.limited is not None and (head.not_before or 0) <= diagnostics.now:
+        yield diagnostics.limited
+        return
     if head.quarantined_at is not None:
         yield _why_quarantined(head, diagnostics)
         return

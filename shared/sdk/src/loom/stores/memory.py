@@ -66,6 +66,7 @@ from loom.kernel.features import FEATURES
 from loom.kernel.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.hints import Envelope
 from loom.kernel.kinds import TERMINAL_KINDS, kind_of
+from loom.kernel.lanes import Place, WriteLimits, WriteQueue, is_laned
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.parks import Edge, children_of
@@ -75,6 +76,8 @@ from loom.kernel.schedules import RemoveSchedule, WriteSchedule
 from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom.kernel.wellformed import check_wellformed
+from loom.stores.lanes import LanedClaim
+from loom.stores.memory_lanes import LaneRows, is_free
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
 from loom.stores.memory_troubles import TroubleRows
@@ -84,7 +87,7 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(RateRows, ScheduleRows, TroubleRows):
+class Rows(LaneRows, RateRows, ScheduleRows, TroubleRows):
     """The tables as dicts, with the methods of the kernel's `View`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -449,7 +452,7 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
         there = (head for head in self._list_queued() if (head.namespace, head.queue) == (namespace, queue))
-        return self._longest(limit, (head for head in there if _is_free(head, now)))
+        return self._longest(limit, (head for head in there if is_free(head, now) and not self.is_limited(head, now)))
 
     def list_for_polls(self) -> Iterable[Head]:
         """Return at least the heads that are pending or running."""
@@ -530,6 +533,10 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
                 self.descriptions[namespace, queue, item.workflow, item.code_version] = item
             case WriteRate() | ForgetRates():
                 self.apply_to_rates(write)
+            case WriteLimits():
+                self.write_limits(write)
+            case WriteQueue(state):
+                self.queue_rows[Place(state.namespace, state.queue)] = state
             case WriteLeaderLease(leader_lease):
                 self.leader_leases[leader_lease.name] = leader_lease
             case WriteNode(node):
@@ -576,6 +583,8 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
         self.heads[head.row_id] = head
         self.ids[head.namespace, head.execution_id] = head.row_id
         self.incarnations[head.incarnation] = head.row_id
+        for hint in self.note_write(before, head, self.now()):
+            self.apply(hint)
         for key, row in self.approval_rows.items() if head.ended else ():
             if row.head == head.row_id and row.status == "open":
                 self.approval_rows[key] = replace(row, status="ended", closed_at=head.ended_at)
@@ -671,11 +680,15 @@ class MemoryEventStore:
         held = list_still_held(self.rows, call, self.rows.list_for_polls(), tx)
         if held.items:
             return Change((), held)
-        queue = (call.namespace, call.queue)
+        queue = Place(call.namespace, call.queue)
         queued = (head for head in self.rows.list_for_polls() if (head.namespace, head.queue) == queue)
         self.commit(free(queued, tx))
         runnable = (head for head in self.rows.list_for_polls() if is_runnable(head, call, tx))
         in_order = sorted(runnable, key=place_in_queue)
+        if self.rows.queue_state(queue).paused_at is not None:
+            return Change((), c.Claims(items=()))
+        if self.rows.needs_lanes(queue, tx.now):
+            return LanedClaim(self.rows, self.rows, self.rows.apply, call, iter(in_order), tx).run()
         return claim_runnable(self.rows, call, in_order, tx)
 
     def commit(self, change: Change) -> None:
@@ -729,9 +742,10 @@ class MemoryEventStore:
 
 
 def is_runnable(head: Head, call: c.ClaimRunnable, tx: TxContext) -> bool:
-    """Return whether this poll can claim the execution."""
+    """Return whether this poll can claim the execution as a plain one."""
     return (
         head.namespace == call.namespace
+        and not is_laned(head)
         and head.queue == call.queue
         and not head.unfenced
         and not head.unknown_tail
@@ -742,10 +756,6 @@ def is_runnable(head: Head, call: c.ClaimRunnable, tx: TxContext) -> bool:
         and head.workflow_key in call.workflows
         and (head.quarantined_at is not None) is call.quarantined
     )
-
-
-def _is_free(head: Head, now: Instant) -> bool:
-    return (head.lease_until is None or head.lease_until <= now) and (head.not_before is None or head.not_before <= now)
 
 
 def has_unread_outcome(edge: Edge) -> bool:

@@ -54,6 +54,7 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.StartChildren, "children"): limits.append_events,
         (c.DescribeWorkflows, "items"): c.DESCRIPTIONS_MAX,
         (c.DeclareSchedules, "items"): c.DECLARATIONS_MAX,
+        (c.DeclareLimits, "limits"): TOGETHER_MAX,
         (c.RenewBatch, "credentials"): TOGETHER_MAX,
         (c.DeleteEnded, "items"): TOGETHER_MAX,
         (c.Postpone, "items"): TOGETHER_MAX,

@@ -10,6 +10,7 @@ from typing import Any, Concatenate, Literal, ParamSpec, TypeVar, overload
 from loom.client.payloads.annotations import read_result_type, read_signature
 from loom.client.timings import Cron, Every, read_timing
 from loom.client.workflow_ref import WorkflowRef
+from loom.flow import Limit, read_limits
 from loom.ids import WorkflowKey
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 
@@ -33,6 +34,7 @@ class Workflow(WorkflowRef[P, R]):
         retry: Retry | None = DEFAULT_RETRY,
         *,
         schedule: Cron | Every | None = None,
+        limits: Sequence[Limit] | Limit = (),
     ) -> None:
         if not inspect.iscoroutinefunction(function):
             raise TypeError(f"workflow {name} must be an async function")
@@ -48,6 +50,7 @@ class Workflow(WorkflowRef[P, R]):
         self.timing = None if schedule is None else read_timing(schedule)
         if schedule is not None:
             self.check_arguments((), {})
+        self.limits = read_limits(limits)
         self.key = str(WorkflowKey(name, version))  # by which workers claim executions
 
     @functools.cached_property
@@ -86,6 +89,7 @@ def workflow(
     on_bug: Literal["block", "fail"] = "block",
     retry: Retry | None = DEFAULT_RETRY,
     schedule: Cron | Every | None = None,
+    limits: Sequence[Limit] | Limit = (),
 ) -> Callable[[Callable[Concatenate[Any, P], Awaitable[R]]], Workflow[P, R]]: ...
 def workflow(
     function: Any = None,
@@ -96,6 +100,7 @@ def workflow(
     on_bug: Literal["block", "fail"] = "block",
     retry: Retry | None = DEFAULT_RETRY,
     schedule: Cron | Every | None = None,
+    limits: Sequence[Limit] | Limit = (),
 ) -> Any:
     """Make an async function a workflow. Its first parameter is the Context.
 
@@ -110,12 +115,13 @@ def workflow(
     - `retry`: the policy for its steps that have none, such as `loom.Retry(duration=3600)`. None means one attempt.
       Without it, the worker's applies: by default five attempts, which end within three seconds
     - `schedule`: its workers have it started at these times, such as `loom.Cron("0 6 * * *")` or `loom.Every(900)`
+    - `limits`: limits of the groups in its workers' queue, such as `[loom.flow.Limit(running=2)]`
 
     Raises TypeError if the function isn't async, or has a `schedule` and needs arguments.
     """
 
     def decorate(function: Callable[..., Any]) -> Workflow[..., Any]:
-        return Workflow(function, name or function.__name__, version, on_bug, retry, schedule=schedule)
+        return Workflow(function, name or function.__name__, version, on_bug, retry, schedule=schedule, limits=limits)
 
     return decorate if function is None else decorate(function)
 

@@ -31,6 +31,7 @@ from loom.worker.leases.names import WorkerName
 from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
+from loom.worker.limiting import Declaration
 from loom.worker.log_records import mark_log_records
 from loom.worker.publishing import publish_workflows
 from loom.worker.registry import Workflow, register
@@ -125,6 +126,7 @@ class Worker:
         self.owner = f"{name or 'worker'}-{secrets.token_hex(8)}"  # differs for each start of the process
         self.cache = WarmCache(warm)
         self._gates = Gates(self._store)
+        self._declaration = Declaration(self._store, self._namespace, self._queue, self._workflows.values())
         self._runs: dict[asyncio.Task[None], Run] = {}
         self._quarantine: Quarantine | None = None
         self._stopping = asyncio.Event()
@@ -181,7 +183,7 @@ class Worker:
         threads = StepThreads(self._concurrency)
         await renewals.start()
         try:
-            limits = await self._wait_for_store()
+            limits = await self._wait_for_store(declares=trial is None)
             if limits is not None:
                 is_store_shared = isinstance(renewals, ThreadedLeaseRenewer)  # other processes can reach it
                 tries_alone = process is not None and trial is None and is_store_shared
@@ -225,6 +227,7 @@ class Worker:
             if isinstance(self._store, HttpEventStore):  # only a server has clients that need descriptions
                 publishing = publish_workflows(self._store, self._namespace, self._queue, self._workflows.values())
                 tasks.create_task(self._wait_unless_stopping(publishing))
+                tasks.create_task(self._wait_unless_stopping(self._declaration.repeat()))
             if self._schedules:
                 declaring = declare_schedules(self._store, self._namespace, self._schedules)
                 tasks.create_task(self._wait_unless_stopping(declaring))
@@ -250,7 +253,7 @@ class Worker:
 
     # Start.
 
-    async def _wait_for_store(self) -> Limits | None:
+    async def _wait_for_store(self, *, declares: bool) -> Limits | None:
         """Return the store's limits once it responds, or None if the worker is stopped before.
 
         Raises IncompatibleStore if its version doesn't fit.
@@ -261,6 +264,8 @@ class Worker:
                 if reason := await why_unguarded(self._store):
                     raise IncompatibleStore(reason)
                 info = await self._store.ask(c.ReadStore())
+                if declares and (reason := await self._declaration.put_in_force()):
+                    raise IncompatibleStore(reason)
             except Contended as error:
                 await self._pause_after(error, attempt)
                 attempt += 1

@@ -185,6 +185,10 @@ BEGIN
                 = (new_row->>'namespace', new_row->>'queue', new_row->>'workflow', new_row->>'code_version')
             ON CONFLICT (namespace, queue, workflow, code_version) DO UPDATE SET (description, input_schema, result_schema)
                 = (excluded.description, excluded.input_schema, excluded.result_schema);
+        WHEN 'limits' THEN
+            PERFORM write_limits(new_row, at);
+        WHEN 'queue' THEN
+            PERFORM write_queue(new_row);
         WHEN 'node' THEN
             INSERT INTO nodes SELECT * FROM jsonb_populate_record(NULL::nodes, new_row)
             ON CONFLICT (instance) DO UPDATE SET (role, version, features, seen_at)

@@ -33,6 +33,8 @@ BEGIN
            AND (given.incarnation IS NULL OR h.incarnation = given.incarnation) AND h.token = given.token
            AND (status IN ('pending', 'running') AND h.grant_hash IS NULL) IS TRUE -- not by their indexes (H56)
            AND NOT unknown_tail AND (not_before IS NULL OR not_before <= now)
+           AND (h."group" IS NULL) IS TRUE -- the kernel counts its slots
+           AND (SELECT paused FROM queues WHERE namespace = h.namespace AND name = h.queue) IS NOT TRUE
         RETURNING ordinality, h
     )
     SELECT ordinality::integer, h FROM granted, record_grants(ARRAY[h], 'claim', now);

@@ -3,7 +3,8 @@
 -- that can run it. `claims_v1` decides what that poll gets, as it does for any other, so older executions come first.
 -- Returns a JSON array of the claimed heads, each with the number of its poll from 1, its pending work, and its log or
 -- tail while there is room. Null if there are none.
--- Locking: that of `claims_v1`. It waits for no head, because this transaction has locked one that it can claim.
+-- Locking: that of `claims_v1`. It waits for no head, because this transaction has locked one that it can claim. It
+-- skips a queue that `needs_lanes`, because it must not wait for the queue's lock while it holds a head.
 
 DO $$ BEGIN
     CREATE TYPE event_store.poll_v1 AS (
@@ -42,7 +43,7 @@ BEGIN
          ORDER BY poll.owner IS DISTINCT FROM (SELECT owner FROM grants WHERE head = h.head ORDER BY token DESC LIMIT 1),
                   poll.ordinality
          LIMIT 1;
-        CONTINUE WHEN NOT FOUND;
+        CONTINUE WHEN NOT FOUND OR needs_lanes(p_offer.namespace, chosen.queue, instant());
         served := served || chosen.ordinality;
         FOR claimed IN SELECT * FROM claims_v1(
             p_offer.namespace, chosen.queue, chosen.workflows, chosen.max, chosen.grant_hash, chosen.owner,

@@ -1,11 +1,12 @@
 -- name: runnable
--- executions of one workflow without an owner, after (:at, :head) and up to :latest, either with a delay or without one
+-- plain executions of one workflow without an owner, after (:at, :head) and up to :latest, either with a delay or without one
 SELECT * FROM heads
  WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow AND code_version = :code_version
    AND (quarantined_at IS NOT NULL) = :quarantined
    AND (not_before IS NOT NULL) = :delayed AND ifnull(not_before, created_at) <= :latest
    AND (ifnull(not_before, created_at), head) > (:at, :head)
    AND status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL
+   AND "group" IS NULL AND priority IS NULL
    AND unfenced = 0 AND unknown_tail = 0 AND (:replay IS NULL OR replay <= :replay)
  ORDER BY ifnull(not_before, created_at), head LIMIT :limit;
 

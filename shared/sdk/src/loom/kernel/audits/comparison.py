@@ -16,6 +16,7 @@ from loom.kernel.heads import EDGE_STATUS, ENDED, Head, Status
 from loom.kernel.parks import message_wait
 
 HEAD_BEHIND, STRANDED, TOKEN_BEHIND, EDGE_BEHIND = "head-behind", "stranded", "token-behind", "edge-behind"
+LANE_MISSING = "lane-missing"
 
 
 class Difference(NamedTuple):
@@ -28,7 +29,7 @@ class Facts:
     """The rows of an execution whose head can be read.
 
     `unread`: the names and keys of its unread messages, if it may wait for one. `circle`: the ids of executions that
-    wait for each other, from this one back to it.
+    wait for each other, from this one back to it. `lost_lane`: why no poll would find it.
     """
 
     subject: Subject
@@ -37,6 +38,7 @@ class Facts:
     parents: list[ParentEdge]
     unread: list[tuple[str, str | None]]
     circle: tuple[ExecutionId, ...]
+    lost_lane: str | None = None
 
 
 def list_log_faults(subject: Subject, row: AuditRow, progress: Progress) -> list[Difference]:
@@ -68,7 +70,8 @@ def compare(facts: Facts) -> list[Difference]:
     suspects = [Difference(SUSPECT, evidence) for evidence in _find_suspects(facts)]
     if contradiction:
         return [Difference(SUSPECT, contradiction), *suspects]
-    return [*_compare_head(facts), *_compare_token(facts), *_compare_parents(facts), *suspects]
+    lane = [Difference(LANE_MISSING, facts.lost_lane)] if facts.lost_lane else []  # each write of a head repairs it
+    return [*_compare_head(facts), *_compare_token(facts), *_compare_parents(facts), *lane, *suspects]
 
 
 # --- differences that a repair removes --------------------------------------------------------------------------------

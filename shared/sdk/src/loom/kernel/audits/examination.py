@@ -12,6 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.audit_rows import AuditRow, Progress, Subject, Wanted
 from loom.kernel.audits.comparison import Difference, Facts, compare, list_log_faults
 from loom.kernel.audits.deadlocks import find_circles
+from loom.kernel.audits.lanes import find_lost_lanes
 from loom.kernel.audits.progress import NOTHING_READ, SHOWN_MAX, advance, choose_beginning, renew_seal
 from loom.kernel.heads import ENDED, Head, Status
 from loom.kernel.parks import MessageWait
@@ -85,6 +86,7 @@ def examine(view: View, readings: Sequence[Reading], *, events_max: int = EVENTS
     edges = view.parent_edges(tuple(head.incarnation for head in heads)) if heads else ()
     listening = tuple(reading.subject.number for reading in readings if _may_wait_for_message(reading))
     names = view.unread_names(listening) if listening else ()
+    lanes = find_lost_lanes(view, heads)
     now = view.now()
     events = _group(view.wanted_events(wanted) if wanted else ())
     parents = _group((edge.child, edge) for edge in edges)
@@ -95,8 +97,8 @@ def examine(view: View, readings: Sequence[Reading], *, events_max: int = EVENTS
         progress = advance(reading.progress, reading.row.seal, new)
         facts = None
         if head is not None:
-            circle = circles.get(head.incarnation, ())
-            facts = Facts(subject, head, progress, parents[head.incarnation], unread[head.row_id], circle)
+            circle, lost_lane = circles.get(head.incarnation, ()), lanes.get(head.row_id)
+            facts = Facts(subject, head, progress, parents[head.incarnation], unread[head.row_id], circle, lost_lane)
         row, verdict, compared = _judge(reading, progress, facts, now)
         size = progress.size - reading.progress.size
         examined.append(Examined(subject, _number(subject, row), verdict, len(new), size, compared))

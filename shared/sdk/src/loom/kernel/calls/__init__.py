@@ -19,6 +19,7 @@ from loom.kernel.calls.exporting import *
 from loom.kernel.calls.failing import *
 from loom.kernel.calls.fleet import *
 from loom.kernel.calls.keeping import *
+from loom.kernel.calls.limiting import *
 from loom.kernel.calls.listing import *
 from loom.kernel.calls.migrating import *
 from loom.kernel.calls.owning import *

@@ -29,8 +29,10 @@ AuditVerdict = Literal["consistent", "inconsistent", "unfinished", "unchecked"]
 class AuditFinding:
     """A difference between the rows of an execution.
 
-    `code`: its class: `head-behind`, `stranded`, `token-behind`, `edge-behind` or `suspect`. A repair closes all but
-    the last. `evidence`: the difference, in words. `found_at`: when an audit first found it. `execution`: the
+    `code`: its class: `head-behind`, `stranded`, `token-behind`, `edge-behind`, `lane-missing` or `suspect`. A repair
+    closes all but the last.
+
+    `evidence`: the difference, in words. `found_at`: when an audit first found it. `execution`: the
     execution, or null for events without a head. `row`: the number of its rows in the database, if its head is missing
     or can't be read. `dangling_steps`: up to 100 steps that have begun in its log and haven't ended. `open_waits`: the
     ids of up to 100 waits of the park that is open in its log.

@@ -215,6 +215,9 @@ class Backlog:
     """A queue and the number of executions that wait in it for a worker. `more`: there may be more than `waiting`.
 
     `oldest` has been claimable since `since`. `text` explains why no worker has claimed it.
+
+    `limited`: how many others wait for a limit of their group, or for the end of a pause. `more_limited`: there may be
+    more of these. `paused_at`: since when the queue is paused, or null. `paused_by`: by whom.
     """
 
     namespace: Namespace
@@ -224,6 +227,10 @@ class Backlog:
     oldest: ExecutionRef | None = None
     since: Instant | None = None
     text: str = ""
+    limited: int = 0
+    more_limited: bool = False
+    paused_at: Instant | None = None
+    paused_by: str | None = None
 
 
 @lenient_dataclass
@@ -237,4 +244,4 @@ class Queues:
 
 @strict_dataclass
 class ListQueues(Query[Queues]):
-    """List the queues with running or waiting executions, in all namespaces, and how long the oldest has waited."""
+    """List the queues of all namespaces that are paused or have executions, and how long the oldest has waited."""

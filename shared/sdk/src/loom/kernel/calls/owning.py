@@ -43,7 +43,7 @@ class Claim(Call[Claimed]):
     """Claim one execution, if it still has the incarnation and token that the caller saw (I24).
 
     With a `start`, you need not have seen it: claim the execution if it exists, or start it with this owner. A
-    `delay_ms` then has no effect.
+    `delay_ms` then has no effect. While a limit of its group or a pause holds it, the call fails with `not-yet`.
 
     To retry the call, send the same grant secret.
     """
@@ -66,6 +66,8 @@ class Claims:
 @strict_dataclass
 class ClaimRunnable(Call[Claims]):
     """Claim up to `max` runnable executions of `workflows` (`name@version`), oldest first.
+
+    A higher priority goes first, and groups take turns within their limits. A paused queue has none.
 
     To retry the call, send the same grant secret. You get the executions that it still holds.
 

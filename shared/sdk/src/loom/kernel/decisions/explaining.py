@@ -10,6 +10,7 @@ from loom.kernel import blocked_steps, open_waits, progress
 from loom.kernel import calls as c
 from loom.kernel.awaited import read_all_awaited
 from loom.kernel.circles import locate_way
+from loom.kernel.decisions.limiting import why_limited
 from loom.kernel.decisions.reading import read_ownership
 from loom.kernel.events import Event
 from loom.kernel.guards import require_found
@@ -92,6 +93,7 @@ def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits, eve
         maps=progress.list_progress(events, has_blocked_steps=bool(blocked)),
         missed=tuple(list_missed(view, head, head.waits or noted, events)),
         error=_read_error(view, head),
+        limited=why_limited(view, head, now),
         pins=view.pins(head.row_id),
         approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
         limits=limits,

@@ -21,6 +21,7 @@ from loom.ids import ANY, Credential, Instant, Token
 from loom.kernel import calls as c
 from loom.kernel.change import Change, TxContext, WriteHead
 from loom.kernel.decisions.change_builder import ChangeBuilder, merge_changes
+from loom.kernel.decisions.limiting import check_admitted
 from loom.kernel.decisions.quarantine import clear_lost_owner, record_failure, shorten_terms
 from loom.kernel.decisions.resuming import build_claimed, grant, is_held, is_repeat
 from loom.kernel.decisions.starting import start_if_absent
@@ -43,12 +44,14 @@ from loom.kernel.view import View
 def claim(view: View, call: c.Claim, tx: TxContext) -> Change:
     """Claim an execution whose lease is free, whose delay is over, and whose token is the one that was seen (I24).
 
-    Quarantined executions can be claimed too. Only `claim_runnable` leaves them out. Raises as `check_claimable`.
+    Quarantined executions can be claimed too. Only `claim_runnable` leaves them out. Raises as `check_claimable` and
+    `check_admitted`.
     """
     named = view.head_named(call.namespace, call.execution_id)
     if call.start is not None:
         _check_start(named, call.start)
         if started := start_if_absent(view, call, named, tx):
+            check_admitted(view, started.head)
             return _take(started, call)  # a retry is recognised by the grant secret
     elif call.incarnation is None or call.token is None:
         raise Invalid("send the incarnation and token that you saw, or a `start`")
@@ -59,6 +62,7 @@ def claim(view: View, call: c.Claim, tx: TxContext) -> Change:
     try:
         free = clear_lost_owner(kept, tx)
         check_claimable(free, call, tx)
+        check_admitted(view, head)
     except (LeaseHeld, NotYet) as refusal:
         if kept is head:
             raise

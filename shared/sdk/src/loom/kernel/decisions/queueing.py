@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from loom.ids import Instant, Namespace
+from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.decisions.explaining import explain_alone
+from loom.kernel.lanes import Place
 from loom.kernel.limits import Limits
 from loom.kernel.view import View
 from loom.kernel.why import claimable_since
@@ -18,13 +19,24 @@ COUNTED_MAX = 1_000
 def list_queues(view: View, call: c.ListQueues, limits: Limits) -> c.Queues:
     """Return for each queue how many executions wait, and why the oldest one does."""
     now = view.now()
-    backlogs = (_backlog(view, namespace, queue, now, limits) for namespace, queue in view.queues(QUEUES_MAX))
+    paused = {Place(state.namespace, state.queue): state for state in view.paused_queues(QUEUES_MAX)}
+    places = sorted({*map(Place._make, view.queues(QUEUES_MAX)), *paused})
+    backlogs = (_backlog(view, place, paused.get(place), now, limits) for place in places)
     return c.Queues(now=now, items=tuple(backlogs), hint_since=view.oldest_hint())
 
 
-def _backlog(view: View, namespace: Namespace, queue: str, now: Instant, limits: Limits) -> c.Backlog:
-    waiting = view.list_unclaimed(namespace, queue, now, COUNTED_MAX)
-    backlog = c.Backlog(namespace=namespace, queue=queue, waiting=len(waiting), more=len(waiting) == COUNTED_MAX)
+def _backlog(view: View, place: Place, pause: c.QueueState | None, now: Instant, limits: Limits) -> c.Backlog:
+    waiting, limited = view.list_unclaimed(*place, now, COUNTED_MAX), view.count_limited(place, now, COUNTED_MAX)
+    backlog = c.Backlog(
+        namespace=place.namespace,
+        queue=place.queue,
+        waiting=len(waiting),
+        more=len(waiting) == COUNTED_MAX,
+        limited=limited,
+        more_limited=limited > 0 and limited + len(waiting) >= COUNTED_MAX,
+        paused_at=pause.paused_at if pause else None,
+        paused_by=pause.paused_by if pause else None,
+    )
     if not waiting:
         return backlog
     oldest = min(waiting, key=claimable_since)

@@ -245,7 +245,8 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
     inherited = {
         name: getattr(old, name) for name in ("chain", "root", "parent_head", "parent_incarnation", "parent_key")
     }
-    return replace(head, link=old.link + 1, rerun_of=ended_link_id(old.ref), **inherited)
+    lease_ms = None if old.ended else old.lease_ms  # only a blocked run has an open slot to pass on
+    return replace(head, link=old.link + 1, lease_ms=lease_ms, rerun_of=ended_link_id(old.ref), **inherited)
 
 
 def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> None:

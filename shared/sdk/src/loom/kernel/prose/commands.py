@@ -45,6 +45,10 @@ class Commands:
             case "finding":
                 is_sound = isinstance(reason, Reason) and not (reason.detail or "").startswith(SUSPECT)
                 return commands.format("audit", execution.execution_id, repair=is_sound)
+            case "paused" if queue:
+                return commands.format("queues", "resume", queue)
+            case "running-limit" | "open-limit" if queue and reason.key:
+                return commands.format("limit", "set", queue, reason.key, **{reason.code.removesuffix("-limit"): "N"})
             case "blocked":
                 return commands.format("resume", execution.execution_id)
             case "failed" if isinstance(execution, Head) and execution.is_rerunnable:

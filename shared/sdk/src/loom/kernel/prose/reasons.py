@@ -66,6 +66,13 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "workers-full":
             full = "its only worker is" if reason.count == 1 else f"all {reason.count} workers are"
             return f"has waited {past} for a worker: {full} full on the queue {head.queue}"
+        case "paused":
+            by = f" by {reason.owner}" if reason.owner else ""
+            return f"waits for the queue {head.queue}, which was paused {past} ago{by}"
+        case "running-limit" | "open-limit":
+            slots = f"{reason.total} {reason.code.removesuffix('-limit')} execution{'' if reason.total == 1 else 's'}"
+            taken = f", taken by {reason.detail}" if reason.detail else ""
+            return f'has waited {past} for a slot: the group "{reason.key}" has a limit of {slots}{taken}'
         case "no-queue":
             return "has no queue, so no worker can find it"
         case "quarantined":
@@ -185,6 +192,14 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}"
         case "workers-full":
             return "The next free worker takes it. Start more workers if that takes too long."
+        case "paused":
+            return "No worker gets it until you resume the queue."
+        case "running-limit" | "open-limit" if reason.total == 0:
+            return "No worker gets it until you raise the limit."
+        case "running-limit":
+            return "A slot becomes free when an execution of the group parks or ends, or when you raise the limit."
+        case "open-limit":
+            return "A slot becomes free when an execution of the group ends, or when you raise the limit."
         case "no-queue":
             return "Claim it by its ID, or start it again on a queue."
         case "quarantined" if not reason.pollers:

@@ -1,0 +1,112 @@
+"""The kernel's `FlowView` over the statements of `lanes.sql`, common to SQLite and Postgres."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Callable
+from dataclasses import fields
+from typing import Any, Literal, TypeVar
+
+from loom.ids import Instant, Namespace
+from loom.kernel import calls as c
+from loom.kernel.heads import Head
+from loom.kernel.lanes import Place, Room, Slot
+from loom_event_store import rows
+from loom_event_store.rows import Parameters, Row
+
+T = TypeVar("T")
+
+
+class SqlFlowView:
+    """The part of `SqlView` that flow control reads."""
+
+    @abstractmethod
+    def _first(self, name: str, of: Callable[[Row], T], /, **parameters: Any) -> T | None: ...
+
+    @abstractmethod
+    def _all(self, name: str, of: Callable[[Row], T], /, **parameters: Any) -> tuple[T, ...]: ...
+
+    @abstractmethod
+    def _list(self, numbers: tuple[int, ...]) -> object: ...
+
+    @abstractmethod
+    def lock_queue(self, place: Place) -> None: ...
+
+    @abstractmethod
+    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]: ...
+
+    def queue_state(self, place: Place) -> c.QueueState:
+        stored = self._first("queue_state", state_from, **name_place(place))
+        return stored or c.QueueState(namespace=place.namespace, queue=place.queue)
+
+    def paused_queues(self, limit: int) -> tuple[c.QueueState, ...]:
+        return self._all("paused_queues", state_from, limit=limit)
+
+    def locate_queued(self, place: Place) -> Head | None:
+        return self._first("first_queued", rows.head_from, **name_place(place))
+
+    def holders(self, place: Place, group: str, slot: Slot, limit: int) -> tuple[Head, ...]:
+        name = "running_holders" if slot == "running" else "open_holders"
+        return self._all(name, rows.head_from, place=str(place), group=group, limit=limit)
+
+    def limits_of(self, place: Place, group: str) -> tuple[c.GroupLimit, ...]:
+        return self._all("limits_of", limit_from, **name_place(place), group=group)
+
+    def declared_limits(self, place: Place) -> tuple[c.GroupLimit, ...]:
+        return self._all("declared_limits", limit_from, place=str(place))
+
+    def list_limits(
+        self, namespace: Namespace, queue: str | None, skipped: int, limit: int
+    ) -> tuple[c.GroupLimit, ...]:
+        return self._all("list_limits", limit_from, namespace=namespace, queue=queue, skipped=skipped, limit=limit)
+
+    def is_limited(self, head: Head, now: Instant) -> bool:
+        return (self._first("limited_until", lambda row: int(row[0]), head=head.row_id) or 0) > now
+
+    def count_limited(self, place: Place, now: Instant, limit: int) -> int:
+        return sum(until > now for _, until in self._list_oldest(place, now, limit))
+
+    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
+        """Return the oldest that wait for a worker. If limited ones fill the page, look behind them."""
+        place = Place(namespace, queue)
+        oldest = self._list_oldest(place, now, limit)
+        found = {head.row_id: head for head, until in oldest if until <= now}
+        if len(found) < len(oldest) == limit and self.queue_state(place).paused_at is None:
+            behind = self._all("unheld", rows.head_from, **name_place(place), now=now, limit=limit)
+            found |= {head.row_id: head for head in behind}
+        return tuple(sorted(found.values(), key=lambda head: (head.status_at, head.row_id)))[:limit]
+
+    def _list_oldest(self, place: Place, now: Instant, limit: int) -> tuple[tuple[Head, Instant], ...]:
+        return self._all("oldest_unclaimed", _unclaimed_from, **name_place(place), now=now, limit=limit)
+
+    def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
+        return dict(self._all("settled_lanes", _due_from, heads=self._list(tuple(head.row_id for head in heads))))
+
+
+def name_place(place: Place) -> Parameters:
+    """Return the parameters by which statements name a queue."""
+    return {"namespace": place.namespace, "queue": place.queue, "place": str(place)}
+
+
+def room_from(row: Row) -> tuple[str, Room]:
+    """Read a group with its room."""
+    return row["group"], Room(**{field.name: row[field.name] for field in fields(Room)})
+
+
+def limit_from(row: Row) -> c.GroupLimit:
+    """Read a row of `limits`."""
+    return c.GroupLimit(**{field.name: row[field.name] for field in fields(c.GroupLimit)})
+
+
+def state_from(row: Row) -> c.QueueState:
+    """Read a row of `queues`."""
+    paused_at = Instant(row["paused_at"] or 0) if row["paused"] else None
+    return c.QueueState(namespace=row["namespace"], queue=row["name"], paused_at=paused_at, paused_by=row["paused_by"])
+
+
+def _unclaimed_from(row: Row) -> tuple[Head, Instant]:
+    return rows.head_from(row), row["limited_until"]
+
+
+def _due_from(row: Row) -> tuple[int, Instant | Literal["missing"] | None]:
+    return row["head"], "missing" if row["is_missing"] else row["due_at"]

@@ -1,0 +1,339 @@
+-- Priorities, turns and limits of groups (ADR 20). `loom.stores.lanes` takes the same steps for the other stores.
+-- Locking: whoever grants a slot, or writes lanes or limits, holds the lock of the queue. Other writes never need it.
+-- The settings of the entry points keep plans from empty tables on the indexes that each ORDER BY names (H56).
+
+CREATE OR REPLACE FUNCTION event_store.lock_queue(p_place text) RETURNS void
+LANGUAGE sql VOLATILE AS $$
+    SELECT pg_advisory_xact_lock(1, hashtext(p_place))
+$$;
+
+-- Return true if the queue is paused, has a change, or has a lane that is ready or due. Otherwise only plain
+-- executions can be claimed, and nobody needs its lock.
+CREATE OR REPLACE FUNCTION event_store.needs_lanes(p_namespace text, p_queue text, now bigint) RETURNS boolean
+LANGUAGE plpgsql VOLATILE AS $$
+BEGIN
+    RETURN coalesce(
+        (SELECT true FROM event_store.queues WHERE namespace = p_namespace AND name = p_queue AND paused),
+        (SELECT true FROM event_store.lane_changes WHERE place = p_namespace || '/' || p_queue AND id > 0
+          ORDER BY -priority, id LIMIT 1),
+        (SELECT true FROM event_store.lanes WHERE place = p_namespace || '/' || p_queue AND due_at <= now
+          ORDER BY due_at LIMIT 1),
+        false
+    );
+END
+$$;
+
+-- Return the limits that apply to a group. For each number an operator wins over code, then the group over `*`, and
+-- among workflows the lowest. Executions without a group have none.
+CREATE OR REPLACE FUNCTION event_store.limits_for(p_namespace text, p_queue text, p_group text)
+RETURNS TABLE (running integer, open integer, weight integer)
+LANGUAGE sql STABLE AS $$
+    SELECT (min(ARRAY[rank, running]) FILTER (WHERE running IS NOT NULL))[2],
+           (min(ARRAY[rank, open]) FILTER (WHERE open IS NOT NULL))[2],
+           coalesce((min(ARRAY[rank, weight]) FILTER (WHERE weight IS NOT NULL))[2], 1)
+      FROM (
+        SELECT *, (workflow IS NOT NULL)::integer * 2 + ("group" = '*')::integer AS rank FROM event_store.limits
+         WHERE namespace = p_namespace AND queue = p_queue AND "group" IN (p_group, '*') AND p_group <> ''
+      ) AS ranked
+$$;
+
+-- Return a group's limits, and count its slots up to them. There is no counter, so no slot can leak.
+CREATE OR REPLACE FUNCTION event_store.room_of(
+    p_namespace text, p_queue text, p_group text,
+    OUT running integer, OUT open integer, OUT weight integer, OUT running_taken integer, OUT open_taken integer,
+    OUT may_run boolean, OUT may_open boolean
+)
+LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan
+SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+BEGIN
+    SELECT l.*,
+           (SELECT count(*) FROM (
+               SELECT 1 FROM event_store.slots AS s
+                WHERE place = p_namespace || '/' || p_queue AND "group" = p_group AND s.running = 1
+                LIMIT coalesce(l.running, 0)) AS taken),
+           (SELECT count(*) FROM (
+               SELECT 1 FROM event_store.slots AS s
+                WHERE place = p_namespace || '/' || p_queue AND "group" = p_group AND s.running IN (0, 1) AND s.open = 1
+                LIMIT coalesce(l.open, 0)) AS taken)
+      INTO running, open, weight, running_taken, open_taken
+      FROM event_store.limits_for(p_namespace, p_queue, p_group) AS l;
+    may_run := running IS NULL OR running_taken < running;
+    may_open := may_run AND (open IS NULL OR open_taken < open);
+END
+$$;
+
+-- Leave a change for the group of a head that was written, and wake the polls if a slot has become free.
+-- Locking: never waits. An existing change is enough if it is pinned, because no claim can then remove it before this
+-- write is visible. Without the pin, a claim might remove the change, miss the head, and never look again.
+CREATE OR REPLACE FUNCTION event_store.note_head() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
+SET enable_seqscan = off SET enable_bitmapscan = off AS $$
+DECLARE
+    own_place text := NEW.namespace || '/' || NEW.queue;
+    own_group text := coalesce(NEW."group", '');
+    frees boolean := (
+        OLD.status = 'running' AND OLD.grant_hash IS NOT NULL
+        OR OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL AND OLD.lease_ms IS NOT NULL AND OLD.parent_head IS NULL
+    ) IS TRUE;
+    urgency integer := CASE WHEN frees THEN 1000 ELSE coalesce(NEW.priority, 0) END;
+BEGIN
+    IF own_place IS NULL OR (frees OR ARRAY[OLD.status, NEW.status] && '{pending,running}') IS NOT TRUE THEN
+        RETURN NULL;
+    END IF;
+    PERFORM 1 FROM lane_changes WHERE "group" = own_group AND place = own_place AND priority >= urgency
+      LIMIT 1 FOR KEY SHARE SKIP LOCKED;
+    IF NOT FOUND THEN
+        INSERT INTO lane_changes (place, "group", priority, freed_at)
+        VALUES (own_place, own_group, urgency, CASE WHEN frees THEN instant() END);
+    END IF;
+    IF frees AND NEW.status <> 'running' THEN -- a runnable one has its own hint
+        PERFORM hint_runnable(NEW, 'admitted', instant(), NULL) FROM limits_for(NEW.namespace, NEW.queue, own_group)
+          WHERE running IS NOT NULL OR open IS NOT NULL;
+    END IF;
+    RETURN NULL;
+END
+$$;
+
+-- Derive the lanes of a group from the first head of each track. Those that exist keep their turn, new ones go to the
+-- back.
+CREATE OR REPLACE FUNCTION event_store.derive_lanes(p_namespace text, p_queue text, p_group text) RETURNS void
+LANGUAGE plpgsql VOLATILE AS $$
+DECLARE
+    own_place text := p_namespace || '/' || p_queue;
+    room record := room_of(p_namespace, p_queue, p_group);
+    now bigint := instant();
+BEGIN
+    WITH RECURSIVE fronts AS (
+        (SELECT * FROM waiting WHERE place = own_place AND "group" = p_group ORDER BY track, at, head LIMIT 1)
+        UNION ALL
+        SELECT following.* FROM fronts CROSS JOIN LATERAL (
+            SELECT * FROM waiting WHERE place = own_place AND "group" = p_group AND track > fronts.track
+             ORDER BY track, at, head LIMIT 1
+        ) AS following
+    ), emptied AS (
+        DELETE FROM lanes WHERE place = own_place AND "group" = p_group AND track <> ALL (ARRAY(SELECT track FROM fronts))
+    )
+    INSERT INTO lanes (place, "group", track, workflow, replay, quarantined, priority, is_new, due_at, turn, served)
+    SELECT place, "group", track, workflow, replay, quarantined, priority, is_new,
+           CASE WHEN NOT room.may_run OR is_new AND NOT room.may_open THEN NULL
+                WHEN not_before > now THEN not_before ELSE 0 END,
+           nextval('turns'), 0
+      FROM fronts
+    ON CONFLICT (place, "group", track) DO UPDATE SET due_at = excluded.due_at
+     WHERE lanes.due_at IS DISTINCT FROM excluded.due_at;
+END
+$$;
+
+-- Remove the changes of a group that aren't pinned, and derive its lanes. That is a later statement, so it sees what
+-- the writers of these changes have written.
+CREATE OR REPLACE FUNCTION event_store.read_changes(p_namespace text, p_queue text, p_group text) RETURNS void
+LANGUAGE plpgsql VOLATILE AS $$
+BEGIN
+    DELETE FROM lane_changes WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM lane_changes WHERE "group" = p_group AND place = p_namespace || '/' || p_queue
+           FOR UPDATE SKIP LOCKED
+    ));
+    PERFORM derive_lanes(p_namespace, p_queue, p_group);
+END
+$$;
+
+-- Return true if a poll can run the lane's executions.
+CREATE OR REPLACE FUNCTION event_store.fits(
+    lane event_store.lanes, p_workflows text[], p_replay integer, p_quarantined boolean
+) RETURNS boolean
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT (
+        lane.workflow = ANY (p_workflows) AND (p_replay IS NULL OR lane.replay <= p_replay)
+        AND lane.quarantined = p_quarantined
+    ) IS TRUE
+$$;
+
+-- Lock a head, and return false if another call keeps it locked. With p_waits, wait for that call, but only briefly:
+-- it may need the lock of the queue, which this transaction holds.
+CREATE OR REPLACE FUNCTION event_store.lock_front(p_head bigint, p_waits boolean) RETURNS boolean
+LANGUAGE plpgsql VOLATILE SET lock_timeout = '50ms' AS $$
+BEGIN
+    PERFORM 1 FROM heads WHERE head = p_head FOR UPDATE SKIP LOCKED;
+    IF FOUND OR NOT p_waits THEN
+        RETURN FOUND;
+    END IF;
+    BEGIN
+        PERFORM 1 FROM heads WHERE head = p_head FOR UPDATE;
+        RETURN true;
+    EXCEPTION WHEN lock_not_available THEN
+        RETURN false;
+    END;
+END
+$$;
+
+-- Claim for a poll of a queue that `needs_lanes`. A higher priority goes first, then the lowest turn. Plain executions
+-- share one turn. If a group's first execution stays locked, the group is left out, so that it keeps its order.
+CREATE OR REPLACE FUNCTION event_store.claim_in_turn(
+    p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint,
+    p_replay integer, p_quarantined boolean, generation bigint
+) RETURNS SETOF event_store.heads
+LANGUAGE plpgsql VOLATILE SET enable_bitmapscan = off SET enable_sort = off SET enable_incremental_sort = off
+SET jit = off AS $$
+DECLARE
+    own_place text := p_namespace || '/' || p_queue;
+    is_paused boolean;
+    plain_turn bigint;
+    has_plain boolean := true;
+    is_plain boolean;
+    reads integer := 0; -- READS_MIN and READS_MAX of `loom.stores.lanes` are 32 and 500
+    read_rank integer := -1001; -- the last change read is (read_rank, read_id); pinned ones stay in the table
+    read_id bigint := 0;
+    change event_store.lane_changes;
+    lane event_store.lanes;
+    room record;
+    front record;
+    claimed event_store.heads;
+    remaining integer := p_max;
+    locked_groups text[] := '{}';
+    locked_plain bigint[] := '{}';
+    now bigint;
+    next_turn bigint;
+BEGIN
+    PERFORM check_isolation();
+    PERFORM lock_queue(own_place);
+    SELECT bool_or(paused), coalesce(max(turn), 0) INTO is_paused, plain_turn FROM queues
+     WHERE namespace = p_namespace AND name = p_queue;
+    IF is_paused THEN
+        RETURN;
+    END IF;
+    now := instant();
+    UPDATE lanes SET due_at = 0 WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM lanes WHERE place = own_place AND due_at BETWEEN 1 AND now ORDER BY due_at LIMIT 10000
+    ));
+
+    WHILE remaining > 0 AND reads < 500 LOOP
+        SELECT * INTO change FROM lane_changes
+         WHERE place = own_place AND id > 0 AND (-priority, id) > (read_rank, read_id) ORDER BY -priority, id LIMIT 1;
+        IF change.id IS NULL OR reads >= 32 THEN
+            SELECT first.* INTO lane FROM unnest(p_workflows) AS named (workflow) CROSS JOIN LATERAL (
+                SELECT * FROM lanes AS l
+                 WHERE place = own_place AND hashtextextended(workflow, 0) = hashtextextended(named.workflow, 0)
+                   AND quarantined = p_quarantined AND due_at = 0 AND turn > 0
+                   AND fits(l, p_workflows, p_replay, p_quarantined) AND "group" <> ALL (locked_groups)
+                 ORDER BY -priority, turn LIMIT 1
+            ) AS first ORDER BY -priority, turn LIMIT 1;
+            is_plain := has_plain AND (lane.turn IS NULL OR (0, plain_turn) < (-lane.priority, lane.turn));
+        END IF;
+        IF change.id IS NOT NULL
+           AND (reads < 32 OR change.priority > CASE WHEN is_plain THEN 0 ELSE coalesce(lane.priority, -1000) END) THEN
+            PERFORM read_changes(p_namespace, p_queue, change."group");
+            read_rank := -change.priority;
+            read_id := change.id;
+            reads := reads + 1;
+            CONTINUE;
+        END IF;
+
+        now := instant();
+        IF is_plain THEN
+            SELECT * INTO front FROM list_plain(p_namespace, p_queue, p_workflows, p_replay, p_quarantined, now, 0, 0,
+                                                cardinality(locked_plain) + 1)
+             WHERE head <> ALL (locked_plain) ORDER BY at, head LIMIT 1;
+            has_plain := FOUND;
+            CONTINUE WHEN NOT has_plain;
+        ELSE
+            EXIT WHEN lane.turn IS NULL;
+            room := room_of(p_namespace, p_queue, lane."group"); -- the limit relies on this count, never on a lane
+            SELECT first.* INTO front FROM lanes AS l CROSS JOIN LATERAL (
+                SELECT at, head, incarnation, token, not_before FROM waiting
+                 WHERE place = l.place AND "group" = l."group" AND track = l.track ORDER BY at, head LIMIT 1
+            ) AS first
+             WHERE l.place = own_place AND l."group" = lane."group" AND l.priority = lane.priority
+               AND fits(l, p_workflows, p_replay, p_quarantined) AND coalesce(not_before, 0) <= now
+               AND room.may_run AND (room.may_open OR NOT l.is_new)
+             ORDER BY at, head LIMIT 1;
+            IF NOT FOUND THEN
+                PERFORM derive_lanes(p_namespace, p_queue, lane."group");
+                reads := reads + 1;
+                CONTINUE;
+            END IF;
+        END IF;
+
+        IF NOT lock_front(front.head, locked_groups = '{}' AND locked_plain = '{}') THEN
+            locked_plain := locked_plain || CASE WHEN is_plain THEN ARRAY[front.head] END;
+            locked_groups := locked_groups || CASE WHEN NOT is_plain THEN ARRAY[lane."group"] END;
+            reads := reads + 1;
+            CONTINUE;
+        END IF;
+        now := instant(); -- after the count, so that a grant is never dated before the end of the one that it follows
+        UPDATE heads AS h SET
+            token = next_token(token, generation), grant_hash = p_grant_hash, owner = p_owner,
+            lease_until = now + p_ttl_ms, lease_ms = p_ttl_ms,
+            status = 'running', status_at = CASE WHEN status = 'running' THEN status_at ELSE now END,
+            claims_without_progress = claims_without_progress + 1, not_before = NULL
+         WHERE head = front.head AND (
+            incarnation = front.incarnation AND token = front.token AND status IN ('pending', 'running')
+            AND grant_hash IS NULL AND can_run(h, p_workflows, p_replay)
+         ) IS TRUE
+        RETURNING h.* INTO claimed;
+        IF NOT FOUND THEN
+            reads := reads + 1;
+            CONTINUE;
+        END IF;
+        PERFORM record_grants(ARRAY[claimed], 'claim', now);
+        RETURN NEXT claimed;
+        remaining := remaining - 1;
+
+        IF is_plain THEN
+            plain_turn := nextval('turns');
+            INSERT INTO queues (namespace, name, turn) VALUES (p_namespace, p_queue, plain_turn)
+            ON CONFLICT (namespace, name) DO UPDATE SET turn = excluded.turn;
+        ELSE
+            PERFORM derive_lanes(p_namespace, p_queue, lane."group");
+            next_turn := CASE WHEN lane.served + 1 >= room.weight THEN nextval('turns') END;
+            UPDATE lanes AS l -- a lane of other workers keeps its turn, or it might never be first
+               SET turn = coalesce(next_turn, lane.turn), served = CASE WHEN next_turn IS NULL THEN lane.served + 1 ELSE 0 END
+             WHERE place = own_place AND "group" = lane."group" AND priority = lane.priority
+               AND fits(l, p_workflows, p_replay, p_quarantined);
+        END IF;
+    END LOOP;
+
+    IF reads >= 500 THEN -- the next poll goes on
+        PERFORM hint_runnable(h, 'admitted', instant(), NULL) FROM (
+            SELECT h FROM heads AS h
+             WHERE namespace = p_namespace AND queue = p_queue AND status IN ('pending', 'running')
+             ORDER BY status_at, head LIMIT 1
+        ) AS oldest;
+    END IF;
+END
+$$;
+
+-- Write the kernel's WriteLimits.
+CREATE OR REPLACE FUNCTION event_store.write_limits(given jsonb, at bigint) RETURNS void
+LANGUAGE plpgsql VOLATILE AS $$
+DECLARE
+    own_place text := (given->>'namespace') || '/' || (given->>'queue');
+    changed text[] := ARRAY(SELECT jsonb_array_elements_text(given->'changed'));
+BEGIN
+    IF given ? 'group' THEN
+        DELETE FROM limits WHERE namespace = given->>'namespace' AND queue = given->>'queue'
+           AND "group" = given->>'group' AND workflow IS NULL;
+    ELSE
+        DELETE FROM limits WHERE namespace || '/' || queue = own_place AND workflow IS NOT NULL;
+    END IF;
+    INSERT INTO limits (namespace, queue, "group", workflow, running, open, weight, set_by, set_at)
+    SELECT given->>'namespace', queue, "group", workflow, running, open, weight, set_by, set_at
+      FROM jsonb_populate_recordset(NULL::limits, given->'limits');
+    INSERT INTO lane_changes (place, "group", priority, freed_at)
+    SELECT own_place, "group", max(priority), at FROM (
+        SELECT * FROM lanes WHERE place = own_place AND '*' = ANY (changed)
+        UNION ALL
+        SELECT * FROM lanes WHERE place = own_place AND "group" = ANY (changed)
+    ) AS affected WHERE due_at IS NULL GROUP BY "group" ORDER BY min(turn);
+END
+$$;
+
+-- Write the kernel's WriteQueue.
+CREATE OR REPLACE FUNCTION event_store.write_queue(given jsonb) RETURNS void
+LANGUAGE plpgsql VOLATILE AS $$
+BEGIN
+    INSERT INTO queues (namespace, name, paused, paused_at, paused_by)
+    VALUES (given->>'namespace', given->>'queue', given ? 'paused_at', (given->>'paused_at')::bigint, given->>'paused_by')
+    ON CONFLICT (namespace, name) DO UPDATE SET (paused, paused_at, paused_by)
+        = (excluded.paused, excluded.paused_at, excluded.paused_by);
+END
+$$;

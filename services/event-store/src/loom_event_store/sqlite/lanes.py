@@ -1,0 +1,98 @@
+"""The lanes, changes and limits of a SQLite file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import fields
+from sqlite3 import Row
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.groups import EVERY_GROUP
+from loom.kernel.heads import Head
+from loom.kernel.lanes import Lane, Place, Slot, WriteLimits, track_of
+from loom.stores.lanes import LaneChange
+from loom_event_store import rows
+from loom_event_store.lanes import limit_from, name_place
+from loom_event_store.sqlite.statements import Statements
+
+_ALL_GROUPS = {"first": "", "last": b""}  # SQLite sorts bytes after every text
+
+
+class SqliteLanes:
+    """`LaneTables` in one transaction."""
+
+    def __init__(self, statements: Statements) -> None:
+        self._at = statements
+
+    def needs_lanes(self, place: Place, now: Instant) -> bool:
+        """Return whether the queue has a change, or a lane that is ready or due."""
+        return bool(self._at.first("needs_lanes", _number_from, place=str(place), now=now))
+
+    def has_work_for(self, call: c.ClaimRunnable, now: Instant) -> bool:
+        """Return whether a poll would write lanes, or claim from one."""
+        place = str(Place(call.namespace, call.queue))
+        return bool(self._at.first("has_stale_lanes", _number_from, place=place, now=now) or self.next_lane(call))
+
+    def limits_of(self, place: Place, group: str) -> tuple[c.GroupLimit, ...]:
+        return self._at.all("limits_of", limit_from, **name_place(place), group=group)
+
+    def write_limits(self, write: WriteLimits) -> None:
+        place = name_place(write.place)
+        self._at.run(
+            "remove_declared_limits" if write.group is None else "remove_own_limits", **place, group=write.group
+        )
+        for limit in write.limits:
+            self._at.run("add_limit", namespace=write.place.namespace, **rows.plain_row(limit))
+        for group in write.changed:
+            groups = _ALL_GROUPS if group == EVERY_GROUP else {"first": group, "last": group}
+            self._at.run("change_held", **place, **groups, at=write.at)
+
+    def count_slots(self, place: Place, group: str, slot: Slot, limit: int) -> int:
+        name = "count_running" if slot == "running" else "count_open"
+        return self._at.first(name, _number_from, place=str(place), group=group, limit=limit) or 0
+
+    def add_change(self, place: Place, change: LaneChange, freed_at: Instant | None) -> None:
+        self._at.run("add_change", place=str(place), **change._asdict(), freed_at=freed_at)
+
+    def next_change(self, place: Place) -> LaneChange | None:
+        return self._at.first("next_change", LaneChange._make, place=str(place))
+
+    def remove_changes(self, place: Place, group: str) -> None:
+        self._at.run("remove_changes", place=str(place), group=group)
+
+    def fronts(self, place: Place, group: str) -> Iterator[Head]:
+        after = ""
+        while front := self._at.first("next_front", rows.head_from, place=str(place), group=group, after=after):
+            yield front
+            after = track_of(front)
+
+    def lanes(self, place: Place, group: str) -> Iterable[Lane]:
+        return self._at.all("lanes", _lane_from, place=str(place), group=group)
+
+    def replace_lanes(self, place: Place, group: str, lanes: Iterable[Lane]) -> None:
+        self._at.run("remove_lanes", place=str(place), group=group)
+        for lane in lanes:
+            self._at.run("add_lane", place=str(place), **rows.plain_row(lane))
+
+    def wake_lanes(self, place: Place, now: Instant) -> None:
+        self._at.run("wake_lanes", place=str(place), now=now)
+
+    def next_lane(self, call: c.ClaimRunnable) -> Lane | None:
+        poll = {"place": str(Place(call.namespace, call.queue)), "quarantined": call.quarantined, "replay": call.replay}
+        firsts = (self._at.first("next_lane", _lane_from, **poll, workflow=workflow) for workflow in call.workflows)
+        return min(filter(None, firsts), key=lambda lane: (-lane.priority, lane.turn), default=None)
+
+    def turns(self, place: Place) -> tuple[int, int]:
+        return self._at.first("queue_state", lambda row: (row["turn"], row["last_turn"]), **name_place(place)) or (0, 0)
+
+    def write_turns(self, place: Place, plain: int, last: int) -> None:
+        self._at.run("write_turns", **name_place(place), turn=plain, last_turn=last)
+
+
+def _lane_from(row: Row) -> Lane:
+    return Lane(**{field.name: row[field.name] for field in fields(Lane)})
+
+
+def _number_from(row: Row) -> int:
+    return int(row[0])

@@ -1,0 +1,285 @@
+"""The limits of groups: `running` and `open`, from operators and from code."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable
+from typing import Any
+
+from loom.errors import Invalid, NotYet
+from loom.kernel import calls as c
+from loom.kernel.hints import NotifyResume
+from loom_conformance.case import Suite
+from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
+from loom_conformance.flow import TENANT, check_polled, place, poll
+from loom_conformance.harness import FAILURE, SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint
+from loom_conformance.waits import message
+
+SUITE = Suite("group-limits")
+
+
+async def _limit(harness: Harness, group: str = "*", **numbers: Any) -> c.GroupLimits:
+    return await harness.store.ask(c.SetLimit(**place(harness), group=group, **numbers))
+
+
+async def _start(harness: Harness, count: int, group: str = TENANT) -> list[Execution]:
+    return [await harness.start(group=group) for _ in range(count)]
+
+
+async def _declare(harness: Harness, *limits: dict[str, Any], is_first: bool, workflow: str = WORKFLOW) -> None:
+    declared = tuple(c.DeclaredLimit(workflow=workflow, **{"group": "*", **limit}) for limit in limits)
+    await harness.store.ask(
+        c.DeclareLimits(**place(harness), workflows=(workflow,), limits=declared, is_first=is_first)
+    )
+
+
+async def _list_running(harness: Harness) -> list[int | None]:
+    return [limit.running for limit in (await harness.store.ask(c.ListLimits(**place(harness)))).items]
+
+
+@SUITE.case
+async def each_group_has_its_own_slots(harness: Harness) -> None:
+    """A full group delays no other, and executions without a group have no limit."""
+    await _limit(harness, running=1)
+    full, other = await _start(harness, 3), await _start(harness, 2, "other")
+    urgent = [await harness.start(priority=1) for _ in range(2)]
+
+    await check_polled(harness, *urgent, full[0], other[0])
+    await check_polled(harness)
+
+
+@SUITE.case
+async def every_loss_of_an_owner_frees_the_slot(harness: Harness) -> None:
+    """An end, a park, a release, an eviction, a termination and a next link."""
+    await _limit(harness, running=1)
+    ends = (Execution.end, Execution.park, Execution.release, Execution.evict, Execution.terminate)
+    await _start(harness, 6)
+
+    for lose in (*ends, Execution.continue_as_new, Execution.end):
+        claimed = await poll(harness)
+        check_equal(len(claimed), 1, f"the claims before {lose.__name__}")
+        await lose(claimed[0])
+
+
+@SUITE.case
+async def an_expired_lease_frees_the_slot(harness: Harness) -> None:
+    """Its execution is the oldest, so it gets the slot again, also by id."""
+    await _limit(harness, running=1)
+    first, _ = await _start(harness, 2)
+    await check_polled(harness, first, ttl_ms=SHORT_LEASE_MS)
+    await harness.pass_time(SHORT_LEASE_MS + 1)
+
+    await first.claim_when_due()
+    await check_polled(harness)
+
+
+@SUITE.case
+async def a_resumed_execution_waits_for_a_slot(harness: Harness) -> None:
+    """It gave its slot away when it parked."""
+    await _limit(harness, running=1)
+    parked = await harness.start_parked(message("mail"), group=TENANT)
+    running = await harness.start_owned(group=TENANT)
+    await parked.send()
+
+    await check_polled(harness)
+    await running.end()
+    await check_polled(harness, parked)
+
+
+@SUITE.case
+async def a_quarantined_execution_waits_for_a_slot(harness: Harness) -> None:
+    """Polls for quarantined executions share the slots of all others."""
+    await _limit(harness, running=1)
+    poison = await harness.start(group=TENANT)
+    for _ in range((await harness.limits()).claims_without_progress):
+        await poison.claim()
+        await poison.release(failure=FAILURE)
+    running = await harness.start_owned(group=TENANT)
+
+    await check_polled(harness, quarantined=True)
+    await running.end()
+    await check_polled(harness, poison, quarantined=True)
+
+
+@SUITE.case
+async def a_claim_by_id_needs_a_slot(harness: Harness) -> None:
+    """Also one that would start the execution."""
+    await _limit(harness, running=1)
+    first, second = await _start(harness, 2)
+    await first.claim()
+    start = c.StartIfAbsent(workflow=WORKFLOW, queue=harness.queue, group=TENANT)
+    unknown = harness.unknown_execution()
+
+    await check_refused(NotYet, second.claim())
+    await check_refused(NotYet, harness.store.ask(unknown.claim_call(token=None, incarnation="*", start=start)))
+    await check_polled(harness)
+
+
+@SUITE.case
+async def rivals_never_exceed_a_limit(harness: Harness) -> None:
+    """Polls and claims by id, all at once."""
+    await _limit(harness, running=2)
+    waiting = await _start(harness, 6)
+
+    rivals: list[Awaitable[Any]] = [poll(harness, 1) for _ in range(3)]
+    await run_concurrently(rivals + [each.claim() for each in waiting[3:]])
+    await poll(harness)
+
+    check_equal(sum([(await each.head()).owner is not None for each in waiting]), 2, "the executions with an owner")
+
+
+@SUITE.case
+async def an_open_slot_lasts_until_the_chain_ends(harness: Harness) -> None:
+    """Through parks and next links. Children need none, so a parent can wait for its own."""
+    await _limit(harness, open=1)
+    first, second = await _start(harness, 2)
+    (first,) = await check_polled(harness, first)
+    child = await first.start_child("kid")
+    await first.park(message("mail"))
+    await check_polled(harness, child)
+    await first.send()
+    (first,) = await check_polled(harness, first)
+    await first.continue_as_new()
+    (first,) = await check_polled(harness, first)
+    await first.park(message("mail"))
+
+    await check_polled(harness)
+    await first.terminate()
+    await check_polled(harness, second)
+
+
+@SUITE.case
+async def a_rerun_needs_an_open_slot(harness: Harness) -> None:
+    """The failed run has given its slot away."""
+    await _limit(harness, open=1)
+    failed = await harness.start_ended("EXECUTION_FAILED", group=TENANT)
+    running = await harness.start_owned(group=TENANT)
+    await harness.store.ask(c.Rerun(**failed.seen, batch_id=mint()))
+
+    await check_polled(harness)
+    await running.end()
+    await check_polled(harness, failed)
+
+
+@SUITE.case
+async def a_limited_execution_can_be_ended(harness: Harness) -> None:
+    """It takes no slot with it."""
+    await _limit(harness, open=1)
+    first, cancelled, terminated, last = await _start(harness, 4)
+    (first,) = await check_polled(harness, first)
+    await cancelled.cancel()
+    await terminated.terminate()
+
+    check((await cancelled.head()).ended, "a cancel ends an execution that has never run")
+    await check_polled(harness)
+    await first.end()
+    await check_polled(harness, last)
+
+
+@SUITE.case
+async def a_changed_limit_applies_to_waiting_executions(harness: Harness) -> None:
+    """A limit of 0 holds all of them."""
+    waiting = await _start(harness, 5)
+    await check_polled(harness, waiting[0], most=1)
+
+    await _limit(harness, running=0)
+    await check_polled(harness)
+    await _limit(harness, running=2)
+    await check_polled(harness, waiting[1])
+    await _limit(harness, TENANT, running=3)
+    await check_polled(harness, waiting[2])
+    for group in (TENANT, "*"):
+        await harness.store.ask(c.UnsetLimit(**place(harness), group=group))
+    await check_polled(harness, *waiting[3:])
+
+
+@SUITE.case
+async def a_freed_slot_wakes_the_polls(harness: Harness) -> None:
+    """So does a raised limit."""
+
+    async def count_hints() -> int:
+        hints = (envelope.hint for envelope in await harness.published_hints())
+        return sum(isinstance(hint, NotifyResume) and hint.queue == harness.queue for hint in hints)
+
+    await _limit(harness, running=1)
+    first, _ = await _start(harness, 2)
+    await first.claim()
+    before = await count_hints()
+
+    await first.end()
+    await _limit(harness, running=2)
+
+    check_equal(await count_hints() - before, 2, "the new hints for the queue")
+
+
+@SUITE.case
+async def numbers_are_set_one_by_one(harness: Harness) -> None:
+    """A group without a number of its own has that of `*`."""
+    await _limit(harness, running=1)
+    await _limit(harness, TENANT, weight=3)
+    (own,) = (await _limit(harness, TENANT, open=5)).items
+    first, _ = await _start(harness, 2)
+
+    check_equal((own.running, own.open, own.weight), (None, 5, 3), "the group's numbers")
+    await check_polled(harness, first)
+    page = await harness.store.ask(c.ListLimits(**place(harness), limit=1))
+    check_equal((await harness.store.ask(c.ListLimits(**place(harness), cursor=page.cursor))).items, (own,))
+    for wrong in ({}, {"running": -1}, {"weight": 0}):
+        await check_refused(Invalid, _limit(harness, "*", **wrong))
+
+
+@SUITE.case
+async def an_operator_wins_over_code(harness: Harness) -> None:
+    """Among workflows, the lowest number applies."""
+    await _declare(harness, {"group": TENANT, "running": 3}, is_first=True, workflow="other")
+    await _declare(harness, {"group": TENANT, "running": 1}, is_first=True)
+    waiting = await _start(harness, 4)
+
+    await check_polled(harness, waiting[0])
+    await _limit(harness, running=2)
+    await _declare(harness, {"group": TENANT, "running": 4}, is_first=True)
+    await check_polled(harness, waiting[1])
+    await harness.store.ask(c.UnsetLimit(**place(harness), group="*"))
+    await check_polled(harness, waiting[2])
+
+
+@SUITE.case
+async def the_worker_that_started_last_declares(harness: Harness) -> None:
+    """During a deploy, old workers undo neither a change nor a removal."""
+    old = {"running": 1}
+    await _declare(harness, old, is_first=True)
+    waiting = await _start(harness, 3)
+    await check_polled(harness, waiting[0])
+
+    await _declare(harness, {"running": 2}, is_first=True)
+    await _declare(harness, old, is_first=False)
+    await check_polled(harness, waiting[1])
+    await _declare(harness, is_first=True)
+    await _declare(harness, old, is_first=False)
+    await check_polled(harness, waiting[2])
+    check_equal(await _list_running(harness), [], "the limits")
+
+
+@SUITE.case
+async def a_declaration_ends_after_its_workers(harness: Harness) -> None:
+    """Those that still run replace it, and drop the limits of workflows that are gone."""
+    await _declare(harness, {"running": 1}, is_first=True, workflow="gone")
+    await _declare(harness, {"running": 2}, is_first=True)
+    await harness.pass_days(1)
+
+    await _declare(harness, {"running": 3}, is_first=False)
+
+    check_equal(await _list_running(harness), [3], "the limits")
+
+
+@SUITE.case
+async def why_names_the_limit_and_its_holders(harness: Harness) -> None:
+    """The audit finds nothing wrong with any of them."""
+    await _limit(harness, running=1)
+    first, second = await _start(harness, 2)
+    await check_polled(harness, first)
+
+    reason = (await harness.store.ask(c.ReadWhy(**second.at))).reasons[0]
+
+    wanted = ("running-limit", TENANT, 1, first.ref.execution_id)
+    check_equal((reason.code, reason.key, reason.total, reason.detail), wanted, "the reason")
+    check_equal((await harness.store.ask(c.ReadAudit(**second.at))).verdict, "consistent", "the verdict")

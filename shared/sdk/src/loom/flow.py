@@ -1,0 +1,53 @@
+"""Limits of groups that a workflow's code declares."""
+
+from __future__ import annotations
+
+from dataclasses import KW_ONLY, dataclass
+
+from loom.kernel.forms import GROUP, SLOTS, WEIGHT
+from loom.kernel.groups import EVERY_GROUP
+
+
+@dataclass(frozen=True, slots=True)
+class Limit:
+    """The limits of a group in the queue of a workflow's workers. Those of `loom limit set` win over them.
+
+        @loom.workflow(limits=[Limit(running=2), Limit("acme", running=10, weight=3)])
+        async def export(ctx: loom.Context, file: str) -> None: ...
+
+    They count all executions of the group in that queue, also those of other workflows.
+
+    - `group`: the group, as in `options(group=...)`. The default, `*`, gives each group these limits
+    - `running`: how many of its executions may have a worker at once
+    - `open`: how many may have begun and not ended, parked ones too. Children don't count
+    - `weight`: how many executions it gets in each of its turns, by default 1
+
+    Raises TypeError or ValueError if a value is invalid, or if there is no number.
+    """
+
+    group: str = EVERY_GROUP
+    _: KW_ONLY
+    running: int | None = None
+    open: int | None = None
+    weight: int | None = None
+
+    def __post_init__(self) -> None:
+        if not isinstance(self.group, str):
+            raise TypeError(f"the group must be a text, not {self.group!r}: pass numbers as `running=2`")
+        if self.group != EVERY_GROUP and (rule := GROUP.why_not(self.group)):
+            raise ValueError(f"the group {rule}")
+        if (self.running, self.open, self.weight) == (None, None, None):
+            raise ValueError("a limit needs a number: pass `running`, `open` or `weight`")
+        for name, form in (("running", SLOTS), ("open", SLOTS), ("weight", WEIGHT)):
+            if (number := getattr(self, name)) is not None and (type(number) is not int or form.why_not(number)):
+                raise ValueError(f"`{name}` {form.rule}, not {number!r}")
+
+
+def read_limits(limits: object) -> tuple[Limit, ...]:
+    """Return one limit, or a list of them, as a tuple. Raises TypeError, and ValueError if a group has two."""
+    given = tuple(limits) if isinstance(limits, list | tuple) else (limits,)
+    if not all(isinstance(each, Limit) for each in given):
+        raise TypeError(f"`limits` must be a list such as [loom.flow.Limit(running=2)], not {limits!r}")
+    if len({each.group for each in given}) < len(given):
+        raise ValueError("a group has two limits: put its numbers into one, such as Limit(running=2, open=5)")
+    return given

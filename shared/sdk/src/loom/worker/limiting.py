@@ -1,0 +1,63 @@
+"""The declaration of the limits in a worker's code."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Collection
+from dataclasses import asdict, replace
+from typing import Any
+
+from loom.errors import Contended, FleetBehind, LoomError, NotFound
+from loom.ids import Namespace
+from loom.kernel import calls as c
+from loom.stores.event_store import EventStore
+from loom.worker.registry import Workflow
+
+REPEAT_S = 60.0  # a third of the time after which the store lets other workers' declarations replace this one
+
+logger = logging.getLogger(__name__)
+
+
+class Declaration:
+    """The limits of a worker's workflows. A worker without any declares that, too, which removes earlier ones."""
+
+    def __init__(
+        self, store: EventStore, namespace: Namespace, queue: str, workflows: Collection[Workflow[..., Any]]
+    ) -> None:
+        self._store = store
+        names = tuple(sorted({workflow.name for workflow in workflows}))
+        limits = (c.DeclaredLimit(workflow=each.name, **asdict(limit)) for each in workflows for limit in each.limits)
+        self._call = c.DeclareLimits(
+            namespace=namespace, queue=queue, workflows=names, limits=tuple(limits), is_first=True
+        )
+
+    async def put_in_force(self) -> str | None:
+        """Declare the limits, if there are any. Call it before the first poll, which would otherwise exceed them.
+
+        Return why the store can't keep them, or None. Raises Contended.
+        """
+        try:
+            if self._call.limits:
+                await self._declare()
+        except NotFound:
+            return "the server is too old for the `limits` of a workflow: upgrade it"
+        except FleetBehind as error:
+            return f"a workflow has `limits`, but {error.detail}"
+        return None
+
+    async def repeat(self) -> None:
+        """Declare the limits every minute, until this is cancelled."""
+        if not self._call.is_first:
+            await asyncio.sleep(REPEAT_S)
+        while True:
+            try:
+                await self._declare()
+            except LoomError as error:
+                is_usual = not self._call.limits or isinstance(error, Contended)  # the polls report an outage
+                logger.log(logging.DEBUG if is_usual else logging.WARNING, "could not declare the limits: %s", error)
+            await asyncio.sleep(REPEAT_S)
+
+    async def _declare(self) -> None:
+        await self._store.ask(self._call)
+        self._call = replace(self._call, is_first=False)
