@@ -82,7 +82,7 @@ async def test_poll_cost_grows_without_its_index(connection: asyncpg.Connection)
 
     undone = connection.transaction()
     await undone.start()
-    await connection.execute("DROP INDEX event_store.heads_free")
+    await connection.execute("DROP INDEX event_store.heads_plain")
     without = await count_pages(connection, POLL)
     await undone.rollback()
 

@@ -59,9 +59,10 @@ AUDIT_FINDINGS = Gauge(
 
 EXECUTIONS = Gauge(
     "loom_executions",
-    "Executions that have not ended; runnable: without an owner, blocked: parked until an operator decides",
+    "Executions that have not ended; runnable: without an owner, limited: held by a limit or a pause, "
+    "blocked: parked until an operator decides",
     fed_by=_STORE,
-    labels={"status": frozenset({"pending", "runnable", "running", "parked", "blocked"})},
+    labels={"status": frozenset({"pending", "limited", "runnable", "running", "parked", "blocked"})},
 )
 RUNNABLE_OLDEST = Gauge(
     "loom_runnable_oldest_seconds",
