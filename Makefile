@@ -74,7 +74,7 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-wake bench-warm bench-http docs pictures crowds frozen asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
@@ -302,6 +302,9 @@ bench-replay: $(STAMP) ## Measure `loom replay` beside running its 10,000 execut
 
 bench-warm: $(STAMP) ## Measure the cost of a wake and of a child at ten times the size; ARGS="--parked 5000" is shorter
 	@$(BIN)/python -m tools.bench.warm $(ARGS)
+
+bench-timeline: $(STAMP) ## Measure the page of an execution as its log grows to 20,000 events; ARGS="--events 4000" is shorter
+	@$(BIN)/python -m tools.bench.timeline $(ARGS)
 
 bench-http: $(STAMP) ## Measure the CPU time of a call through the SDK's HTTP client, httpx and aiohttp
 	@$(BIN)/python -m tools.bench.http_client

@@ -243,6 +243,36 @@ async def test_a_kept_log_is_dropped_when_the_store_has_another_history(steps):
     assert [row.state for row in reading.rows] == ["failed"] * steps
 
 
+async def test_the_timeline_of_a_deleted_execution_is_forgotten():
+    """The replica has shown it before."""
+    driver = start()
+    add_steps(driver, [1], failing=[1])
+    driver.append("EXECUTION_COMPLETED")
+
+    async with open_console(driver.harness.store) as read:
+        before = await read(PAGE)
+        driver.delete()
+        after = await read(PAGE) + await read(f"{PAGE}/steps") + await read(f"{PAGE}/log", 410)
+
+    assert ("item 1" in before, "item 1" in after, "was deleted" in after) == (True, False, True)
+
+
+def test_the_page_links_to_the_schedule_that_started_the_execution():
+    """The first event names it."""
+    store = start().harness.store
+
+    async def ask(call):
+        response = await store.ask(call)
+        if isinstance(call, c.ReadEvents):
+            payload = RawJson.of(response.events[0].payload.parse() | {"schedule": {"name": "a/b", "time": 1}})
+            return replace(response, events=(replace(response.events[0], payload=payload),))
+        return response
+
+    (page,) = look_at(SimpleNamespace(ask=ask), PAGE)
+
+    assert follow(page, "a/b") == "console/schedule/default?name=a%2Fb"
+
+
 def test_the_whole_log_can_be_paged_and_filtered():
     """A filter finds events far beyond the first page."""
     driver = start()

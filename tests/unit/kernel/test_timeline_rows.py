@@ -58,6 +58,16 @@ def test_a_step_has_one_row_with_its_attempts_and_pauses():
     assert list(format_events(driver.log))[1] == "step 0/pay/0 (deposit)"
 
 
+def test_a_step_is_never_shown_shorter_than_it_ran():
+    """The worker's time is behind the store's by the delay of a response."""
+    driver = StoreHarness().start_owned()
+    driver.append(step("STARTED"))
+    driver.harness.clock.advance(120)
+    driver.append(step("COMPLETED", at=driver.head.created_at + 55, ran_ms=100))
+
+    assert outline(driver) == [("pay", "completed", 0, 100)]
+
+
 def test_a_row_stays_small_however_many_attempts_its_step_has():
     """A patient policy may try a step thousands of times."""
     driver = StoreHarness().start_owned()

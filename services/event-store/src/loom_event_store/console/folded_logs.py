@@ -20,7 +20,7 @@ from loom.kernel.kinds import AUDIT_KINDS, TERMINAL_KINDS
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.parks import Edge
 from loom.kernel.prose.events import format_event, shorten
-from loom.kernel.raw_json import RawJson, split_members
+from loom.kernel.raw_json import NULL, RawJson, split_members
 from loom.kernel.timeline.folding import TEXT_MAX, Timeline
 from loom.kernel.timeline.present import apply_children, list_rows
 from loom.kernel.timeline.rows import Row
@@ -63,9 +63,13 @@ class FoldedLog:
     def last_seq(self) -> int:
         return self.latest[-1][0].seq if self.latest else 0
 
-    def add(self, event: Event) -> None:
+    def add_page(self, events: tuple[Event, ...]) -> None:
+        for event in events:
+            self._add(event)
+        self.latest += ((_keep(each, NULL), shorten(format_event(each), TEXT_MAX)) for each in events[-LATEST_MAX:])
+
+    def _add(self, event: Event) -> None:
         self.timeline.add(event)
-        self.latest.append((_keep(event, RawJson("")), ""))
         self.writes[event.fence] = self.writes.get(event.fence, (event.seq,))[0], event.seq
         if event.kind == K.EXECUTION_STARTED:
             self.start = {name: RawJson(text[: VALUE_CHARS + 1]) for name, text in split_members(event.payload).items()}
@@ -78,15 +82,9 @@ class FoldedLog:
         if event.kind not in _OF_OTHER_TRACES and (trace := read_trace(event)) and trace not in self.traces:
             self.traces = dict.fromkeys([*self.traces, trace][-TRACES_MAX:])
 
-    def add_page(self, events: tuple[Event, ...]) -> None:
-        for event in events:
-            self.add(event)
-        for place, event in enumerate(reversed(events[-LATEST_MAX:]), 1):
-            self.latest[-place] = self.latest[-place][0], shorten(format_event(event), TEXT_MAX)
-
     def ends_with(self, event: Event) -> bool:
         """Return whether this is its last event. After a failover, another one may have the same sequence."""
-        return _keep(event, RawJson("")) == self.latest[-1][0]
+        return _keep(event, NULL) == self.latest[-1][0]
 
 
 def _keep(event: Event, payload: RawJson) -> Event:

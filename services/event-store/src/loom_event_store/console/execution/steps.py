@@ -10,6 +10,7 @@ from htpy import Element, a, button, form, input, label
 from loom.errors import NotFound
 from loom.ids import Instant
 from loom.kernel.prose.times import show_instant
+from loom.kernel.timeline.folding import ATTEMPTS_KEPT
 from loom.kernel.timeline.groups import format_counts, name_group, put_failures_first, sort_by_task
 from loom.kernel.timeline.rows import Kind, Row, State, format_lasted, format_remarks, format_task
 from loom_event_store.console.execution.bars import choose_tone, show_timeline
@@ -80,14 +81,15 @@ async def make_step_page(visit: Visit) -> Page:
         "Lasted": format_lasted(row, reading.until) or None,
         "Remarks": format_remarks(row, reading.story.why.now) or None,
     }
-    is_whole = row.failures + 2 <= len(row.seqs) + (row.ended_at is None) or not row.failures
     earlier = a(href=f"{address_of(head)}/log?kind=STEP_RETRIED&from={row.seq}")[
         "Earlier attempts are in the event log"
     ]
     return make_page(
         head,
         row.title,
-        show_card(None, show_facts(facts), show_timeline([row], reading, [row]), not is_whole and earlier),
+        show_card(
+            None, show_facts(facts), show_timeline([row], reading, [row]), row.failures > ATTEMPTS_KEPT and earlier
+        ),
         [show_event(event, head, visit.trace_url) for event in reversed(events)],
         badge=show_status(row.state, choose_tone(row)),
         under=STEPS,

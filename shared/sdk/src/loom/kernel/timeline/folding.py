@@ -124,12 +124,14 @@ class Timeline:
         if key not in self._open:
             self._begin(key, _make_step(event, form))
         row = self._rows[self._open[key]]
-        at = max(row.began_at, min(_read_time(form.get("at")) or event.recorded_at, event.recorded_at))
+        at, ran_ms = _read_time(form.get("at")) or event.recorded_at, _read_time(form.get("ran_ms"))
+        if ran_ms is not None and not row.spans:  # the worker's idea of the store's clock is a little behind
+            at = max(at, row.began_at + ran_ms)
+        at = max(row.began_at, min(at, event.recorded_at))
         if (token := self._tokens.pop(key, event.fence)) != event.fence:
             row = replace(row, note=f"run again: begun under token {token.display}")
         if row.spans and row.attempt_began_at > at:
             row = _end_pause(row, at)
-        ran_ms = _read_time(form.get("ran_ms"))
         if ran_ms is not None and at - ran_ms > row.attempt_began_at:
             turn = Span(kind="turn", began_at=row.attempt_began_at, ended_at=at - ran_ms)
             row = replace(row, spans=_add_spans(row, turn))
