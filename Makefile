@@ -74,10 +74,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+bench bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -296,6 +296,9 @@ bench-wake: $(STAMP) ## Measure the time from a child's end until its parent run
 
 bench-starts: $(STAMP) ## Measure a start with `wait` over REST beside the SDK's start and result
 	@$(BIN)/python -m tools.bench.starts $(ARGS)
+
+bench-tallies: $(STAMP) ## Measure what the counters of the charts cost; ARGS="--workflows 1000" is shorter
+	@$(BIN)/python -m tools.bench.tallies $(ARGS)
 
 bench-replay: $(STAMP) ## Measure `loom replay` beside running its 10,000 executions; ARGS="--executions 1000" is shorter
 	@$(BIN)/python -m tools.bench.rehearsal $(ARGS)

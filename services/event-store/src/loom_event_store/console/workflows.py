@@ -10,12 +10,12 @@ from urllib.parse import quote
 from htpy import Element, Node, a, code, div, p, span, td, tr
 
 from loom.errors import Invalid
-from loom.ids import Instant
+from loom.ids import Instant, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.arguments import format_parameters
-from loom.kernel.decisions.explaining import POLL_SEEN_MS
+from loom.kernel.decisions.starting import VERSION_SEEN_MS
 from loom.kernel.prose.events import shorten
-from loom.kernel.prose.needs import PARTIAL
+from loom.kernel.prose.needs import PARTIAL, format_count
 from loom_event_store.console import charts
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
@@ -35,7 +35,10 @@ from loom_servicekit.pages.parts import (
 )
 
 VERSIONS_MAX = 1_000  # that a page reads
+VERSIONS_SHOWN, WORKERS_NAMED = 20, 3
 SUMMARY_CHARS_MAX = 120
+
+_ALL_VERSIONS = ("There are more than this page shows. ", code["loom workflows"], " prints all.")
 
 
 async def make_workflows(visit: Visit) -> Page:
@@ -52,7 +55,7 @@ async def make_workflows(visit: Visit) -> Page:
     main = (
         show_header("Workflows", about="The numbers cover the last day."),
         show_card(None, show_table("Workflows", columns, rows) if rows else empty),
-        known.cursor and p(".quiet")[f"The list ends after {VERSIONS_MAX:,} versions. `loom workflows` prints all."],
+        known.cursor and p(".quiet")[_ALL_VERSIONS],
     )
     return Page(title="Workflows", main=main, here=WORKFLOWS, live=True)
 
@@ -75,7 +78,7 @@ async def make_workflow(visit: Visit) -> Page:
         rest and show_card(None, div(".docstring")[rest], id="docstring"),
         await _show_charts(visit, name, known.now),
         _show_causes(visit, failures),
-        _show_versions(visit, known),
+        await _show_versions(visit, known),
     )
     return Page(title=name, main=main, here=WORKFLOWS, live=True)
 
@@ -115,8 +118,9 @@ def _show_row(
 
 
 def _show_workers(versions: Sequence[c.KnownWorkflow], now: Instant) -> Element:
-    is_polled = any(item.polled_at is not None and now - item.polled_at < POLL_SEEN_MS for item in versions)
-    return show_status("polling", "good") if is_polled else show_status("none polling", "wanted")
+    """Look back ten minutes, because a worker doesn't poll while it is full."""
+    is_polled = any(item.polled_at is not None and now - item.polled_at < VERSION_SEEN_MS for item in versions)
+    return show_status("active") if is_polled else show_status("no worker", "wanted")
 
 
 async def _show_charts(visit: Visit, name: str, now: Instant) -> Node:
@@ -138,22 +142,31 @@ def _show_causes(visit: Visit, failures: c.Failures) -> Element:
     )
 
 
-def _show_versions(visit: Visit, known: c.Workflows) -> Element:
+async def _show_versions(visit: Visit, known: c.Workflows) -> Element:
     if not known.items:
         return show_card("Versions", p(".quiet")["No worker has polled for this workflow."], _show_run(visit))
     firsts = {item.queue: item for item in reversed(known.items)}
-    rows = (
+    rows = [
         tr[
             td(".nowrap")[item.code_version, " ", item is firsts[item.queue] and span(".tag")["gets new starts"]],
             td[a(href=queue_of(visit.namespace, item.queue))[item.queue]],
-            td[_show_workers([item], known.now)],
+            td[await _name_workers(visit, item)],
             td["long ago" if item.polled_at is None else show_time(item.polled_at, known.now)],
             td[code[format_parameters(item.input_schema.parse()) or "none"] if item.input_schema else "unknown"],
         ]
-        for item in known.items
-    )
+        for item in known.items[:VERSIONS_SHOWN]
+    ]
     columns = ("Version", "Queue", "Workers", "Last poll", "Arguments")
-    return show_card("Versions", show_table("Versions", columns, rows), id="versions")
+    more = len(known.items) > VERSIONS_SHOWN and p(".quiet")[_ALL_VERSIONS]
+    return show_card("Versions", show_table("Versions", columns, rows), more, id="versions")
+
+
+async def _name_workers(visit: Visit, item: c.KnownWorkflow) -> Node:
+    key = str(WorkflowKey(item.workflow, item.code_version))
+    found = await visit.store.ask(c.ListWorkers(namespace=visit.namespace, queue=item.queue, workflow_key=key))
+    names = ", ".join(worker.owner for worker in found.items[:WORKERS_NAMED])
+    others = len(found.items) - WORKERS_NAMED
+    return [names or "none", others > 0 and f" and {format_count(others, found.more)} more"]
 
 
 def _show_run(visit: Visit) -> Element:
