@@ -69,7 +69,9 @@ def run_side(database: str, *, is_bare: bool) -> Iterator[Side]:
         if is_bare and postgres:
             asyncio.run(postgres.execute(BARE_POSTGRES + stop_counting, "postgres"))
         elif is_bare:
-            with closing(sqlite3.connect(str(next(folder.glob(".loom/event-store*-wal"))).removesuffix("-wal"))) as file:
+            with closing(
+                sqlite3.connect(str(next(folder.glob(".loom/event-store*-wal"))).removesuffix("-wal"))
+            ) as file:
                 file.executescript(BARE_SQLITE + stop_counting)
         processes = [dev, postgres.process if postgres else None]
         yield Side(announced["url"], lambda: sum(read_cpu_s(each.pid) for each in processes if each))

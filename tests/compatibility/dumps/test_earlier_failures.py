@@ -1,7 +1,5 @@
 """Executions that failed under e5541ca are grouped by cause after the upgrade."""
 
-
-
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.heads import Status

@@ -109,7 +109,13 @@ async def test_a_workflow_shows_its_versions_rates_and_causes_as_text(shop):
     page = await read(http, f"/console/workflow/{shop.namespace}?name={WORKFLOW}&span=day")
 
     assert words(listed).endswith(f"{shop.queue}2112.5s")
-    for text in (f"Sells {HOSTILE}", f"Tea {HOSTILE}", "Median duration2.5s", "shop.py:12", f"7 gets new starts{shop.queue}{HOSTILE}"):
+    for text in (
+        f"Sells {HOSTILE}",
+        f"Tea {HOSTILE}",
+        "Median duration2.5s",
+        "shop.py:12",
+        f"7 gets new starts{shop.queue}{HOSTILE}",
+    ):
         assert text in words(page)
     assert "<script>alert" not in listed + page + await read(http, "/console")
     await read(http, f"/console/workflow/{shop.namespace}", 400)

@@ -200,6 +200,21 @@ async def listeners_need_nobody_and_nothing_is_counted_twice(harness: Harness) -
 
 
 @SUITE.case
+async def a_paused_queue_is_one_need(harness: Harness) -> None:
+    """Its executions neither lack a worker nor go on by themselves."""
+    _isolate(harness)
+    await harness.start()
+    queue: dict[str, Any] = {"namespace": harness.namespace, "queue": harness.queue}
+    await harness.store.ask(c.PauseQueue(**queue))
+
+    needs = await _needs(harness)
+
+    await harness.store.ask(c.ResumeQueue(**queue))
+    check_equal([(need.code, need.queue, need.count) for need in needs.items], [("paused", harness.queue, 1)])
+    check_equal(needs.others, "No other executions are in progress.")
+
+
+@SUITE.case
 async def old_failures_need_nobody(harness: Harness) -> None:
     """A block does until it ends. A new failure brings its whole group back."""
     _isolate(harness)

@@ -31,7 +31,7 @@ class Chart:
 STARTS = Chart("Started", "going", ("started",))
 ENDS = Chart("Ended", "good", ("completed", "failed", "cancelled"))
 FAILURES = Chart("Failed", "bad", ("failed",))
-BACKLOG = Chart("Waiting for a worker", "waiting", (WAITING,))
+BACKLOG = Chart("Backlog", "waiting", (WAITING,))
 
 
 def choose_span(visit: Visit) -> Span:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
 
 from htpy import Element, Node, a, code, div, li, p, span, strong, ul
 
@@ -45,12 +45,16 @@ def show_failures(visit: Visit, groups: Iterable[c.FailureGroup], now: Instant) 
 
 def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
     group = need.failure
-    name = group.cause if group else f"{need.code}-{need.oldest[0].incarnation if need.oldest else need.namespace}"
+    name = group.cause if group else _name(need)
     tone = "stopped" if group and group.is_child else _TONES.get(need.code, "wanted")
     times = ["first ", show_time(need.since, now), ", last ", show_time(group.last_at, now)] if group else None
     facts = (
         None if visit.chosen else span(".tag")[need.namespace],
-        span[times if need.count > 1 and times else ["first " if need.count > 1 else "", show_time(need.since, now)]],
+        span[
+            times
+            if need.count > 1 and times
+            else ["first " if len(need.oldest) > 1 else "", show_time(need.since, now)]
+        ],
         _show_executions(need.oldest, 1 if need.schedule else need.count),
     )
     count = (
@@ -60,12 +64,20 @@ def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
     return li(id=f"need-{name}", class_=f"tone-{tone}")[
         show_icon(tone),
         div[
-            _show_cause(need, group) if group else p[a(".need-title", href=_locate(need))[need.text]],
+            _show_cause(need, group)
+            if group
+            else p[a(".need-title", href=_locate(need))[need.text[:1].upper() + need.text[1:]]],
             div(".need-facts.quiet")[facts, lines and show_lines(name, *lines)],
         ],
         count,
         div(".need-buttons")[_show_buttons(visit, need)],
     ]
+
+
+def _name(need: c.Need) -> str:
+    """Return a name that is unique on the page, and that live updates seldom change."""
+    subject = need.oldest[0].incarnation if need.oldest else f"{need.namespace}/{need.queue}"
+    return quote(f"{need.code}-{subject}")
 
 
 def _show_cause(need: c.Need, group: c.FailureGroup) -> Node:

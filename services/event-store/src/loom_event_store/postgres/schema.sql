@@ -404,7 +404,7 @@ CREATE TABLE event_store.troubles (
 );
 CREATE INDEX troubles_unsorted ON event_store.troubles (namespace, head) WHERE cause IS NULL;
 CREATE INDEX troubles_by_time ON event_store.troubles (namespace, cause, at, head) WHERE cause IS NOT NULL;
-CREATE INDEX troubles_listed ON event_store.troubles (cause, head) WHERE cause IS NOT NULL;
+CREATE INDEX troubles_listed ON event_store.troubles (cause, (-head)) WHERE cause IS NOT NULL AND head > 0;
 
 -- Counters for the console's charts (`loom_event_store.tallies`). An empty namespace or workflow stands for all.
 CREATE TABLE event_store.tallies (

@@ -9,7 +9,8 @@ SELECT * FROM own.heads WHERE head IN (
 );
 
 -- name: trouble_groups
--- one index lookup for each cause, to its newest row; counts up to :counted_max rows of the groups that it returns
+-- one index lookup for each cause, to its newest row; counts up to :counted_max rows of the groups that it returns.
+-- With `=` instead of BETWEEN, Postgres might read the whole table for the join.
 WITH RECURSIVE firsts (head) AS (
     SELECT (SELECT head FROM own.troubles WHERE cause IS NOT NULL AND namespace BETWEEN :first AND :last
              ORDER BY namespace DESC, cause DESC, at DESC, head DESC LIMIT 1)
@@ -20,7 +21,7 @@ WITH RECURSIVE firsts (head) AS (
              ORDER BY next.namespace DESC, next.cause DESC, next.at DESC, next.head DESC LIMIT 1)
       FROM firsts JOIN own.troubles AS found ON found.head = firsts.head
 ), shown AS (
-    SELECT found.* FROM firsts JOIN own.troubles AS found ON found.head = firsts.head
+    SELECT found.* FROM firsts JOIN own.troubles AS found ON found.head BETWEEN firsts.head AND firsts.head
      WHERE workflow = coalesce(:workflow, workflow)
      ORDER BY is_child, status, at DESC, found.head DESC LIMIT :limit
 )
@@ -32,8 +33,9 @@ SELECT shown.*,
   FROM shown ORDER BY is_child, status, at DESC, head DESC;
 
 -- name: troubled
--- newest first
+-- newest first. `head > 0` and `-head` tie this statement, and no other, to the index `troubles_listed` (H56)
 SELECT * FROM own.heads WHERE head IN (
-    SELECT head FROM own.troubles WHERE namespace = :namespace AND cause = :cause AND head < :before
-     ORDER BY head DESC LIMIT :limit
+    SELECT head FROM own.troubles WHERE namespace = :namespace AND cause = :cause AND head > 0
+       AND -head > -CAST(:before AS bigint)
+     ORDER BY -head LIMIT :limit
 ) ORDER BY head DESC;

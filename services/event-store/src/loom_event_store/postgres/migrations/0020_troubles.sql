@@ -13,7 +13,7 @@ CREATE TABLE event_store.troubles (
 );
 CREATE INDEX troubles_unsorted ON event_store.troubles (namespace, head) WHERE cause IS NULL;
 CREATE INDEX troubles_by_time ON event_store.troubles (namespace, cause, at, head) WHERE cause IS NOT NULL;
-CREATE INDEX troubles_listed ON event_store.troubles (cause, head) WHERE cause IS NOT NULL;
+CREATE INDEX troubles_listed ON event_store.troubles (cause, (-head)) WHERE cause IS NOT NULL AND head > 0;
 
 -- Triggers keep the rows, so that no function of any release can forget to. They don't run for healthy executions.
 CREATE FUNCTION event_store.note_trouble() RETURNS trigger LANGUAGE plpgsql AS $$

@@ -13,7 +13,7 @@ CREATE TABLE troubles (
 ) STRICT;
 CREATE INDEX troubles_unsorted ON troubles (namespace, head) WHERE cause IS NULL;
 CREATE INDEX troubles_by_time ON troubles (namespace, cause, at, head) WHERE cause IS NOT NULL;
-CREATE INDEX troubles_listed ON troubles (cause, head) WHERE cause IS NOT NULL;
+CREATE INDEX troubles_listed ON troubles (cause, (-head)) WHERE cause IS NOT NULL AND head > 0;
 
 CREATE TRIGGER heads_troubled AFTER UPDATE OF status ON heads
 WHEN (OLD.status = 'failed' OR NEW.status = 'failed' OR instr(OLD.waits, '"operator":') OR instr(NEW.waits, '"operator":'))

@@ -154,7 +154,7 @@ class Need:
     """Executions that need the same action from you. `more`: there may be more than `count`.
 
     `since`: when the first of them began to wait. `oldest`: the few that have waited longest. `workflow` is set if all
-    have the same, `queue` if it has no worker for them.
+    have the same, `queue` if it is paused or has no worker for them.
 
     `failure`: their error, if the code is `failed` or `blocked`. `message`: always null, because an execution that
     listens for a message needs no action.
@@ -199,6 +199,7 @@ class ListNeeds(Query[Needs]):
     """List executions that need action, in all namespaces.
 
     They have a finding of the audit, are blocked, have failed, have no worker, are overdue or wait for an approval.
+    Paused queues and schedules in trouble are listed, too, perhaps without executions.
     The call reads a limited number of rows, however many executions there are.
     """
 

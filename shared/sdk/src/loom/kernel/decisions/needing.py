@@ -13,11 +13,12 @@ from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
 from loom.kernel.decisions.failing import OLDEST_SHOWN, add_sorted, make_need, read_failures
 from loom.kernel.decisions.showing_schedules import list_schedule_needs
 from loom.kernel.heads import Head, Status
+from loom.kernel.lanes import Place
 from loom.kernel.limits import Limits
 from loom.kernel.parks import TimerWait
-from loom.kernel.prose.needs import format_holds, format_need, format_others
+from loom.kernel.prose.needs import format_holds, format_need, format_others, format_paused
 from loom.kernel.rates import list_holds
-from loom.kernel.troubles import Sorted, is_troubled
+from loom.kernel.troubles import InProgress, Sorted, is_troubled
 from loom.kernel.view import View
 from loom.kernel.why import explain_approval
 
@@ -25,6 +26,7 @@ LOOKED_MAX = 500
 """How many heads are read for each kind of need, and for each queue."""
 
 QUEUES_MAX = 50
+PAUSED_SEARCHED = 1_000  # in all namespaces
 GROUPS_MAX = 50  # of failures, and of all other needs
 GRACE_MS = 10_000  # a timer that should have fired longer ago than this is overdue
 FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
@@ -47,6 +49,7 @@ def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Lim
     findings, *waits = [list(_group(kind, seen)) for kind in kinds]
     troubles = [make_need(group) for group in failures.items if _is_need(group, now)]
     troubles += list_schedule_needs(view, namespace, now)
+    troubles += _list_paused(view, namespace, now)
     items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
     holds = _describe_holds(view, namespace, now, seen)
     needs = c.Needs(
@@ -63,6 +66,23 @@ def _is_need(group: c.FailureGroup, now: Instant) -> bool:
     return group.status == "blocked" or (not group.is_child and now - group.last_at < FAILURE_NEEDS_MS)
 
 
+def _list_paused(view: View, namespace: Namespace | None, now: Instant) -> Iterator[c.Need]:
+    """Yield a need for each paused queue, also an empty one, because somebody has to resume it."""
+    paused = [state for state in view.paused_queues(PAUSED_SEARCHED) if namespace in (None, state.namespace)]
+    for state in paused[:QUEUES_MAX]:
+        count = view.count_limited(Place(state.namespace, state.queue), now, LOOKED_MAX)
+        yield c.Need(
+            code="paused",
+            text=format_paused(state, count=count, more=count >= LOOKED_MAX),
+            namespace=state.namespace,
+            queue=state.queue,
+            count=count,
+            more=count >= LOOKED_MAX,
+            since=state.paused_at or now,
+            oldest=(),
+        )
+
+
 def _describe_holds(view: View, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:
     """Return a sentence for each rate that holds executions which are in no need. They continue by themselves."""
     heads = view.held_heads(namespace, LOOKED_MAX)
@@ -75,14 +95,20 @@ def _count_others(
 ) -> dict[str, tuple[int, bool]]:
     """Count by kind the executions that are in no need, and return with each number whether there may be more."""
     namespaces = view.namespaces() if namespace is None else (namespace,)
-    stuck = {(need.namespace, need.queue, need.workflow) for need in needs if need.more}
+    stuck = {(need.namespace, need.queue, need.workflow) for need in needs if need.more or need.code == "paused"}
     counts: dict[str, tuple[int, bool]] = {}
     for statuses in ((Status.PENDING, Status.RUNNING), (Status.PARKED,)):
         found = view.in_progress(namespaces, statuses, Instant(now - GRACE_MS), LOOKED_MAX)
-        free = (each for each in found if each.kind != "queued" or each[1:4] not in stuck)
+        free = (each for each in found if not _is_stuck(each, stuck))
         kinds = Counter(each.kind for each in free if each.kind and each.head not in seen)
         counts |= {kind: (count, len(found) == LOOKED_MAX) for kind, count in kinds.items()}
     return counts
+
+
+def _is_stuck(execution: InProgress, stuck: set[tuple[Namespace, str | None, str | None]]) -> bool:
+    """Return whether it is in a queue for which a need stands as a whole, or for all executions of its workflow."""
+    place = (execution.namespace, execution.queue)
+    return execution.kind == "queued" and bool({(*place, execution.workflow), (*place, None)} & stuck)
 
 
 def _group(found: list[Needing], seen: set[int]) -> Iterator[c.Need]:

@@ -76,6 +76,8 @@ class Commands:
         if need.schedule is not None:
             holder = need.oldest[0].execution_id if need.oldest else None
             return (commands.format_for_schedule(need.code, need.schedule, holder),)
+        if need.code == "paused":
+            return (commands.format("queues", "resume", need.queue or ""),)
         first = need.oldest[0]
         check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
         lines = commands.format("why", first.execution_id), self.format_remedy(first, need, need.queue), check

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
 from loom.ids import Instant
-from loom.kernel.calls import Need, Origin, Reason
+from loom.kernel.calls import Need, Origin, QueueState, Reason
 from loom.kernel.heads import Head
 from loom.kernel.prose.reasons import format_outdated
 from loom.kernel.prose.times import show_second
@@ -70,6 +70,13 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
             return f"{quarantined}, and no worker on the queue {head.queue} takes such executions"
         case _:
             return f"{number} should have woken up by now: check the timers service"
+
+
+def format_paused(state: QueueState, *, count: int, more: bool) -> str:
+    """Describe a paused queue that holds so many executions."""
+    by = f" by {state.paused_by}" if state.paused_by else ""
+    holds = f", and holds {_format_executions(count, more)}" if count else ""
+    return f"the queue {state.queue} was paused{by}{holds}"
 
 
 def format_others(counts: Mapping[str, tuple[int, bool]]) -> str:
