@@ -22,7 +22,7 @@ from loom.kernel.features import REPLAY_5
 from loom.kernel.heads import Status
 from loom.kernel.raw_json import RawJson
 from loom_conformance.approvals import FOR_DECISION, decide_call, requested
-from loom_conformance.auditing import damage
+from loom_conformance.auditing import damage, repair
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
@@ -275,6 +275,8 @@ async def a_head_that_differs_from_its_log_is_not_rerun(harness: Harness) -> Non
 
     for execution in (stranded, behind):
         await check_refused(IllegalTransition, harness.store.ask(rerun_call(execution)))
+        check_equal((await repair(execution)).outcome, "repaired")
+    await _rerun(behind)
 
 
 async def _start_failed_parent(harness: Harness) -> tuple[Execution, dict[str, Execution]]:
