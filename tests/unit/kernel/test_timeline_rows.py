@@ -180,6 +180,16 @@ def test_children_with_one_name_have_a_row_each_and_fail_before_their_parent_hea
     assert refined[1].ended_at - refined[1].began_at == 40
 
 
+def test_a_child_that_a_later_run_has_taken_over_does_not_run_for_ever():
+    """The run that started it has no edge any more."""
+    driver = StoreHarness().start_owned()
+    started = driver.start_child("ship")
+    rows = read_rows(driver)
+    started.claim().append(event("EXECUTION_FAILED", ERROR))
+
+    assert [row.state for row in apply_children(rows, {started.ref.execution_id: started.head})] == ["failed"]
+
+
 @pytest.mark.parametrize("name", [lambda n: "pay", "page-{}".format, lambda n: chr(0x4E00 + n)])
 def test_folding_loses_no_row_and_shows_the_failure(name):
     """Rows may have one name, numbered names, or each its own."""

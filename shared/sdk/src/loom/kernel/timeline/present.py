@@ -37,9 +37,13 @@ def apply_children(rows: Iterable[Row], heads: Mapping[str, Head]) -> list[Row]:
 def _apply_child(row: Row, child: Head) -> Row:
     if row.ended_at is not None:
         return replace(row, ended_at=max(row.began_at, min(row.ended_at, child.ended_at or row.ended_at)))
+    if child.ended_at is not None:  # its edge has moved on to a later run of the parent
+        return replace(
+            row, state=read_state(child.final_status or child.status), ended_at=max(row.began_at, child.ended_at)
+        )
     if child.display_status == "blocked":
         return replace(row, state="blocked")
-    return row if child.ended or child.display_status == "running" else replace(row, state="waiting")
+    return row if child.display_status == "running" else replace(row, state="waiting")
 
 
 def _apply_edge(row: Row, edge: Edge) -> Row:
