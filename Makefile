@@ -74,10 +74,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -256,6 +256,9 @@ upgrade: $(STAMP) ## Upgrade from the last release, on SQLite and under load on 
 
 bench: $(STAMP) ## Measure the event store beside pgbench; ARGS=--short takes a minute and fails if it is far too slow
 	@$(BIN)/python -m tools.bench.targets $(ARGS)
+
+bench-console: $(STAMP) ## Measure each page of the console beside 500,000 executions; ARGS="--large 50000" is shorter
+	@$(BIN)/python -m tools.bench.console $(ARGS)
 
 bench-growth: $(STAMP) ## Measure the event store with 10 million events, and retention; ARGS="--only retention" runs one part
 	@$(BIN)/python -m tools.bench.targets.growth $(ARGS)

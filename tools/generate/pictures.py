@@ -1,77 +1,34 @@
-"""`make pictures`: take the screenshots in docs/images, in a real browser."""
+"""`make pictures`: take the screenshots in docs/images, in a real browser. They look best with the font Inter."""
 
 from __future__ import annotations
 
 import asyncio
 import shutil
-from collections.abc import Callable
-from dataclasses import dataclass
-from typing import Literal
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
-from playwright.async_api import Browser, async_playwright, expect
+from playwright.async_api import Page, async_playwright, expect
 
-from loom.client.status import encode_status
 from loom.errors import Stale
-from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
-from loom_event_store.app import build_service
-from loom_event_store.settings import EventStoreSettings
-from loom_servicekit.bus.in_process import InProcessBus
-from loom_servicekit.process.app import create_app
-from tests.fixtures.console_server import run_server
-from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, check_refused, child, event, message, operator
+from tests.fixtures.console_server import serve_console
+from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, check_refused, event
 from tests.fixtures.paths import ROOT
+from tools.sample.day import write_sample
+from tools.sample.stage import open_sample
 
 IMAGES = ROOT / "docs" / "images"
-THEMES: tuple[Literal["light", "dark"], ...] = ("light", "dark")
-HOUR_MS = 3_600_000
-WIDTH, MARGIN = 960, 16
-
-
-@dataclass(frozen=True, slots=True)
-class Picture:
-    """A screenshot of the page at `path`, or of its `part`. `prepare` creates the executions."""
-
-    name: str
-    prepare: Callable[[StoreHarness], object]
-    path: str
-    height: int
-    part: str = "body"
+ORDERS = 300
+WIDTH = 1280
+OF_SAMPLE = {
+    "console-home": ("console/home/shop", 960),
+    "console-execution": ("console/executions/shop/ticket-5120", 740),
+}
+"""The address and the height of each picture."""
 
 
 def _step(kind: str, name: str, **members: object) -> NewEvent:
     return event(kind, {"command": f"0/{name}/0", "type": "step", **members})
-
-
-def fill_home(harness: StoreHarness) -> None:
-    """Create executions that need attention for different reasons."""
-    for number in range(14):
-        harness.start(f"invoice-{200 + number}", workflow="invoice").claim().park(message("approved"))
-        harness.clock.advance(HOUR_MS // 10)
-    report = harness.start("report-7", workflow="report")
-    report.claim().park(operator('KeyError at reports.py:41 in sum_up `return prices["tea"]`'))
-    for number in range(3):
-        harness.start(f"import-{number + 1}", workflow="nightly_import", code_version="2")
-    harness.clock.advance(HOUR_MS)
-
-
-def fill_order(harness: StoreHarness) -> None:
-    """Create an order that waits for its child."""
-    order = harness.start("order-1042", workflow="order").claim()
-    order.append(_step("STEP_STARTED", "reserve_stock"))
-    harness.clock.advance(420)
-    order.append(
-        _step("STEP_COMPLETED", "reserve_stock", result={"shelf": "B-12"}), _step("STEP_STARTED", "charge_card")
-    )
-    harness.clock.advance(3_900)
-    order.append(_step("STEP_COMPLETED", "charge_card", result={"charge": "ch_81"}))
-    approval = order.start_child("approval", workflow="approval")
-    harness.do(
-        c.SetMeta(**order.writer, meta=encode_status("waiting for the approval"), state="approval", tags=("express",))
-    )
-    order.park(child("approval"))
-    approval.claim().park(message("approved", key="A-17"))
-    harness.clock.advance(5 * HOUR_MS)
 
 
 def fill_takeover(harness: StoreHarness) -> None:
@@ -87,37 +44,44 @@ def fill_takeover(harness: StoreHarness) -> None:
     harness.clock.advance(4_000)
 
 
-PICTURES = (
-    Picture("console-home", fill_home, "/console", 620),
-    Picture("console-execution", fill_order, "/console/executions/shop/order-1042", 800),
-    Picture("console-takeover", fill_takeover, "/console/executions/shop/order-17", 800, "section:has(#lines-owners)"),
-)
+async def take(page: Page, name: str, part: str | None = None) -> None:
+    """Write the picture of the open page, or of a part of it, in both themes."""
+    await expect(page.locator("#pulse")).to_have_text("live")
+    for theme in ("light", "dark"):
+        await page.emulate_media(color_scheme=theme)
+        path = IMAGES / f"{name}-{theme}.png"
+        await (page.locator(part) if part else page).screenshot(path=path)
+        print(f"{path.name}: {path.stat().st_size} bytes")
 
 
-async def take(picture: Picture, browser: Browser) -> None:
-    """Write the picture in both themes."""
+async def take_sample(page: Page, path: Path) -> None:
+    """Take the pictures of the shop."""
+    await asyncio.to_thread(write_sample, path, ORDERS)
+    async with open_sample(path) as store, serve_console(store) as console:
+        for name, (address, height) in OF_SAMPLE.items():
+            await page.set_viewport_size({"width": WIDTH, "height": height})
+            await page.goto(f"{console.url}/{address}")
+            await take(page, name)
+
+
+async def take_owners(page: Page) -> None:
+    """Take the picture of a refused write."""
     harness = StoreHarness()
-    await asyncio.to_thread(picture.prepare, harness)
-    service = build_service(EventStoreSettings(dev=True), store=harness.store, bus=InProcessBus())
-    async with run_server(create_app([service])) as console:
-        for theme in THEMES:
-            page = await browser.new_page(color_scheme=theme, viewport={"width": WIDTH, "height": picture.height})
-            await page.goto(f"{console.url}{picture.path}")
-            await expect(page.locator("#pulse")).to_have_text("live")
-            box = await page.locator(picture.part).bounding_box()
-            assert box is not None, f"{picture.path} has no {picture.part}"
-            top, height = max(0, box["y"] - MARGIN), min(picture.height, box["height"] + 2 * MARGIN)
-            path = IMAGES / f"{picture.name}-{theme}.png"
-            await page.screenshot(path=path, full_page=True, clip={"x": 0, "y": top, "width": WIDTH, "height": height})
-            print(f"{path.name}: {path.stat().st_size} bytes")
+    await asyncio.to_thread(fill_takeover, harness)
+    async with serve_console(harness.store) as console:
+        await page.set_viewport_size({"width": 1100, "height": 1200})
+        await page.goto(f"{console.url}/console/executions/shop/order-17")
+        await take(page, "console-takeover", ".card:has(#lines-owners)")
 
 
 async def main() -> None:
     """Take all pictures."""
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])
-        for picture in PICTURES:
-            await take(picture, browser)
+        page = await browser.new_page()
+        await take_owners(page)
+        with TemporaryDirectory() as folder:
+            await take_sample(page, Path(folder) / "shop.db")
 
 
 if __name__ == "__main__":

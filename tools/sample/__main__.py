@@ -7,7 +7,8 @@ from argparse import ArgumentParser
 from pathlib import Path
 
 from tests.fixtures.console_server import serve_console
-from tools.sample.day import open_sample, write_sample
+from tools.sample.day import write_sample
+from tools.sample.stage import open_sample
 
 
 async def serve(path: Path) -> None:

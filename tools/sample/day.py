@@ -2,85 +2,37 @@
 
 from __future__ import annotations
 
-import asyncio
-import logging
-import sqlite3
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from contextlib import asynccontextmanager, closing
-from dataclasses import replace
-from datetime import UTC, datetime
+from collections.abc import Awaitable, Callable, Iterator
 from functools import partial
 from pathlib import Path
 from random import Random
-from tempfile import TemporaryDirectory
 from typing import Any
 
 import loom
-from loom.clock import ManualClock
-from loom.testing import run_virtually
-from loom_event_store.sqlite.store import SqliteEventStore
+from loom.kernel import calls as c
 from tools.sample import workflows as w
-from tools.sample.stage import LoopClock, QuietStore
+from tools.sample.stage import DAY_MIN, NAMESPACE, Happening, perform
 
-NAMESPACE = "shop"
-NOW = int(datetime(2026, 3, 10, 14, 20, 30, tzinfo=UTC).timestamp()) * 1_000
-DAY_MIN = 24 * 60
 TEAS = ("sencha", "earl grey", "oolong", "rooibos", "matcha whisk", "jasmine pearls", "cast iron pot")
 STORES = ["berlin", "paris", "utrecht", "vienna", "lisbon", "ghent", "turin"]
 TENANTS = ("acme", "globex", "initech")
 
-Happening = tuple[float, Callable[[], Awaitable[object]]]
-"""The minutes before `NOW`, and the call to make then."""
-
 
 def write_sample(path: Path, orders: int = 8) -> None:
     """Write a SQLite store as it is at `NOW`, with this many ordinary orders beside those that have a story."""
-    logging.disable(logging.ERROR)  # workers log the failures, which are deliberate
-    try:
-        with TemporaryDirectory() as folder:
-            run_virtually(partial(_live_day, Path(folder) / "day.db", path, orders))
-    finally:
-        logging.disable(logging.NOTSET)
+    perform(
+        path,
+        w.BY_QUEUE,
+        lambda client: (
+            *list_orders(client, orders),
+            *list_starts(client),
+            *list_rules(client),
+            *_list_decisions(client),
+        ),
+    )
 
 
-@asynccontextmanager
-async def open_sample(path: Path) -> AsyncIterator[SqliteEventStore]:
-    """Open a store that `write_sample` has written. Its clock stands at `NOW`."""
-    with closing(SqliteEventStore.open(path, clock=ManualClock(NOW))) as store:
-        yield store
-
-
-async def _live_day(path: Path, copy: Path, orders: int) -> None:
-    clock = LoopClock(NOW - DAY_MIN * 60_000)
-    with closing(SqliteEventStore.open(path, clock=clock, rng=Random(1))) as store:
-        quiet = QuietStore(store)
-        client = loom.Client(quiet, namespace=NAMESPACE)
-        workers = [
-            loom.Worker(client, flows, queue=queue, name=f"{queue}-worker", idle_ms=10, rng=Random(queue))
-            for queue, flows in w.BY_QUEUE.items()
-        ]
-        sweeping, working = asyncio.create_task(quiet.sweep_forever()), asyncio.gather(*(one.run() for one in workers))
-        for minutes, call in sorted((*_list_orders(client, orders), *_list_others(client)), key=lambda each: -each[0]):
-            await clock.sleep_until(NOW - int(minutes * 60_000))
-            await call()
-        await clock.sleep_until(NOW)
-        with closing(sqlite3.connect(path)) as source, closing(sqlite3.connect(copy)) as target:
-            source.backup(target)  # while steps are running
-            with target:
-                target.execute("DELETE FROM outbox")  # no relay has run
-        async with open_sample(copy) as copied:
-            for poll in quiet.polls.values():  # a store records polls only once in a second of real time
-                await copied.ask(replace(poll, wait_ms=0))
-            await copied.tallies.count()
-        sweeping.cancel()
-        for worker in workers:
-            worker.stop()
-        quiet.is_closing = True
-        quiet.notify()
-        await working
-
-
-def _list_orders(client: loom.Client, count: int) -> Iterator[Happening]:
+def list_orders(client: loom.Client, count: int) -> Iterator[Happening]:
     """Yield ordinary orders, most of them by day and in the last hour, and orders that go wrong."""
     rng = Random(2)
     busy = [
@@ -101,7 +53,9 @@ def _list_orders(client: loom.Client, count: int) -> Iterator[Happening]:
         yield ago, partial(client.start, w.order.options(id=f"order-{number}"), cart)
 
 
-def _list_others(client: loom.Client) -> Iterator[Happening]:
+def list_starts(client: loom.Client) -> Iterator[Happening]:
+    """Yield the starts of all other workflows."""
+
     def start(workflow: Any, id: str, *arguments: object, **options: Any) -> Callable[[], Awaitable[object]]:
         return partial(client.start, workflow.options(id=id, **options), *arguments)
 
@@ -109,18 +63,31 @@ def _list_others(client: loom.Client) -> Iterator[Happening]:
     yield 610, start(w.subscription, "subscription-311", "yearly")
     yield 130, start(w.subscription, "subscription-312")
     yield 300, start(w.refund, "refund-977", 977, 2_390)
-    yield 245, partial(client.decide, "refund-977", "refund", True, decided_by="finance")
     yield 190, start(w.refund, "refund-982", 982, 11_900, "wrong teapot")
     yield 22, start(w.refund, "refund-996", 996, 1_450)
     yield 160, start(w.support_agent, "ticket-5120", "My parcel didn't arrive", 964)
-    yield 64, partial(_approve_refund_of, client, "ticket-5120")
     yield 48, start(w.support_agent, "ticket-5127", "Is the oolong organic?", 990)
     yield 9, start(w.support_agent, "ticket-5131", "The second box didn't arrive", 971)
     yield 27, start(loom.workflow_ref("send_newsletter"), "newsletter-march", queue="mail")
-    for number, tenant in enumerate((*TENANTS, "acme", "acme")):
+    for number, tenant in enumerate((*TENANTS, "acme", "acme", "acme")):
         yield 1.5 - number / 10, start(w.export_catalog, f"catalog-{number + 1}", tenant, queue="reports", group=tenant)
 
 
+def list_rules(client: loom.Client) -> Iterator[Happening]:
+    """Yield the calls that limit the tenants, set the schedules, and pause one of them."""
+    yield 900, partial(client.store.ask, c.SetLimit(namespace=NAMESPACE, queue="reports", group="*", running=2))
+    nightly, weekly = loom.Cron("0 3 * * *", zone="Europe/Berlin"), loom.Cron("30 6 * * MON")
+    yield 800, partial(client.schedule, "sync-stock", loom.Every(3 * 3_600), w.sync_stock)
+    yield 700, partial(client.schedule, "nightly-report", nightly, w.nightly_report.options(queue="reports"), STORES)
+    yield 700, partial(client.schedule, "weekly-catalog", weekly, w.export_catalog.options(queue="reports"), "acme")
+    yield 90, partial(client.pause_schedule, "weekly-catalog", reason="the spring prices aren't final")
+
+
+def _list_decisions(client: loom.Client) -> Iterator[Happening]:
+    yield 245, partial(client.decide, "refund-977", "refund", True, decided_by="finance")
+    yield 118, partial(_approve_refund_of, client, "ticket-5120")
+
+
 async def _approve_refund_of(client: loom.Client, ticket: str) -> None:
-    async for child in client.list(id_prefix=f"{ticket}~"):
+    async for child in client.list(parent=ticket):
         await client.decide(child.execution_id, "refund", True, decided_by="finance")

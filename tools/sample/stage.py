@@ -3,16 +3,105 @@
 from __future__ import annotations
 
 import asyncio
+import logging
+import sqlite3
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping, Sequence
+from contextlib import asynccontextmanager, closing, suppress
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+from pathlib import Path
+from random import Random
+from tempfile import TemporaryDirectory
 from typing import Any, TypeVar
 
-from loom.ids import Instant
+import loom
+from loom.clock import ManualClock
+from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
+from loom.testing import run_virtually
 from loom.testing.sweeps import sweep
+from loom.worker.registry import Workflow
+from loom.worker.schemas import describe_workflow
+from loom_event_store.sqlite.store import SqliteEventStore
 
 A = TypeVar("A")
 
-GATHER_S = 0.05  # changes within this time wake a poll only once
+NAMESPACE = Namespace("shop")
+NOW = int(datetime(2026, 3, 10, 14, 20, 30, tzinfo=UTC).timestamp()) * 1_000
+DAY_MIN = 24 * 60
+GATHER_S = 0.05  # changes within this time wake the sweep only once
+
+Happening = tuple[float, Callable[[], Awaitable[object]]]
+"""The minutes before `NOW`, and the call to make then."""
+Script = Callable[[loom.Client], Iterable[Happening]]
+ByQueue = Mapping[str, Sequence[Workflow[..., Any]]]
+
+
+def perform(path: Path, by_queue: ByQueue, script: Script) -> None:
+    """Run a worker for each queue during the day before `NOW`, and write the store as it is then."""
+    logging.disable(logging.ERROR)  # workers log the failures, which are deliberate
+    try:
+        with TemporaryDirectory() as folder:
+            run_virtually(partial(_live_day, Path(folder) / "day.db", path, by_queue, script))
+    finally:
+        logging.disable(logging.NOTSET)
+
+
+@asynccontextmanager
+async def open_sample(path: Path) -> AsyncIterator[SqliteEventStore]:
+    """Open a store that `perform` has written. Its clock stands at `NOW`."""
+    with closing(SqliteEventStore.open(path, clock=ManualClock(NOW))) as store:
+        yield store
+
+
+@asynccontextmanager
+async def working(store: QuietStore, by_queue: ByQueue) -> AsyncIterator[loom.Client]:
+    """Run the workers and the sweep, and yield a client. At the end, running steps are interrupted."""
+    client = loom.Client(store, namespace=NAMESPACE)
+    workers = []
+    for queue, workflows in by_queue.items():
+        items = tuple(map(describe_workflow, workflows))
+        await store.ask(c.DescribeWorkflows(namespace=NAMESPACE, queue=queue, items=items))
+        workers.append(loom.Worker(client, workflows, queue=queue, idle_ms=10, drain_ms=0))
+    sweeping, running = asyncio.create_task(store.sweep_forever()), asyncio.gather(*(one.run() for one in workers))
+    try:
+        yield client
+    finally:
+        sweeping.cancel()
+        for worker in workers:
+            worker.stop()
+        store.is_closing = True
+        store.notify()
+        await running
+
+
+async def _live_day(path: Path, copy: Path, by_queue: ByQueue, script: Script) -> None:
+    clock = LoopClock(NOW - DAY_MIN * 60_000)
+    with closing(SqliteEventStore.open(path, clock=clock, rng=Random(1))) as store:
+        quiet = QuietStore(store)
+        async with working(quiet, by_queue) as client:
+            for minutes, call in sorted(script(client), key=lambda each: -each[0]):
+                await clock.sleep_until(NOW - int(minutes * 60_000))
+                await call()
+                if minutes < 60:
+                    await store.tallies.count()  # which also samples the backlog
+            await clock.sleep_until(NOW)
+            await _copy_store(path, copy, tuple(quiet.polls.values()))
+
+
+async def _copy_store(path: Path, copy: Path, polls: Iterable[c.ClaimRunnable]) -> None:
+    """Copy the store while steps are running."""
+    with closing(sqlite3.connect(path)) as source, closing(sqlite3.connect(copy)) as target:
+        source.backup(target)
+        with target:
+            target.execute("DELETE FROM outbox")  # no relay has run
+    async with open_sample(copy) as store:
+        for poll in polls:  # a store records polls only once in a second of real time
+            await store.ask(replace(poll, wait_ms=0))
+        while await store.tallies.count():
+            pass
 
 
 class LoopClock:
@@ -55,11 +144,13 @@ class QuietStore:
         self._changed = asyncio.Event()
 
     async def sweep_forever(self) -> None:
-        """Do the work of the supervisor and of the timers service after each change."""
+        """Do the work of the supervisor and of the timers service after each change, and when a schedule is due."""
         while True:
             changed = self._changed
             await sweep(self)
-            await changed.wait()
+            due = await self.ask(c.ListDueSchedules())
+            with suppress(TimeoutError):
+                await asyncio.wait_for(changed.wait(), None if due.look_at is None else (due.look_at - due.now) / 1_000)
             await asyncio.sleep(GATHER_S)
 
 

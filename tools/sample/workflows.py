@@ -31,7 +31,7 @@ async def _take(seconds: float, seed: object) -> None:
     await asyncio.sleep(seconds * Random(str(seed)).uniform(0.6, 1.7))
 
 
-@loom.step
+@loom.step(label=lambda item: item)
 async def reserve_stock(item: str) -> dict[str, str]:
     """Put an item aside."""
     await _take(0.5, item)
@@ -74,7 +74,7 @@ async def order(ctx: loom.Context, cart: Order) -> dict[str, str | int]:
     """Reserve the items, charge the card and ship the parcel."""
     if cart.express:
         ctx.tag("express")
-    await ctx.gather(*(reserve_stock.options(label=item)(item) for item in cart.items))
+    await ctx.gather(*(reserve_stock(item) for item in cart.items))
     vat = cart.cents * VAT_PERCENT[cart.country] // 100
     await charge_card(cart)
     ctx.set_status("paid")
@@ -110,17 +110,19 @@ async def subscription(ctx: loom.Context, plan: Literal["monthly", "yearly"] = "
 
 
 @loom.step
-async def ask_model(prompt: str) -> dict[str, str | int]:
-    """Return the model's answer."""
+async def ask_model(prompt: str) -> dict[str, int]:
+    """Return the size of the model's answer."""
     await _take(3.5, prompt)
-    return {"text": f"Done: {prompt}", "tokens": 40 * len(prompt)}
+    return {"tokens": 40 * len(prompt)}
 
 
-@loom.step
-async def call_tool(name: str) -> dict[str, str | bool]:
-    """Call a tool that the model has chosen."""
+@loom.step(retry=loom.Retry(initial=0.8, jitter=False), label=lambda name: name)
+async def call_tool(name: str) -> dict[str, int]:
+    """Call a tool that the model has chosen. The carrier's needs a third attempt."""
     await _take(1.1, name)
-    return {"tool": name, "found": True}
+    if name == "track_parcel" and loom.this_step().attempt < 3:
+        raise TimeoutError("the carrier didn't respond")
+    return {"found": len(name) % 4 + 1}
 
 
 @loom.workflow
@@ -128,15 +130,16 @@ async def support_agent(ctx: loom.Context, question: str, number: int) -> str:
     """Answer a customer with a model and tools, and refund the order if it is lost."""
     await ask_model.options(label="plan")(question)
     tools = ("look_up_order", "track_parcel", "search_policies")
-    await ctx.gather(*(call_tool.options(label=tool)(tool) for tool in tools))
+    await ctx.gather(*(call_tool(tool) for tool in tools))
     await ask_model.options(label="decide")("weigh the findings")
     if "arrive" in question:
         await ctx.run_child(refund.options(key="refund"), number, 8_450, "the parcel is lost")
     await ask_model.options(label="reply")("write the reply")
-    return await send_mail(f"Re: {question}")
+    await send_mail(f"Re: {question}")
+    return "answered"
 
 
-@loom.step(retry=None)
+@loom.step(retry=None, label=lambda name: name)
 async def load_file(name: str) -> int:
     """Return the number of rows. One file is broken."""
     await _take(4, name)
@@ -148,7 +151,14 @@ async def load_file(name: str) -> int:
 @loom.workflow
 async def import_sales(ctx: loom.Context, store: str) -> int:
     """Load the files of one store's tills."""
-    return sum(await ctx.gather(*(load_file.options(label=f"{store}-{n}.csv")(f"{store}-{n}.csv") for n in (1, 2, 3))))
+    return sum(await ctx.gather(*(load_file(f"{store}-{n}.csv") for n in (1, 2, 3))))
+
+
+@loom.step
+async def write_table(rows: int) -> str:
+    """Return a text that is too large for the event log."""
+    await _take(2, rows)
+    return "".join(f"2026-03-09,till {row % 3 + 1},receipt {row:06},tea,4.90\n" for row in range(rows))
 
 
 @loom.workflow(version="2")
@@ -156,8 +166,15 @@ async def nightly_report(ctx: loom.Context, stores: list[str]) -> dict[str, int]
     """Import the sales of all stores, and mail the totals."""
     imports = (ctx.run_child(import_sales.options(key=store), store) for store in stores)
     rows = [each for each in await ctx.gather(*imports, on_error="collect") if isinstance(each, int)]
+    await write_table(sum(rows))
     await send_mail("Sales of yesterday")
     return {"stores": len(rows), "rows": sum(rows)}
+
+
+@loom.workflow
+async def sync_stock(ctx: loom.Context) -> int:
+    """Load the stock of the warehouse."""
+    return await load_file("stock.csv")
 
 
 @loom.step
@@ -174,6 +191,6 @@ async def export_catalog(ctx: loom.Context, tenant: str) -> str:
 
 
 BY_QUEUE: dict[str, list[loom.Workflow[..., object]]] = {
-    "default": [order, shipment, refund, subscription, support_agent],
+    "default": [order, shipment, refund, subscription, support_agent, sync_stock],
     "reports": [nightly_report, import_sales, export_catalog],
 }

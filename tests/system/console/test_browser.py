@@ -37,3 +37,31 @@ async def test_an_open_console_page_updates_itself(
     await expect(page).to_have_title("ord-17 · Loom")
     assert {request.url.removeprefix(console_server.url)[:1] for request in requested} == {"/"}
     assert complaints == []
+
+
+async def test_a_live_update_leaves_the_reader_alone(harness, page, console_server):
+    """Typed text, focus and the scroll position stay while rows arrive. Selected text holds updates back."""
+    for number in range(40):
+        harness.start(f"old-{number}")
+    await page.goto(f"{console_server.url}/console/executions/shop")
+    await expect(page.locator("#pulse")).to_have_text("live")
+    await page.get_by_label("Tag", exact=True).fill("half typ")
+    link = page.get_by_role("link", name="old-3", exact=True)
+    await link.focus()
+    top = (await link.bounding_box())["y"]
+
+    harness.start("new-1")
+    await expect(page.get_by_role("link", name="new-1")).to_be_attached()
+
+    await expect(link).to_be_focused()
+    await expect(page.get_by_label("Tag", exact=True)).to_have_value("half typ")
+    assert abs((await link.bounding_box())["y"] - top) < 2
+
+    await link.select_text()
+    harness.start("new-2")
+    await expect(page.locator("#pulse")).to_have_text("paused")
+    assert await page.evaluate("getSelection().toString()") == "old-3"
+    await page.keyboard.press("/")
+    await expect(page.get_by_role("link", name="new-2")).to_be_attached()
+    await page.keyboard.type("new-2\n")
+    await expect(page).to_have_title("new-2 · Loom")

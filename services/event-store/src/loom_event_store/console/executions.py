@@ -35,14 +35,16 @@ from loom_servicekit.pages.parts import (
     show_pager,
     show_status,
     show_table,
+    show_tabs,
     show_time,
 )
 
 COLUMNS = ("Execution", "Status", "Workflow", "Details", ">Started", ">Duration")
-DETAIL_MAX = 80  # characters
+DETAIL_MAX = 60  # characters
 _FIELDS = {"workflow": "Workflow", "prefix": "Id begins with", "tag": "Tag", "group": "Group"}
-_TIMES = {"since": ("Started since", "1h, 7d or a date"), "until": ("Started before", "2026-03-10 14:00")}
-_SCOPES = {"": "best fit", "roots": "only roots", "all": "all runs"}
+_TIMES = {"since": ("Started since", "2h, 7d"), "until": ("Started before", "a date")}
+_TABS = ("running", "parked", "blocked", "failed", "completed")
+_SCOPES = {"": "automatic", "roots": "only roots", "all": "all runs"}
 
 
 async def make_page(visit: Visit) -> Page:
@@ -57,6 +59,7 @@ async def make_page(visit: Visit) -> Page:
         return Page(title="Executions", main=(show_header("Executions"), _form(visit, asked), refusal), here=EXECUTIONS)
     main = (
         show_header("Executions", about=_describe(asked), actions=_buttons(visit, listing)),
+        _tabs(visit, asked),
         _form(visit, asked),
         show_card(
             None, show_table("Executions", COLUMNS, _list_rows(listing)) if listing.found else _empty(visit, listing)
@@ -88,6 +91,12 @@ def _format_command(visit: Visit, asked: Filter) -> str:
     return visit.commands.format("list", **filters, roots=asked.is_roots)
 
 
+def _tabs(visit: Visit, asked: Filter) -> Element:
+    links = {word.capitalize(): listing_of(visit.namespace, **{**asked.query, "status": word}) for word in _TABS}
+    everything = listing_of(visit.namespace, **{**asked.query, "status": None})
+    return show_tabs("Statuses", {"All": everything, **links}, asked.status.capitalize() or "All")
+
+
 def _form(visit: Visit, asked: Filter) -> Element:
     """Return the filters. Those that only links can set are shown as chips, which remove them."""
     query = asked.query
@@ -106,7 +115,7 @@ def _form(visit: Visit, asked: Filter) -> Element:
             for name, (text, hint) in _TIMES.items()
         ],
         datalist("#times")[[option(value=ago) for ago in ("15m", "1h", "24h", "7d")]],
-        _choice("Children", "scope", _SCOPES, asked.scope),
+        _choice("Include", "scope", _SCOPES, asked.scope),
         [input(type="hidden", name=name, value=query[name]) for name in linked],
         button(".primary")["Show"],
         query and a(".button", href=listing_of(visit.namespace))["Clear"],

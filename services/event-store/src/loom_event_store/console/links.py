@@ -27,7 +27,8 @@ PAGES = {
 }
 """The sections of the navigation. Each has a page for every namespace."""
 
-_DEFAULT_KEY = re.compile(r"(?P<branch>[0-9.]+)/(?P<name>.+)/(?P<index>[0-9]+)(@[0-9]+)?")
+_DERIVED = re.compile(r"~c([a-z2-7]{4})[a-z2-7]{22}")
+_DEFAULT_KEY = re.compile(r"(?P<branch>0(\.[0-9]+)*)/(?P<name>.+)/(?P<index>[0-9]+)(@[0-9]+)?")
 
 
 def section_of(section: str, namespace: str, **query: str | None) -> str:
@@ -57,8 +58,8 @@ def address_of(execution: ExecutionRef | Head) -> str:
 
 
 def link_to(execution: ExecutionRef | Head) -> Element:
-    """Return a link to the execution, with a readable name if its head is known."""
-    name = name_of(execution) if isinstance(execution, Head) else execution.execution_id
+    """Return a link to the execution. Without its head, a child is named by the beginning of its derived id."""
+    name = name_of(execution) if isinstance(execution, Head) else _DERIVED.sub(r" / child \1", execution.execution_id)
     return a(href=address_of(execution))[name]
 
 
@@ -71,11 +72,12 @@ def name_of(head: Head) -> str:
 
 
 def name_child(key: str) -> str:
-    """Return a child's key for people. A default key, `0.3/quote/1@1`, becomes `quote #3.2`."""
+    """Return a child's key for people. A default key, `0.3/quote/1@1`, becomes `quote #4.2`."""
     if not (parts := _DEFAULT_KEY.fullmatch(key)):
         return key
-    place = [*parts["branch"].split(".")[1:], *([str(int(parts["index"]) + 1)] if parts["index"] != "0" else [])]
-    return f"{parts['name']} #{'.'.join(place)}" if place else parts["name"]
+    numbers = [*parts["branch"].split(".")[1:], *([parts["index"]] if parts["index"] != "0" else [])]
+    place = ".".join(str(int(number) + 1) for number in numbers)
+    return f"{parts['name']} #{place}" if place else parts["name"]
 
 
 def listing_of(namespace: str, **filters: str | None) -> str:

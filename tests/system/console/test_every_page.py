@@ -1,0 +1,145 @@
+"""Every page of the console in a real browser: for all readers, on a phone, and with hostile text in every field."""
+
+import asyncio
+from functools import partial
+from typing import Literal
+
+import httpx
+from axe_playwright_python.async_playwright import Axe
+
+import loom
+from loom.kernel import calls as c
+from loom_event_store.console.routes import MAKERS
+from tests.fixtures.console_pages import choose_richest, crawl
+from tests.fixtures.console_server import serve_console
+from tools.sample.day import write_sample
+from tools.sample.stage import open_sample, perform
+
+DESK, PHONE = {"width": 1280, "height": 800}, {"width": 360, "height": 740}
+HOSTILE = "\"'></title></textarea></script></svg><x-evil onclick=alert(1)>&lt;../?#%" + "w" * 90
+
+AXE = """async (options) => {
+    const found = await axe.run(document, {resultTypes: ["violations"], ...options});
+    const serious = found.violations.filter((rule) => ["serious", "critical"].includes(rule.impact));
+    return serious.map((rule) => `${rule.id}: ${rule.nodes[0].html}`);
+}"""
+UNREACHABLE = """() => {
+    const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary, [tabindex]")];
+    return controls.filter((one) => one.checkVisibility() && !one.disabled).slice(0, 200).filter((one) => {
+        one.focus({preventScroll: true});
+        return one.tabIndex < 0 || document.activeElement !== one || getComputedStyle(one).outlineStyle === "none";
+    }).map((one) => `no visible focus: ${one.outerHTML.slice(0, 200)}`);
+}"""
+OVERFLOW = """() => document.documentElement.scrollWidth <= innerWidth ? [] : ["too wide for a phone: " +
+    [...document.querySelectorAll("body *:not(.table *)")].find((one) => one.getBoundingClientRect().right > innerWidth)
+    ?.outerHTML.slice(0, 200)]"""
+PREPARE = """() => {  // axe is slow, and so it gets one of each kind of row, and the sidebar only once
+    const shapeOf = (one) => one.tagName + one.classList + [...new Set([...one.children].map(shapeOf))];
+    for (const list of document.querySelectorAll("tbody, ol, svg, section:has(> .operation)")) {
+        const kinds = new Map([...list.children].map((row) => [row.matches(".operation") || shapeOf(row), row]));
+        list.replaceChildren(...kinds.values());
+    }
+    if (!location.pathname.endsWith("/console")) document.querySelector(".sidebar")?.replaceChildren();
+    document.querySelectorAll("pre").forEach((text) => { text.textContent = text.textContent.slice(0, 500); });
+    document.querySelectorAll("main details:not(.menu)").forEach((fold) => { fold.open = true; });
+}"""
+
+
+async def list_faults(page):
+    """Return what keeps somebody from using the open page."""
+    await page.evaluate(PREPARE)
+    faults = await page.evaluate(AXE, {})
+    await page.keyboard.press("Tab")
+    faults += await page.evaluate(UNREACHABLE)
+    await page.emulate_media(color_scheme="dark")
+    await page.set_viewport_size(PHONE)
+    faults += await page.evaluate(AXE, {"runOnly": ["color-contrast", "scrollable-region-focusable"]})
+    faults += await page.evaluate(OVERFLOW)
+    await page.emulate_media(color_scheme="light")
+    await page.set_viewport_size(DESK)
+    return faults
+
+
+async def test_every_page_works_for_everybody(page, tmp_path):
+    """Axe finds nothing serious in light and dark, the keyboard reaches everything, and a phone is wide enough."""
+    await asyncio.to_thread(write_sample, tmp_path / "shop.db", 0)
+    await page.add_init_script(Axe().axe_script + ";window.EventSource = class { close() {} };")
+
+    async with open_sample(tmp_path / "shop.db") as store, serve_console(store) as console:
+        async with httpx.AsyncClient(base_url=console.url) as http:
+            found = await crawl(http, "console", "console/executions/shop/report-2026-03-09", each_max=8)
+        faults = {}
+        for address in (*map(choose_richest, found.values()), "docs", "console/executions/shop/nobody"):
+            await page.goto(f"{console.url}/{address}")
+            faults[address] = await list_faults(page)
+
+    assert found.keys() == MAKERS.keys(), "the sample needs data for each page, and a link must lead there"
+    assert {address: faults for address, faults in faults.items() if faults} == {}
+
+
+async def test_the_checks_notice_a_bad_page(page):
+    """Negative control."""
+    await page.set_content('<main style="width: 50rem"><input style="outline: none"><p style="color: #ccc">pale</main>')
+    await page.evaluate(Axe().axe_script)
+
+    faults = {fault.partition(":")[0] for fault in await list_faults(page)}
+
+    assert {"label", "color-contrast", "no visible focus", "too wide for a phone"} <= faults
+
+
+@loom.step(name=HOSTILE.replace("/", ""), retry=loom.Retry(max_attempts=2))
+async def echo(text: str, times: int) -> dict[str, str]:
+    """Return the text, or fail with it."""
+    if not times:
+        raise ValueError(text)
+    return {text: text * times}
+
+
+@loom.workflow(name=HOSTILE, version=HOSTILE[:60])
+async def hostile(ctx: loom.Context, part: Literal["parent", "fail", "block", "ask"], text: str = HOSTILE) -> None:
+    """<x-evil>"""  # noqa: D415
+    ctx.tag(text[:60])
+    ctx.set_status(text)
+    ctx.emit(text, text)
+    await echo.options(label=text)(text, {"parent": 2_000, "fail": 0}.get(part, 1))
+    if part == "block":
+        raise KeyError(text)
+    if part == "ask":
+        await ctx.gather(ctx.approval(text[:60], show={text: text}, by=[text]), ctx.receive(text, key=text))
+    await ctx.run_child(hostile.options(key=text), "ask")
+
+
+def misbehave(client):
+    """Yield the calls that fill all fields with hostile text."""
+    for part in ("parent", "fail", "block"):
+        yield 9, partial(client.start, hostile.options(id=part, queue=HOSTILE, group=HOSTILE[:60]), part)
+    yield 8, partial(client.start, loom.workflow_ref(HOSTILE[1:]).options(id="alone", queue=HOSTILE[1:]))
+    yield 9, partial(client.store.ask, c.SetLimit(namespace="shop", queue=HOSTILE, group=HOSTILE[:60], running=5))
+    yield 8, partial(client.schedule, "often", loom.Every(300), hostile.options(queue=HOSTILE), "fail", HOSTILE)
+    yield 1, partial(client.pause_schedule, "often", reason=HOSTILE)
+    yield 7, partial(client.send, "parent", HOSTILE, HOSTILE)
+    yield (
+        7,
+        partial(client.store.ask, c.SetNote(namespace="shop", execution_id="parent", incarnation="*", note=HOSTILE)),
+    )
+
+
+async def test_hostile_text_stays_text_on_every_page(page, tmp_path):
+    """It makes no element, also after a live update, and long words don't widen the page."""
+    await asyncio.to_thread(perform, tmp_path / "hostile.db", {HOSTILE: [hostile]}, misbehave)
+    await page.set_viewport_size(PHONE)
+
+    async with open_sample(tmp_path / "hostile.db") as store, serve_console(store) as console:
+        async with httpx.AsyncClient(base_url=console.url) as http:
+            found = await crawl(http, "console", "console/executions/shop/parent", each_max=8)
+        faults = {}
+        for address in map(choose_richest, found.values()):
+            await page.goto(f"{console.url}/{address}")
+            await page.wait_for_selector("#pulse[data-state=live], .brand:not(:has(#pulse))")
+            assert await page.locator("x-evil, [onclick]").count() == 0, address
+            assert "<x-evil" in await page.locator("main").text_content(), address
+            faults[address] = await page.evaluate(OVERFLOW)
+
+    assert found.keys() == MAKERS.keys(), "`misbehave` needs data for each page"
+    assert [address for pages in found.values() for address, text in pages.items() if "<x-evil" in text] == []
+    assert {address: faults for address, faults in faults.items() if faults} == {}
