@@ -30,9 +30,12 @@ UNREACHABLE = """() => {
         return one.tabIndex < 0 || document.activeElement !== one || getComputedStyle(one).outlineStyle === "none";
     }).map((one) => `no visible focus: ${one.outerHTML.slice(0, 200)}`);
 }"""
-OVERFLOW = """() => document.documentElement.scrollWidth <= innerWidth ? [] : ["too wide for a phone: " +
-    [...document.querySelectorAll("body *:not(.table *)")].find((one) => one.getBoundingClientRect().right > innerWidth)
-    ?.outerHTML.slice(0, 200)]"""
+OVERFLOW = """() => {
+    const sticksOut = (one) => one.scrollWidth > one.clientWidth && getComputedStyle(one).overflowX === "visible";
+    const follow = (one) => one ? [one.className, ...follow([...one.children].find(sticksOut))] : [];
+    const root = document.documentElement;
+    return sticksOut(root) ? [`too wide for a phone: ${follow(root).join(" ")}`] : [];
+}"""
 PREPARE = """() => {  // axe is slow, and so it gets one of each kind of row, and the sidebar only once
     const shapeOf = (one) => one.tagName + one.classList + [...new Set([...one.children].map(shapeOf))];
     for (const list of document.querySelectorAll("tbody, ol, svg, section:has(> .operation)")) {
