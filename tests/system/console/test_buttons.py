@@ -383,7 +383,31 @@ async def test_several_approvals_with_the_same_question_get_one_decision(desk):
     assert [each.execution_id for each in desk.harness.do(c.ListApprovals(namespace="shop")).items] == ["other", "late"]
 
 
-# --- schedules --------------------------------------------------------------------------------------------------------
+# --- queues and schedules ---------------------------------------------------------------------------------------------
+
+
+async def test_a_queue_shows_its_workers_and_limits_and_can_be_paused(desk):
+    """Its name may be any text, and other namespaces stay hidden."""
+    harness, queue = desk.harness, f"../{HOSTILE}"
+    harness.poll(queue=queue, owner=HOSTILE)
+    harness.start("a", queue=queue)
+    harness.start(namespace="other", queue="secret")
+    harness.do(c.SetLimit(namespace="shop", queue=queue, group=HOSTILE, running=7))
+    listed = await open_sheet(desk.ada, "/console/queues/shop")
+    question = await listed.follow("Pause")
+
+    assert (await question.press(to=desk.shopper)).status == 403
+    paused = await question.press()
+    assert harness.poll(queue=queue).items == ()
+    await (await paused.follow("Resume")).press()
+
+    assert f"{queue} active 1 1 0 a has waited" in listed.text
+    assert "secret" not in listed.html
+    assert "paused 0ms ago by ada" in paused.text
+    assert f"{HOSTILE} 1 just now" in paused.text
+    assert f"{HOSTILE} 7 - - an operator" in paused.text
+    assert "<img" not in listed.html + question.html + paused.html
+    assert len(harness.poll(queue=queue).items) == 1
 
 
 async def test_a_paused_schedule_shows_who_paused_it_and_why(desk):

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from loom.errors import Invalid
 from loom.kernel import calls as c
+from loom.kernel.prose.queues import format_setter
 from loom.stores.event_store import EventStore
 from loom_cli.command import Command, Session, declare_server, filled_text
 from loom_cli.exits import Exit
@@ -82,7 +83,7 @@ def _tabulate(limits: Iterable[c.GroupLimit]) -> TableBlock:
                 limit.queue,
                 limit.group,
                 *("-" if number is None else str(number) for number in (limit.running, limit.open, limit.weight)),
-                f"the code of {limit.workflow}" if limit.workflow else limit.set_by or "an operator",
+                format_setter(limit),
             )
             for limit in limits
         ),

@@ -8,6 +8,7 @@ from contextlib import suppress
 from loom.errors import Invalid, LoomError
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.prose.queues import format_pause
 from loom.kernel.prose.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.command import Command, Session, declare_server, filled_text
@@ -84,9 +85,7 @@ def queues_table(found: c.Queues) -> TableBlock:
 
 
 def _describe(backlog: c.Backlog, now: Instant) -> str:
-    if backlog.paused_at is not None:
-        return f"paused {_age(now, backlog.paused_at)} ago" + (f" by {backlog.paused_by}" if backlog.paused_by else "")
-    return f"{backlog.oldest.execution_id} {backlog.text}" if backlog.oldest else "-"
+    return format_pause(backlog, now) or (f"{backlog.oldest.execution_id} {backlog.text}" if backlog.oldest else "-")
 
 
 def _age(now: Instant, since: Instant | None) -> str:

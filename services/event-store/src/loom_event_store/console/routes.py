@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
-from loom_event_store.console import approvals, executions, home, schedules, workflows
+from loom_event_store.console import approvals, executions, home, queues, schedules, workflows
 from loom_event_store.console.execution import log, overview, steps, values
 from loom_event_store.console.folded_logs import FoldedLogs
 from loom_event_store.console.links import HOME, PAGES, section_of
@@ -35,6 +35,8 @@ MAKERS: dict[str, MakePage] = {
     "/console/executions/{namespace}/{execution_id}/log/{seq}": log.make_event_page,
     "/console/executions/{namespace}/{execution_id}/values/{digest}": values.make_value_page,
     "/console/approvals/{namespace}": approvals.make_page,
+    "/console/queues/{namespace}": queues.make_list,
+    "/console/queue/{namespace}": queues.make_page,
     "/console/schedules/{namespace}": schedules.make_list,
     "/console/schedule/{namespace}": schedules.make_page,
 }

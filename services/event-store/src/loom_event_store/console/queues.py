@@ -1,0 +1,176 @@
+"""The pages of queues: their list, and one with its workers, workflows and limits."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from htpy import Element, Node, a, div, p, td, tr
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.decisions.explaining import POLL_SEEN_MS
+from loom.kernel.groups import EVERY_GROUP
+from loom.kernel.prose.queues import format_pause, format_setter
+from loom_event_store.console.buttons import PAUSE_QUEUE, RESUME_QUEUE, Buttons, show_row
+from loom_event_store.console.links import QUEUES, link_to, listing_of, queue_of, section_of, show_lines, workflow_of
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.frame import Page
+from loom_servicekit.pages.parts import (
+    show_card,
+    show_empty,
+    show_facts,
+    show_header,
+    show_pager,
+    show_status,
+    show_table,
+    show_time,
+)
+
+WORKERS_COUNTED = 1_000
+
+
+async def make_list(visit: Visit) -> Page:
+    """Return the namespace's queues that have workers, open work or a pause."""
+    backlogs, now = await _read_backlogs(visit)
+    found = await visit.store.ask(c.ListWorkers(namespace=visit.namespace, limit=WORKERS_COUNTED))
+    workers = Counter(each.queue for each in found.items)
+    rows = [
+        _show_row(visit, backlogs.get(name) or _make_idle(visit, name), _format_count(workers[name], found.more), now)
+        for name in sorted({*backlogs, *workers})
+    ]
+    columns = ["Queue", "Status", ">Workers", ">Wait for a worker", ">Held back", "Longest wait"]
+    columns += [">Actions"] * visit.allows(PAUSE_QUEUE.scope)
+    empty = show_empty("No queue is in use", "Start a worker with loom run.", icon="Queues")
+    main = (
+        show_header("Queues", about="Executions wait here for a worker, unless a limit or a pause holds them back."),
+        show_card(None, show_table("Queues", columns, rows) if rows else empty),
+        show_lines("queues", visit.commands.format("queues")),
+    )
+    return Page(title="Queues", main=main, here=QUEUES, live=True)
+
+
+def _show_row(visit: Visit, backlog: c.Backlog, workers: str, now: Instant) -> Element:
+    button = _show_button(visit, backlog)
+    return tr[
+        td[a(href=queue_of(backlog.namespace, backlog.queue))[backlog.queue]],
+        td[_show_state(backlog, has_workers=workers != "0")],
+        td(".number")[workers],
+        td(".number")[_format_count(backlog.waiting, backlog.more)],
+        td(".number")[_format_count(backlog.limited, backlog.more_limited)],
+        td[_show_cause(backlog, now) or "-"],
+        button and td(".number")[button],
+    ]
+
+
+async def make_page(visit: Visit) -> Page:
+    """Return the queue that the query names. Any name is a queue, although it may be unused."""
+    namespace, name, cursor = visit.namespace, visit.query.get("name", ""), visit.query.get("cursor") or None
+    workers = await visit.store.ask(c.ListWorkers(namespace=namespace, queue=name))
+    workflows = await visit.store.ask(c.ListWorkflows(namespace=namespace, queue=name))
+    limits = await visit.store.ask(c.ListLimits(namespace=namespace, queue=name, cursor=cursor))
+    backlogs, now = await _read_backlogs(visit)
+    backlog, own = backlogs.get(name) or _make_idle(visit, name), queue_of(namespace, name)
+    counts = {
+        "Workers": _format_count(len(workers.items), workers.more),
+        "Wait for a worker": _format_count(backlog.waiting, backlog.more),
+        "Held back": _format_count(backlog.limited, backlog.more_limited),
+    }
+    main = (
+        show_header(
+            name,
+            trail=[a(href=section_of(QUEUES, namespace))["Queues"]],
+            badge=_show_state(backlog, has_workers=bool(workers.items)),
+            about=_show_cause(backlog, now),
+            actions=_show_button(visit, backlog),
+        ),
+        show_card(None, div(".counts")[show_facts(counts)]),
+        div(".columns")[
+            show_card("Workers", _show_workers(workers)), show_card("Workflows", _show_workflows(visit, workflows))
+        ],
+        show_card("Limits of groups", _show_limits(visit, limits)),
+        show_pager({"First limits": cursor and own, "More limits": limits.cursor and f"{own}&cursor={limits.cursor}"}),
+        show_lines(
+            "queue", visit.commands.format("queues"), visit.commands.format("limit", "set", name, "*", running="N")
+        ),
+    )
+    return Page(title=name, main=main, here=QUEUES, live=True)
+
+
+async def _read_backlogs(visit: Visit) -> tuple[dict[str, c.Backlog], Instant]:
+    found = await visit.store.ask(c.ListQueues())
+    return {each.queue: each for each in found.items if each.namespace == visit.namespace}, found.now
+
+
+def _make_idle(visit: Visit, queue: str) -> c.Backlog:
+    return c.Backlog(namespace=visit.namespace, queue=queue, waiting=0, more=False)
+
+
+def _show_state(backlog: c.Backlog, *, has_workers: bool) -> Element:
+    if backlog.paused_at is not None:
+        return show_status("paused")
+    if not has_workers:  # those whose slots are all taken don't poll
+        return show_status("not polled", "wanted" if backlog.waiting else "stopped")
+    return show_status("active")
+
+
+def _show_cause(backlog: c.Backlog, now: Instant) -> Node:
+    return format_pause(backlog, now) or (
+        None if backlog.oldest is None else [link_to(backlog.oldest), " ", backlog.text]
+    )
+
+
+def _show_button(visit: Visit, backlog: c.Backlog) -> Node:
+    verb = PAUSE_QUEUE if backlog.paused_at is None else RESUME_QUEUE
+    return show_row(Buttons(visit.request).link(verb, backlog.namespace, name=backlog.queue))
+
+
+def _show_workers(workers: c.Workers) -> Element:
+    rows = [
+        tr[td(".mono")[each.owner], td(".number")[f"{each.workflows:,}"], _show_poll(each.polled_at, workers.now)]
+        for each in workers.items
+    ]
+    none = p(".quiet")["None has polled in the last ten minutes. A worker doesn't poll while all its slots are taken."]
+    return show_table("Workers", ["Worker", ">Workflows", ">Last poll"], rows) if rows else none
+
+
+def _show_workflows(visit: Visit, workflows: c.Workflows) -> Node:
+    rows = [
+        tr[
+            td[a(href=workflow_of(visit.namespace, each.workflow))[each.workflow]],
+            td[each.code_version],
+            _show_poll(each.polled_at, workflows.now),
+        ]
+        for each in workflows.items
+    ]
+    more = workflows.cursor and p(".quiet")[f"These are the first {len(rows)}."]
+    table = show_table("Workflows", ["Workflow", "Version", ">Last poll"], rows)
+    return (table, more) if rows else p(".quiet")["No worker has ever polled this queue."]
+
+
+def _show_poll(at: Instant | None, now: Instant) -> Element:
+    is_late = at is None or at < now - POLL_SEEN_MS
+    return td(class_=["number", {"marked tone-wanted": is_late}])["long ago" if at is None else show_time(at, now)]
+
+
+def _show_limits(visit: Visit, limits: c.GroupLimits) -> Element:
+    rows = [
+        tr[
+            td["each group" if each.group == EVERY_GROUP else _link_group(visit, each.group)],
+            [
+                td(".number")["-" if number is None else f"{number:,}"]
+                for number in (each.running, each.open, each.weight)
+            ],
+            td[format_setter(each)],
+        ]
+        for each in limits.items
+    ]
+    columns = ["Group", ">Running", ">Open", ">Weight", "Set by"]
+    return show_table("Limits", columns, rows) if rows else p(".quiet")["No group has a limit."]
+
+
+def _link_group(visit: Visit, group: str) -> Element:
+    return a(href=listing_of(visit.namespace, group=group))[group]
+
+
+def _format_count(count: int, is_more: bool) -> str:
+    return f"{count:,}{'+' * is_more}"
