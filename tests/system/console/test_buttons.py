@@ -401,13 +401,26 @@ async def test_a_queue_shows_its_workers_and_limits_and_can_be_paused(desk):
     assert harness.poll(queue=queue).items == ()
     await (await paused.follow("Resume")).press()
 
-    assert f"{queue} active 1 1 0 a has waited" in listed.text
+    assert f"{queue} active 1 1 0 a " in listed.text
     assert "secret" not in listed.html
     assert "paused 0ms ago by ada" in paused.text
     assert f"{HOSTILE} 1 just now" in paused.text
     assert f"{HOSTILE} 7 - - an operator" in paused.text
     assert "<img" not in listed.html + question.html + paused.html
     assert len(harness.poll(queue=queue).items) == 1
+
+
+async def test_a_queue_shows_which_groups_wait_for_which_limit(desk):
+    """A group with a free slot isn't among them."""
+    harness = desk.harness
+    harness.do(c.SetLimit(namespace="shop", queue="default", group="*", running=2))
+    for group in (*["acme"] * 5, "calm"):
+        harness.start(group=group)
+    harness.poll()
+
+    page = await open_sheet(desk.reader, "/console/queue/shop", name="default")
+
+    assert "Limit of open acme 3 2 - Workers" in page.text
 
 
 async def test_a_paused_schedule_shows_who_paused_it_and_why(desk):

@@ -63,8 +63,8 @@ class SqlFlowView:
     def is_limited(self, head: Head, now: Instant) -> bool:
         return (self._first("limited_until", lambda row: int(row[0]), head=head.row_id) or 0) > now
 
-    def count_limited(self, place: Place, now: Instant, limit: int) -> int:
-        return sum(until > now for _, until in self._list_oldest(place, now, limit))
+    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Head, ...]:
+        return tuple(head for head, until in self._list_oldest(place, now, limit) if until > now)
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
         """Return the oldest that wait for a worker. If limited ones fill the page, look behind them."""

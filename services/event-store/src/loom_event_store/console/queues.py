@@ -84,6 +84,7 @@ async def make_page(visit: Visit) -> Page:
             actions=_show_button(visit, backlog),
         ),
         show_card(None, div(".counts")[show_facts(counts)]),
+        bool(backlog.held) and show_card("Held back by a limit", _show_held(visit, backlog)),
         div(".columns")[
             show_card("Workers", _show_workers(workers)), show_card("Workflows", _show_workflows(visit, workflows))
         ],
@@ -124,6 +125,22 @@ def _show_button(visit: Visit, backlog: c.Backlog) -> Node:
     return show_row(Buttons(visit.request).link(verb, backlog.namespace, name=backlog.queue))
 
 
+def _show_held(visit: Visit, backlog: c.Backlog) -> Element:
+    rows = (
+        tr[
+            td[_link_group(visit, each.group)],
+            td(".number")[_format_count(each.count, backlog.more_limited)],
+            _show_numbers(each.running, each.open),
+        ]
+        for each in backlog.held
+    )
+    return show_table("Held back", ["Group", ">Waiting", ">Limit of running", ">Limit of open"], rows)
+
+
+def _show_numbers(*numbers: int | None) -> Node:
+    return [td(".number")["-" if number is None else f"{number:,}"] for number in numbers]
+
+
 def _show_workers(workers: c.Workers) -> Element:
     rows = [
         tr[td(".mono")[each.owner], td(".number")[f"{each.workflows:,}"], _show_poll(each.polled_at, workers.now)]
@@ -156,10 +173,7 @@ def _show_limits(visit: Visit, limits: c.GroupLimits) -> Element:
     rows = [
         tr[
             td["each group" if each.group == EVERY_GROUP else _link_group(visit, each.group)],
-            [
-                td(".number")["-" if number is None else f"{number:,}"]
-                for number in (each.running, each.open, each.weight)
-            ],
+            _show_numbers(each.running, each.open, each.weight),
             td[format_setter(each)],
         ]
         for each in limits.items

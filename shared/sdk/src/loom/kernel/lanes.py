@@ -169,8 +169,8 @@ class FlowView(Protocol):
     def is_limited(self, head: Head, now: Instant) -> bool:
         """Return whether a pause holds the execution, or a limit did when a poll last looked (see FREED_MS)."""
 
-    def count_limited(self, place: Place, now: Instant, limit: int) -> int:
-        """Count the limited ones among the `limit` executions that have waited longest."""
+    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Head, ...]:
+        """Return the limited ones among the `limit` executions that have waited longest."""
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
         """Return by `row_id` the `due_at` of each waiting head's lane. Leave out those whose group has a change."""

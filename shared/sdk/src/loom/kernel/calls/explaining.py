@@ -212,6 +212,19 @@ class ListNamespaceNeeds(Query[Needs]):
 
 
 @lenient_dataclass
+class HeldGroup:
+    """A group whose executions wait for its limits. `count`: how many of the queue's `limited` ones it has.
+
+    `running`: its limit of running executions, if it has one. `open`: its limit of open ones.
+    """
+
+    group: str
+    count: int
+    running: int | None = None
+    open: int | None = None
+
+
+@lenient_dataclass
 class Backlog:
     """A queue and the number of executions that wait in it for a worker. `more`: there may be more than `waiting`.
 
@@ -219,6 +232,7 @@ class Backlog:
 
     `limited`: how many others wait for a limit of their group, or for the end of a pause. `more_limited`: there may be
     more of these. `paused_at`: since when the queue is paused, or null. `paused_by`: by whom.
+    `held`: the ten groups that have most of the `limited` ones, unless the queue is paused.
     """
 
     namespace: Namespace
@@ -230,6 +244,7 @@ class Backlog:
     text: str = ""
     limited: int = 0
     more_limited: bool = False
+    held: tuple[HeldGroup, ...] = ()
     paused_at: Instant | None = None
     paused_by: str | None = None
 

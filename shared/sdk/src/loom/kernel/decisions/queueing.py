@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.decisions.explaining import explain_alone
+from loom.kernel.heads import Head
 from loom.kernel.lanes import Place
 from loom.kernel.limits import Limits
 from loom.kernel.view import View
@@ -14,6 +16,7 @@ from loom.kernel.why import claimable_since
 
 QUEUES_MAX = 200
 COUNTED_MAX = 1_000
+HELD_MAX = 10  # groups of a queue
 
 
 def list_queues(view: View, call: c.ListQueues, limits: Limits) -> c.Queues:
@@ -26,14 +29,15 @@ def list_queues(view: View, call: c.ListQueues, limits: Limits) -> c.Queues:
 
 
 def _backlog(view: View, place: Place, pause: c.QueueState | None, now: Instant, limits: Limits) -> c.Backlog:
-    waiting, limited = view.list_unclaimed(*place, now, COUNTED_MAX), view.count_limited(place, now, COUNTED_MAX)
+    waiting, limited = view.list_unclaimed(*place, now, COUNTED_MAX), view.list_limited(place, now, COUNTED_MAX)
     backlog = c.Backlog(
         namespace=place.namespace,
         queue=place.queue,
         waiting=len(waiting),
         more=len(waiting) == COUNTED_MAX,
-        limited=limited,
-        more_limited=limited > 0 and limited + len(waiting) >= COUNTED_MAX,
+        limited=len(limited),
+        more_limited=bool(limited) and len(limited) + len(waiting) >= COUNTED_MAX,
+        held=() if pause else _count_held(view, place, limited),
         paused_at=pause.paused_at if pause else None,
         paused_by=pause.paused_by if pause else None,
     )
@@ -42,3 +46,12 @@ def _backlog(view: View, place: Place, pause: c.QueueState | None, now: Instant,
     oldest = min(waiting, key=claimable_since)
     text = explain_alone(view, oldest, limits).text
     return replace(backlog, oldest=oldest.ref, since=claimable_since(oldest), text=text)
+
+
+def _count_held(view: View, place: Place, limited: tuple[Head, ...]) -> tuple[c.HeldGroup, ...]:
+    counts = Counter(sorted(head.group for head in limited if head.group)).most_common(HELD_MAX)
+    rooms = view.rooms(place, tuple(group for group, _ in counts)) if counts else {}
+    return tuple(
+        c.HeldGroup(group=group, count=count, running=rooms[group].running, open=rooms[group].open)
+        for group, count in counts
+    )
