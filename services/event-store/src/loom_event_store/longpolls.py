@@ -20,6 +20,7 @@ from loom_servicekit.bus.port import MessageBus, Subscription
 
 HELD_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
 LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
+GROUPED_MAX = 10_000  # if more executions with a group run at once, hints announce the slots of the oldest
 
 _Place = tuple[str, str, str]  # `claims`, `events`, `end`, `news` or `replies`; the namespace; the queue or execution
 _Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews | c.ReadReply
@@ -78,6 +79,7 @@ class LongPolls:
         )
         self._polled: dict[str, set[str]] = {}  # by namespace: the queues that polls for claims wait for
         self._watchers: dict[_Place, set[Callable[[str], None]]] = {}  # see `watch_ends`
+        self._grouped: dict[tuple[str, str], str] = {}  # the queues of executions with a group that polls got here
         self.stopping = False
         self._subscription: Subscription | None = None
 
@@ -102,7 +104,22 @@ class LongPolls:
 
     async def ask(self, call: Any, receive: Receive) -> Any:
         """Return the response once it has content, or never will. Claims nothing for a caller that hung up."""
-        return await (self._hold(call, receive) if call.wait_ms else self._store.ask(call))
+        found = await (self._hold(call, receive) if call.wait_ms else self._store.ask(call))
+        if isinstance(found, c.Claims):
+            self._note_grouped(call, found)
+        return found
+
+    def _note_grouped(self, call: c.ClaimRunnable, claims: c.Claims) -> None:
+        for item in claims.items:
+            if item.head.group is not None:
+                self._grouped[call.namespace, item.head.execution_id] = call.queue
+        while len(self._grouped) > GROUPED_MAX:
+            del self._grouped[next(iter(self._grouped))]
+
+    def notify_freed(self, namespace: str, execution_id: str) -> None:
+        """Wake a poll if this execution, which has lost its owner, may have had a slot. Its hint would come later."""
+        if (queue := self._grouped.pop((namespace, execution_id), None)) is not None:
+            self._notify(("claims", namespace, queue))
 
     def watch_ends(self, namespace: str, ids: Iterable[str], on_end: _Watcher) -> AbstractContextManager[None]:
         """Call `on_end` with the id of each of these executions that may have ended. A lost hint isn't made up for."""

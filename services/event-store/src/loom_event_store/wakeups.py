@@ -44,6 +44,8 @@ class Wakeups:
             self._relay.wake()  # its caller may wait at another event store
         if type(call) in _OF_OWNERS and not may_end(call):
             return
+        if isinstance(call, c.Append | c.Park):
+            self._polls.notify_freed(call.namespace, call.execution_id)
         if isinstance(call, c.Append) and not self._polls.is_awaited(call):
             self._ends.announce(call)
         if self._polls.was_handed_over(call) or self._wake_worker(call, answer) or _can_wait(call, answer):

@@ -186,7 +186,8 @@ class LanedClaim:
     def _derive(self, group: str) -> list[Lane]:
         """Return the lanes that the group's heads need. Those that exist keep their turn, new ones go to the back."""
         room, before = self._read_room(group), {lane.track: lane for lane in self._tables.lanes(self._place, group)}
-        wanted = (self._describe(head, room) for head in self._tables.fronts(self._place, group))
+        fronts = sorted(self._tables.fronts(self._place, group), key=place_in_queue)
+        wanted = (self._describe(head, room) for head in fronts)
         return [
             replace(before[lane.track], due_at=lane.due_at)
             if lane.track in before

@@ -123,10 +123,12 @@ class LaneRows:
     def write_limits(self, write: WriteLimits) -> None:
         kept = (row for row in self.limit_rows[write.place] if write.group != (None if row.workflow else row.group))
         self.limit_rows[write.place] = [*kept, *write.limits]
-        for group, lanes in self.lane_rows[write.place].items():
-            held = [lane.priority for lane in lanes if lane.due_at is None]
-            if held and {group, EVERY_GROUP} & {*write.changed}:
-                self.change_rows[write.place][LaneChange(group, max(held))] = write.at
+        priorities: defaultdict[str, list[int]] = defaultdict(list)
+        for lane in sorted(self._list_lanes(write.place), key=lambda lane: lane.turn):
+            if lane.due_at is None and {lane.group, EVERY_GROUP} & {*write.changed}:
+                priorities[lane.group].append(lane.priority)
+        for group, held in priorities.items():
+            self.change_rows[write.place][LaneChange(group, max(held))] = write.at
 
     # Lanes and changes.
 

@@ -13,7 +13,6 @@ from loom.wire.scopes import Scope
 _N = "/v1/namespaces/{namespace}"
 _E = _N + "/executions/{execution_id}"
 _S = _N + "/schedules/{name}"
-_Q = _N + "/queues/{queue}"
 _T = _E + "/transcripts/{ref}"
 
 
@@ -167,12 +166,12 @@ PATHS: tuple[Path, ...] = (
     Path(c.ListFailures, READ, "GET", _N + "/failures", "Group failed and blocked executions by cause"),
     Path(c.ListFailed, READ, "GET", _N + "/failures/{cause}/executions", "List the executions with one cause"),
     Path(c.ListQueues, READ, "GET", "/v1/queues", "List queues with their waiting executions"),
-    Path(c.PauseQueue, OPERATE, "POST", _Q + "/pause", "Pause a queue"),
-    Path(c.ResumeQueue, OPERATE, "POST", _Q + "/resume", "Resume a paused queue"),
-    Path(c.SetLimit, OPERATE, "PUT", _Q + "/limits/{group}", "Set limits of a group"),
-    Path(c.UnsetLimit, OPERATE, "DELETE", _Q + "/limits/{group}", "Remove an operator's limits of a group"),
+    Path(c.PauseQueue, OPERATE, "POST", _N + "/queues:pause", "Pause a queue"),
+    Path(c.ResumeQueue, OPERATE, "POST", _N + "/queues:resume", "Resume a paused queue"),
+    Path(c.SetLimit, OPERATE, "PUT", _N + "/limits", "Set limits of a group"),
+    Path(c.UnsetLimit, OPERATE, "DELETE", _N + "/limits", "Remove an operator's limits of a group"),
     Path(c.ListLimits, READ, "GET", _N + "/limits", "List the limits of groups"),
-    Path(c.DeclareLimits, WORK, "POST", _N + "/limits", "Publish the limits in a worker's code"),
+    Path(c.DeclareLimits, WORK, "POST", _N + "/limits:declare", "Publish the limits in a worker's code"),
     Path(c.ListDue, SERVE, "GET", "/v1/parks", "List executions that a sweep has to handle"),
     Path(c.AcquireLeadership, SERVE, "POST", "/v1/leader-leases/{name}", "Acquire or renew a leader lease"),
     Path(c.ResignLeadership, SERVE, "DELETE", "/v1/leader-leases/{name}", "Resign a leader lease"),

@@ -118,7 +118,7 @@ BEGIN
            CASE WHEN NOT room.may_run OR is_new AND NOT room.may_open THEN NULL
                 WHEN not_before > now THEN not_before ELSE 0 END,
            nextval('turns'), 0
-      FROM fronts
+      FROM fronts ORDER BY at, head
     ON CONFLICT (place, "group", track) DO UPDATE SET due_at = excluded.due_at
      WHERE lanes.due_at IS DISTINCT FROM excluded.due_at;
 END

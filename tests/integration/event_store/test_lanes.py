@@ -1,0 +1,371 @@
+"""Flow control beyond the contract: races in Postgres with their mutants, the audit, backlogs, and random scripts."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from contextlib import asynccontextmanager
+from random import Random
+
+import asyncpg
+import pytest
+import pytest_asyncio
+
+from loom.clock import ManualClock
+from loom.errors import NotYet
+from loom.kernel import calls as c
+from loom.kernel.decisions import queueing
+from loom.stores import lanes
+from loom.stores.memory import MemoryEventStore
+from loom_conformance import Subject
+from loom_conformance.checks import attempt
+from loom_conformance.flow import place, poll
+from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret
+from loom_conformance.waits import message
+from loom_event_store.longpolls import LongPolls
+from loom_event_store.postgres.schema import SCHEMA
+from loom_event_store.postgres.store import PostgresEventStore
+from loom_event_store.sqlite.store import SqliteEventStore
+from loom_servicekit.bus.in_process import InProcessBus
+from tests.fixtures.event_stores import migrated_database
+
+pytestmark = pytest.mark.asyncio(loop_scope="module")
+
+STEPS = 150
+FUNCTIONS = SCHEMA.read("functions/lanes_v1.sql")
+CLAIM = f"SELECT execution_id FROM event_store.claims_v1($1, $2, '{{{WORKFLOW}@0}}', 1, $3, 'rival', 60000)"
+WAITS = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
+
+
+class Scene(Harness):
+    """A store in a namespace of its own. On Postgres, `owner` and `rival` are connections with all rights."""
+
+    def __init__(self, store, owner=None, rival=None):
+        super().__init__(Subject(name="lanes", store=store), "lanes")
+        self.namespace, self.owner, self.rival = mint("shop"), owner, rival
+
+    async def limit(self, group="*", **numbers):
+        await self.store.ask(c.SetLimit(**place(self), group=group, **numbers))
+
+    async def claim_ids(self, most=100):
+        return [each.ref.execution_id for each in await poll(self, most)]
+
+    @asynccontextmanager
+    async def uncommitted(self, statement, *parameters):
+        """Run a statement of the rival, and commit it after the block."""
+        async with self.rival.transaction():
+            await self.rival.execute(statement, *parameters)
+            yield
+
+    async def until_blocked(self, call):
+        """Return the task of a call once it waits for a lock, or has ended."""
+        task = asyncio.ensure_future(call)
+        while not task.done() and not await self.owner.fetchval(WAITS):
+            await asyncio.wait([task], timeout=0.002)
+        return task
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def opened(postgres):
+    """Yield a store that waits for a lock as long as a test holds it, and two connections of the database's owner."""
+    async with migrated_database(postgres) as database:
+        store = await PostgresEventStore.open(f"{database.application}?lock_timeout=60s", size=3)
+        connections = [await asyncpg.connect(database.owner) for _ in range(2)]
+        yield store, *connections
+        await asyncio.gather(store.close(), *(each.close() for each in connections))
+
+
+@pytest_asyncio.fixture(loop_scope="module", params=["memory", "sqlite", "postgres"])
+async def scene(request, opened, tmp_path):
+    """Yield a scene on each store."""
+    if request.param == "sqlite":
+        store = SqliteEventStore.open(tmp_path / "a.db", clock=ManualClock())
+        yield Scene(store)
+        store.close()
+    else:
+        yield Scene(*opened) if request.param == "postgres" else Scene(MemoryEventStore(ManualClock()))
+
+
+# --- races in Postgres ------------------------------------------------------------------------------------------------
+
+
+async def poll_waits_for_the_claim_before_it(scene):
+    """The rival has taken the only slot, for another workflow, and hasn't committed."""
+    await scene.limit(running=1)
+    await scene.start(group="a")
+    await scene.start(group="a", code_version="2")
+    await poll(scene, workflows=("nothing@0",))
+
+    async with scene.uncommitted(CLAIM, scene.namespace, scene.queue, mint()):
+        late = await scene.until_blocked(poll(scene, workflows=(f"{WORKFLOW}@2",)))
+
+    assert await late == []
+
+
+async def claim_by_id_waits_for_the_claim_before_it(scene):
+    """The rival has taken the only slot, and hasn't committed."""
+    await scene.limit(running=1)
+    _, second = [await scene.start(group="a") for _ in range(2)]
+
+    async with scene.uncommitted(CLAIM, scene.namespace, scene.queue, mint()):
+        late = await scene.until_blocked(attempt(second.claim()))
+
+    assert isinstance(await late, NotYet)
+
+
+async def write_that_commits_after_a_claim_is_found(scene):
+    """The write relies on a change that exists already. A poll reads that change before the write is visible."""
+    execution = await scene.start(group="a", delay_ms=3_600_000)
+    hurry = "UPDATE event_store.heads SET not_before = NULL WHERE incarnation = $1"
+
+    async with scene.uncommitted(hurry, execution.ref.incarnation):
+        assert await scene.claim_ids() == []
+
+    assert await scene.claim_ids() == [execution.ref.execution_id]
+
+
+async def group_keeps_its_order_behind_a_locked_head(scene):
+    """Other groups go on meanwhile."""
+    first, second, other = [(await scene.start(group=group)).ref for group in "aab"]
+
+    async with scene.uncommitted("SELECT FROM event_store.heads WHERE incarnation = $1 FOR UPDATE", first.incarnation):
+        assert await scene.claim_ids() == [other.execution_id]
+
+    assert await scene.claim_ids() == [first.execution_id, second.execution_id]
+
+
+async def lowered_limit_is_counted_although_the_lane_is_ready(scene):
+    """A lower limit leaves no change."""
+    await scene.start(group="a")
+    await poll(scene, workflows=("nothing@0",))
+    await scene.limit(running=0)
+
+    assert await scene.claim_ids() == []
+
+
+NO_LOCK = ("pg_advisory_xact_lock(1, hashtext(p_place))", "pg_sleep(0)")
+MUTANTS = {
+    poll_waits_for_the_claim_before_it: NO_LOCK,
+    claim_by_id_waits_for_the_claim_before_it: NO_LOCK,
+    write_that_commits_after_a_claim_is_found: ("LIMIT 1 FOR KEY SHARE SKIP LOCKED", "LIMIT 1"),
+    group_keeps_its_order_behind_a_locked_head: (' AND "group" <> ALL (locked_groups)', ""),
+    lowered_limit_is_counted_although_the_lane_is_ready: ("AND room.may_run AND (room.may_open OR NOT l.is_new)", ""),
+}
+
+
+@pytest.mark.parametrize("check", MUTANTS, ids=lambda check: check.__name__)
+async def test_guard_holds(opened, check):
+    """The checks above pass on the real functions."""
+    await check(Scene(*opened))
+
+
+@pytest.mark.parametrize("check", MUTANTS, ids=lambda check: check.__name__)
+async def test_mutant_of_the_guard_is_caught(opened, check):
+    """Negative control: each check fails without its guard."""
+    scene = Scene(*opened)
+    await scene.owner.execute(FUNCTIONS.replace(*MUTANTS[check]))
+    try:
+        with pytest.raises(AssertionError):
+            await check(scene)
+    finally:
+        await scene.owner.execute(FUNCTIONS)
+
+
+@pytest.mark.parametrize("holds", ["limit", "pause"])
+async def test_hand_over_skips_a_queue_with_lanes_or_a_pause(opened, holds):
+    """It leaves the poll alone, and doesn't wait for the queue's lock."""
+    scene = Scene(*opened)
+    await (scene.start(group="a") if holds == "limit" else scene.store.ask(c.PauseQueue(**place(scene))))
+    plain = await scene.start()
+    offered = (scene.queue, [f"{WORKFLOW}@0"], 5, mint(), "worker", 60_000, None, None)
+    offer = (scene.namespace, [plain.ref.execution_id], [offered], 0, 0, 0)
+
+    async with scene.uncommitted("SELECT event_store.lock_queue($1)", f"{scene.namespace}/{scene.queue}"):
+        assert await scene.owner.fetchval("SELECT event_store.hand_over_v1($1)", offer, timeout=60) is None
+
+
+# --- every store ------------------------------------------------------------------------------------------------------
+
+
+async def _lose_changes(scene):
+    """Delete the scene's changes, as a partial restore would."""
+    if scene.owner:
+        await scene.owner.execute(
+            "DELETE FROM event_store.lane_changes WHERE place = $1", f"{scene.namespace}/{scene.queue}"
+        )
+    elif isinstance(scene.store, MemoryEventStore):
+        scene.store.rows.change_rows.clear()
+    else:
+        await scene.store._file.write(lambda connection, now: connection.execute("DELETE FROM lane_changes").rowcount)
+
+
+@pytest.mark.parametrize("is_held", [False, True])
+async def test_audit_finds_a_lost_change_and_repair_adds_it(scene, is_held):
+    """The change of a start, or that of a freed slot."""
+    await scene.limit(running=1)
+    running = await scene.start_owned(group="a")
+    waiting = await scene.start(group="a")
+    if is_held:
+        await poll(scene)
+    await running.end()
+    await _lose_changes(scene)
+    assert await scene.claim_ids() == []
+
+    report = await scene.store.ask(c.ReadAudit(**waiting.at))
+    repaired = await scene.store.ask(c.Repair(**waiting.seen))
+
+    assert ([each.code for each in report.findings], repaired.outcome) == (["lane-missing"], "repaired")
+    assert await scene.claim_ids() == [waiting.ref.execution_id]
+
+
+async def _read_backlog(scene):
+    queues = await scene.store.ask(c.ListQueues())
+    return next(each for each in queues.items if each.queue == scene.queue)
+
+
+async def test_backlog_tells_limited_executions_from_those_without_a_worker(scene, monkeypatch):
+    """Also if those are behind more limited ones than the call reads."""
+    await scene.limit("full", running=0)
+    for _ in range(3):
+        await scene.start(group="full")
+    for group in (None, "other"):
+        await scene.start(group=group, code_version="2")
+    await poll(scene)
+
+    whole = await _read_backlog(scene)
+    monkeypatch.setattr(queueing, "COUNTED_MAX", 3)
+    cut = await _read_backlog(scene)
+    await scene.store.ask(c.PauseQueue(**place(scene)))
+    paused = await _read_backlog(scene)
+
+    counts = [(each.waiting, each.limited, each.more_limited) for each in (whole, cut, paused)]
+    assert counts == [(2, 3, False), (2, 3, True), (0, 3, True)]
+    assert paused.paused_at is not None
+
+
+async def test_gauges_leave_out_limited_executions_until_a_slot_stays_free(tmp_path):
+    """So the alert about missing workers stays silent for a limit, but not if the workers are gone."""
+    clock = ManualClock()
+    store = SqliteEventStore.open(tmp_path / "a.db", clock=clock)
+    scene = Scene(store)
+    await scene.limit(running=1)
+    running, _ = await scene.start_owned(group="a"), await scene.start(group="a")
+    await poll(scene)
+    await running.end()
+
+    just_freed = (await store.read_levels()).runnable_since, await store.count_live()
+    clock.advance(5_000)
+    unnoticed = (await store.read_levels()).runnable_since, await store.count_live()
+    store.close()
+
+    assert just_freed == (None, {"limited": 1})
+    assert unnoticed == (clock.now() - 5_000, {"pending": 1})
+
+
+async def test_gauges_of_postgres_count_limited_executions(opened):
+    """Those of a paused queue, too."""
+    scene = Scene(*opened)
+    before = (await scene.store.count_live()).get("limited", 0)
+    await scene.start()
+    await scene.store.ask(c.PauseQueue(**place(scene)))
+
+    assert (await scene.store.count_live())["limited"] == before + 1
+    assert (await scene.store.read_levels()).now
+
+
+async def test_claim_that_has_read_too_many_changes_wakes_the_next_poll(monkeypatch):
+    """It serves nobody meanwhile, because an unread change may be more urgent."""
+    monkeypatch.setattr(lanes, "READS_MIN", 1)
+    monkeypatch.setattr(lanes, "READS_MAX", 2)
+    scene = Scene(MemoryEventStore())
+    await scene.limit(running=0)
+    for group in "abc":
+        await scene.start(group=group, priority=1)
+    plain = await scene.start()
+    hints = len(scene.store.rows.outbox)
+
+    assert (await scene.claim_ids(), len(scene.store.rows.outbox)) == ([], hints + 1)
+    assert await scene.claim_ids() == [plain.ref.execution_id]
+
+
+async def test_freed_slot_wakes_a_poll_of_the_same_process_without_a_hint():
+    """The polls have no bus and never look again."""
+    scene = Scene(MemoryEventStore())
+    polls = LongPolls(scene.store, InProcessBus(), look_again_s=3600)
+    await scene.limit(running=1)
+    first, second = [await scene.start(group="a") for _ in range(2)]
+
+    def ask():
+        given = {"workflows": (f"{WORKFLOW}@0",), "max": 5, "grant_secret": mint_grant_secret(), "owner": "worker"}
+        return asyncio.ensure_future(polls.ask(c.ClaimRunnable(**place(scene), **given, wait_ms=9_000), asyncio.Future))
+
+    first.credential = (await ask()).items[0].credential
+    held = ask()
+    await asyncio.sleep(0)
+    await first.end()
+    polls.notify_freed(scene.namespace, first.ref.execution_id)
+    for _ in range(20):
+        await asyncio.sleep(0)
+
+    assert [item.head.ref for item in held.result().items] == [second.ref]
+
+
+async def test_weights_are_met_within_five_percent():
+    """Polls of all sizes serve groups with the weights 3, 1, 1 and 1. The scripts below compare the other stores."""
+    scene, random, claimed = Scene(MemoryEventStore()), Random(1), Counter()
+    await scene.limit("gold", weight=3)
+    for group in ["gold"] * 130 + ["a", "b", None] * 50:
+        await scene.start(group=group)
+
+    while claimed.total() < 240:
+        claimed.update([(await each.head()).group for each in await poll(scene, random.randint(1, 7))])
+
+    shares = {group: count * 6 / claimed.total() for group, count in claimed.items()}
+    assert shares == pytest.approx({"gold": 3, "a": 1, "b": 1, None: 1}, rel=0.05)
+
+
+async def _play(scene, seed):
+    """Make random calls, and return the ids that each poll got. No lease or delay ends meanwhile."""
+    random, owned, parked, claims = Random(seed), [], [], []
+    for number in range(STEPS):
+        draw, group = random.random(), random.choice(("a", "b", "c", None))
+        if draw < 0.35:
+            options = {
+                "group": group,
+                "priority": random.choice((0, 0, 0, 1, -1)),
+                "code_version": random.choice("001"),
+            }
+            await scene.start(execution_id=f"e{number}", **options)
+        elif draw < 0.6:
+            versions = random.choice(("0", "1", "01"))
+            got = await poll(scene, random.randint(1, 3), workflows=tuple(f"{WORKFLOW}@{each}" for each in versions))
+            claims.append([each.ref.execution_id for each in got])
+            owned += got
+        elif draw < 0.7:
+            await scene.limit(group or "*", **{random.choice(("running", "open", "weight")): random.randint(1, 3)})
+        elif draw < 0.8 and parked:
+            await parked.pop(0).send()
+        elif owned:
+            execution = owned.pop(random.randrange(len(owned)))
+            if draw < 0.87:
+                await execution.park(message("mail"))
+                parked.append(execution)
+            else:
+                await random.choice((execution.end, execution.release, execution.continue_as_new))()
+    findings = (await scene.store.ask(c.AuditNamespace(namespace=scene.namespace))).findings
+    return claims, findings
+
+
+@pytest.mark.parametrize("seed", range(2))
+async def test_all_stores_claim_in_the_same_order(opened, tmp_path, seed):
+    """The rules exist in Python and in SQL. The audit finds no lane missing afterwards."""
+    sqlite = SqliteEventStore.open(tmp_path / "a.db", clock=ManualClock())
+    scenes = (Scene(MemoryEventStore(ManualClock())), Scene(sqlite), Scene(*opened))
+
+    in_memory, in_sqlite, in_postgres = [await _play(scene, seed) for scene in scenes]
+    sqlite.close()
+
+    assert in_sqlite == in_memory
+    assert in_postgres == in_memory
+    assert sum(map(len, in_memory[0])) > 10
+    assert in_memory[1] == ()
