@@ -89,9 +89,9 @@ async def run_workflows(sides: list[Side], workflows: int) -> None:
             await asyncio.gather(*map(run_one, clients * AT_ONCE))
 
 
-def measure(database: str, workflows: int) -> float:
+def measure(database: str, workflows: int, *, is_control: bool) -> float:
     """Print a row of the table, and return its ratio."""
-    with run_side(database, is_bare=True) as bare, run_side(database, is_bare=False) as whole:
+    with run_side(database, is_bare=True) as bare, run_side(database, is_bare=is_control) as whole:
         sides = [bare, whole]
         asyncio.run(run_workflows(sides, 5 * AT_ONCE))
         before = [side.read_cpu_s() for side in sides]
@@ -107,9 +107,11 @@ def main() -> int:
     parser = ArgumentParser(prog="make bench-tallies", description=__doc__)
     parser.add_argument("--workflows", type=int, default=5_000, help="on each side (default: 5000)")
     parser.add_argument("--only", choices=("postgres", "sqlite"))
+    parser.add_argument("--control", action="store_true", help="strip both sides, which shows the noise")
     args = parser.parse_args()
     print("| database | CPU ms for a workflow, without | with | ratio |\n|---|---:|---:|---:|")
-    ratios = [measure(database, args.workflows) for database in ([args.only] if args.only else ["postgres", "sqlite"])]
+    databases = [args.only] if args.only else ["postgres", "sqlite"]
+    ratios = [measure(database, args.workflows, is_control=args.control) for database in databases]
     return int(max(ratios) > RATIO_MAX)
 
 

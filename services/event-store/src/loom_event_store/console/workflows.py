@@ -36,7 +36,7 @@ from loom_servicekit.pages.parts import (
 
 VERSIONS_MAX = 1_000  # that a page reads
 VERSIONS_SHOWN, WORKERS_NAMED = 20, 3
-SUMMARY_CHARS_MAX = 120
+SUMMARY_CHARS_MAX, OWNER_CHARS_MAX = 120, 60
 
 _ALL_VERSIONS = ("There are more than this page shows. ", code["loom workflows"], " prints all.")
 
@@ -164,9 +164,9 @@ async def _show_versions(visit: Visit, known: c.Workflows) -> Element:
 async def _name_workers(visit: Visit, item: c.KnownWorkflow) -> Node:
     key = str(WorkflowKey(item.workflow, item.code_version))
     found = await visit.store.ask(c.ListWorkers(namespace=visit.namespace, queue=item.queue, workflow_key=key))
-    names = ", ".join(worker.owner for worker in found.items[:WORKERS_NAMED])
+    names = [div(".mono.nowrap")[shorten(worker.owner, OWNER_CHARS_MAX)] for worker in found.items[:WORKERS_NAMED]]
     others = len(found.items) - WORKERS_NAMED
-    return [names or "none", others > 0 and f" and {format_count(others, found.more)} more"]
+    return [names or "none", others > 0 and f"and {format_count(others, found.more)} more"]
 
 
 def _show_run(visit: Visit) -> Element:

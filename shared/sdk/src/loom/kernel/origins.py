@@ -25,10 +25,11 @@ FAILURES_READ, EVENTS_SEARCHED = 10, 1_000
 
 DEPTH_MAX = 5  # of children whose logs are read
 NAME_CHARS_MAX, MESSAGE_CHARS_MAX = 120, 300
+READ_CHARS_MAX = 10_000  # of a message or traceback; Loom's workers write less, but other engines may not
 
 _WRAPPERS = ("StepFailed", "ChildFailed")  # their message is `name: Type: message`
 _FRAME = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?$', re.MULTILINE)
-_FIRST_OF_GROUP = re.compile(r"^( +)\+-\+-+ 1 -+\n((?:\1  .*\n?)+?)(?:\1  \+-{4}|\Z)", re.MULTILINE)
+_FIRST_OF_GROUP = re.compile(r"^( +)\+-\+-+ 1 -+\n((?:\1  (?!\+-{4}).*\n)+)", re.MULTILINE)
 _RAISED = re.compile(r"^(?:[\w.<>]+\.)?(\w+)(?:: (.*))?$", re.MULTILINE)
 _BLOCK = re.compile(r"(?:(\S+): )??([A-Z_]\w*|\w+(?= at ))(?: at (.+?):(\d+) in (\S+)(?: `(.*?)`)?)?: (.*)", re.DOTALL)
 _NOT_OWN = re.compile(r"^<frozen |/(loom/(worker|client|kernel)|pydantic)/|/(python3\.\d+t?|Lib)/(?!\w+-packages)")
@@ -119,7 +120,8 @@ def _read_raised(failure: Any) -> _Raised:
     """Return the exception, or the first one of an exception group."""
     if not isinstance(failure, dict) or not isinstance(failure.get("type"), str):
         return _Raised("failed", failure if isinstance(failure, str) else "")
-    raised = _Raised(failure["type"], str(failure.get("message") or ""), str(failure.get("traceback") or ""))
+    message, traceback = (str(failure.get(name) or "") for name in ("message", "traceback"))
+    raised = _Raised(failure["type"], message[:READ_CHARS_MAX], traceback[-READ_CHARS_MAX:])
     for _ in range(DEPTH_MAX):
         found = raised.error.endswith("ExceptionGroup") and _FIRST_OF_GROUP.search(raised.traceback)
         if not found:
