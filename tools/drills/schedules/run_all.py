@@ -13,6 +13,7 @@ import sys
 import time
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from itertools import chain, islice
 from threading import Thread
 
 from tests.fixtures.postgres import Postgres, running_postgres
@@ -28,6 +29,8 @@ MEETINGS = 3
 OF_READS = 100
 """Schedules of a race with a read. A read takes one snapshot, so these place it before and after each step."""
 TRIPLE_SWITCHES = 2
+PAIRS_PER_DATABASE = 50
+"""Some calls read all namespaces, so each scenario in a database slows down later ones."""
 
 Pair = tuple[str, str]
 
@@ -103,9 +106,11 @@ def _play_pairs(
     Thread(target=_end_with_parent, daemon=True).start()
 
     async def play() -> None:
-        async with run_server(Postgres(url)) as server:
-            while pair := pairs.get():
-                reports.put(await report_pair(server, pair, most=most))
+        waiting = iter(pairs.get, None)
+        for first in waiting:
+            async with run_server(Postgres(url)) as server:
+                for pair in chain([first], islice(waiting, PAIRS_PER_DATABASE - 1)):
+                    reports.put(await report_pair(server, pair, most=most))
 
     try:
         asyncio.run(play())
