@@ -66,7 +66,7 @@ pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
 LONG := test-slow test-brokers test-databases test-s3 test-dumps test-versions chart agents laws conformance access boot-storm \
-        failover frozen asks killpoints neighbours upgrade fuzz soak storm
+        failover frozen limits asks killpoints neighbours upgrade fuzz soak storm
 
 # The stack of the demo: one process on sqlite or postgres, or full, which has all services as in `make up`.
 STACK         ?= sqlite
@@ -74,10 +74,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger limits record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -274,6 +274,10 @@ bench-peers: $(STAMP) ## Compare Loom with other durable-execution systems; ARGS
 bench-replicas: $(STAMP) ## Measure Loom with 1, 2 and 4 event stores, and write the size of a cluster to docs/sizing.md
 	$(KAFKA)
 	@$(BIN)/python -m tools.bench.replicas $(ARGS)
+
+limits: $(STAMP) ## Check limits, weights and a rate while workers are killed and frozen; ARGS=0.2 is shorter
+	$(KAFKA)
+	@$(BIN)/python -u -m tools.drills.limits $(or $(ARGS),1)
 
 frozen: $(STAMP) ## Freeze workers in the middle of 100 answers, and check that every reader ends with the recorded one
 	@$(BIN)/python -m tools.drills.frozen $(or $(ARGS),100)

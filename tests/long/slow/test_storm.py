@@ -14,6 +14,7 @@ def test_short_storm_loses_nothing_and_every_parent_finishes_once(seed: int) -> 
     assert findings.violations == []
     assert findings.missing == ()
     assert findings.finished == findings.parents >= SHORT.quorum.parents
+    assert findings.slots.holds, findings.slots
 
 
 def test_a_storm_detects_a_store_without_its_grant_check() -> None:

@@ -27,6 +27,7 @@ from tools.drills.storm.load import Load
 from tools.drills.storm.mutants import without_guard
 from tools.drills.storm.quorum import Progress, list_missing
 from tools.drills.storm.replicas import WorkerReplica
+from tools.drills.storm.slots import choose_group, set_limits
 
 KAFKA_SESSION_MS = "6000"
 REPORT_EVERY_S = 30
@@ -70,7 +71,9 @@ class Storm:
         self._progress = Progress()
         self._gauges = Gauges(stack)
         self._audits = Audits(stack.url)
-        self._load = Load(stack.url, self._gauges, self._histories / "client.jsonl", Random(f"{seed} load"))
+        self._load = Load(
+            stack.url, self._gauges, self._histories / "client.jsonl", Random(f"{seed} load"), group_of=choose_group
+        )
         self._workers = {f"worker-{number}": self._worker(f"worker-{number}") for number in range(1, REPLICAS + 1)}
         everybody: dict[str, Process] = {**stack.replicas, **self._workers}
         self._injector = FaultInjector(stack, everybody, self._progress, self._over)
@@ -87,6 +90,7 @@ class Storm:
 
     async def run(self) -> Findings:
         """Run the whole storm and return its findings."""
+        await set_limits(self._stack.url)
         for worker in self._workers.values():
             worker.start()
         try:

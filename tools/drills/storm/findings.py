@@ -11,6 +11,7 @@ from tools.drills.storm.checker import Violation
 from tools.drills.storm.forms import Form
 from tools.drills.storm.history import Operation
 from tools.drills.storm.quorum import Progress
+from tools.drills.storm.slots import Slots
 from tools.drills.storm.workflows import is_result_of, parent
 
 
@@ -48,10 +49,14 @@ class Findings:
         return len(list_finished(self.tables))
 
     @property
+    def slots(self) -> Slots:
+        return Slots.of(self.tables)
+
+    @property
     def holds(self) -> bool:
         """Was every promise kept, and were there enough faults?"""
         kept = not self.violations and self.finished == self.parents >= self.form.quorum.parents
-        return kept and not self.missing and not self.unready and self.audits.holds
+        return kept and self.slots.holds and not self.missing and not self.unready and self.audits.holds
 
 
 def list_finished(tables: Tables) -> set[str]:

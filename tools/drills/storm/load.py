@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -28,13 +29,21 @@ class Load:
     """Starts parents until the storm is over. Contended calls are retried unchanged for as long as it takes."""
 
     def __init__(
-        self, url: str, gauges: Gauges, history: Path, random: Random, *, in_flight_max: int = IN_FLIGHT_MAX
+        self,
+        url: str,
+        gauges: Gauges,
+        history: Path,
+        random: Random,
+        *,
+        in_flight_max: int = IN_FLIGHT_MAX,
+        group_of: Callable[[int], str | None] = lambda number: None,
     ) -> None:
         self._url = url
         self._gauges = gauges
         self._history = history
         self._random = random
         self._in_flight_max = in_flight_max
+        self._group_of = group_of
         self.started = 0
         self.reopened = 0
 
@@ -46,7 +55,8 @@ class Load:
             while not await is_set_within(over, every_s):
                 if self._gauges.unfinished < self._in_flight_max:
                     id = f"parent-{self.started:04}"
-                    await _insist(lambda id=id: client.start(parent.options(id=id, key=f"start {id}"), id))
+                    chosen = parent.options(id=id, key=f"start {id}", group=self._group_of(self.started))
+                    await _insist(partial(client.start, chosen, id))
                     self.started += 1
                     messages.create_task(self._send_later(client, id, self._random.uniform(0, LATEST_S)))
         record.close()

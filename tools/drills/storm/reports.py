@@ -39,6 +39,7 @@ def list_findings(findings: Findings) -> Iterator[str]:
             f"{executions} executions: {len(findings.violations)} violations",
         ),
         (findings.audits.holds, "audits during and after the storm find nothing", str(findings.audits)),
+        (findings.slots.holds, "groups keep their limit, and end with free slots", str(findings.slots)),
         (not findings.unready, "services are ready after the storm", "; ".join(findings.unready) or "all"),
     ):
         yield f"  {'holds ' if holds else 'BROKEN'}  {claim:50} {found}"

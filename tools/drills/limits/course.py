@@ -1,0 +1,168 @@
+"""The course of the drill. Each part must also show that it has reached its limit, or it would prove nothing."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import AsyncIterator, Callable
+from dataclasses import dataclass
+from typing import Any
+
+import asyncpg
+
+import loom
+from loom.client.event_store import HttpEventStore
+from loom.ids import Namespace
+from loom.kernel import calls as c
+from loom.worker.registry import Workflow
+from tests.fixtures.stack import Stack, running_stack
+from tools.drills.limits.ground import NAMESPACE, RECORD_PERMITS, Ground, Worker
+from tools.drills.limits.peaks import count_busiest_second, find_peaks, list_ownerships, list_taken_slots
+from tools.drills.limits.worker import GATE_FILE, LEASE_MS, RATE, caller, job, probe, trifle
+
+LIMITS = {"one": 1, "two": 2, "three": 3}
+WEIGHTS = {"heavy": 3, "light-1": 1, "light-2": 1, "light-3": 1}
+TOLERANCE = 0.05
+OUTAGE_S = 7.0  # so long that some overdue steps get no permit
+BACKLOG = 8  # waiting executions for each slot
+
+_PENDING = "SELECT count(*) FROM event_store.heads WHERE status = 'pending' AND \"group\" = $1"
+_PROBES = "SELECT count(*) >= $1 FROM event_store.heads WHERE workflow = 'probe' AND status = 'running'"
+_CLAIMS = """
+SELECT "group" FROM event_store.grants JOIN event_store.heads USING (head) WHERE workflow = 'trifle' ORDER BY at, head
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class Verdict:
+    """A promise, whether it was kept, and what was found."""
+
+    holds: bool
+    promise: str
+    found: str
+
+    def __str__(self) -> str:
+        return f"{'holds ' if self.holds else 'BROKEN'}  {self.promise:58} {self.found}"
+
+
+def run_course(size: float, say: Callable[[str], None] = print) -> list[Verdict]:
+    """Run all parts on a stack of their own. `size` scales the faults and the load."""
+    with running_stack(replicas={"event-store": 2, "supervisor": 1, "timers": 1}) as stack:
+        return asyncio.run(_run(stack, size, say))
+
+
+async def _run(stack: Stack, size: float, say: Callable[[str], None]) -> list[Verdict]:
+    ground, verdicts = Ground(stack, await asyncpg.connect(stack.owner_url)), []
+    try:
+        async with HttpEventStore(stack.url) as store:
+            course = Course(ground, loom.Client(store), size)
+            for part in (course.share_by_weight, course.lose_workers, course.fill_slots, course.keep_rate):
+                async for verdict in part():
+                    say(str(verdict))
+                    verdicts.append(verdict)
+    finally:
+        ground.kill(*ground.workers)
+        await ground.connection.close()
+    return verdicts
+
+
+class Course:
+    """The parts of the drill, in their order. Each yields its verdicts."""
+
+    def __init__(self, ground: Ground, client: loom.Client, size: float) -> None:
+        self._ground = ground
+        self._client = client
+        self._size = size
+
+    async def share_by_weight(self) -> AsyncIterator[Verdict]:
+        """Let all workers begin with equal backlogs, and count the claims until the first group has none left."""
+        each = max(240, round(600 * self._size))
+        for group, weight in WEIGHTS.items():
+            await self._set_limit(group, weight=weight)
+            await self._start(each, trifle.options(group=group))
+        self._ground.start_workers()
+        has_ended = await self._ground.wait_for_ends()
+        claims = [row["group"] for row in await self._ground.connection.fetch(_CLAIMS)]
+        rounds = each // max(WEIGHTS.values())
+        counts = Counter(claims[: rounds * sum(WEIGHTS.values())])
+        are_met = all(abs(counts[group] / (rounds * weight) - 1) <= TOLERANCE for group, weight in WEIGHTS.items())
+        found = "claims " + ", ".join(str(counts[group]) for group in WEIGHTS)
+        yield Verdict(has_ended and are_met, "weights of 3, 1, 1 and 1 are met within 5 %", found)
+
+    async def lose_workers(self) -> AsyncIterator[Verdict]:
+        """Kill owners, and then also freeze them. A frozen step may outlast its slot, so then only the grants count."""
+        for group, running in LIMITS.items():
+            await self._set_limit(group, running=running)
+        faults = max(2, round(8 * self._size))
+        for _ in range(faults):
+            await self._kill(await self._await_owner())
+        peaks = find_peaks(self._ground.list_attempts())
+        yield Verdict(peaks == LIMITS, f"{faults} kills: the side file shows no group above its limit", _show(peaks))
+        for nth in range(faults):
+            await (self._kill if nth % 4 == 3 else self._freeze)(await self._await_owner())
+        await self._ground.wait_for_ends()
+        tables = await self._ground.read_tables()
+        peaks = find_peaks(span for span in list_ownerships(tables) if span.group in LIMITS)
+        claims = [[grant.token for grant in grants] for grants in tables.grants.values()]
+        takeovers = sum(token + 1 in tokens for tokens in claims for token in tokens)
+        promise = f"{2 * faults} kills and freezes: nor do the store's grants"
+        yield Verdict(peaks == LIMITS and takeovers > 0, promise, f"{_show(peaks)}; takeovers {takeovers}")
+
+    async def _await_owner(self) -> Worker:
+        """Refill the backlogs, and return a worker that owns an execution."""
+        for group, running in LIMITS.items():
+            missing = BACKLOG * running - await self._ground.connection.fetchval(_PENDING, group)
+            await self._start(missing, job.options(group=group), group)
+        await asyncio.sleep(1.5)
+        return await self._ground.wait_for_owner()
+
+    async def _kill(self, worker: Worker) -> None:
+        self._ground.kill(worker)
+        worker.start()
+        await asyncio.sleep(LEASE_MS / 2000)
+
+    async def _freeze(self, worker: Worker) -> None:
+        worker.freeze()
+        await asyncio.sleep(LEASE_MS / 1000 + 1)
+        worker.thaw()
+
+    async def fill_slots(self) -> AsyncIterator[Verdict]:
+        """Check that nothing has a slot, and that each group can use all of its slots again."""
+        taken = list_taken_slots(await self._ground.read_tables())
+        for group, running in LIMITS.items():
+            await self._start(running, probe.options(group=group))
+        are_used = await self._ground.wait_for(_PROBES, sum(LIMITS.values()))
+        (self._ground.stack.folder / GATE_FILE).touch()
+        found = f"{len(taken)} taken; new executions {'got all' if are_used else 'did not get them all'}"
+        yield Verdict(not taken and are_used, "afterwards every slot is free", found)
+
+    async def keep_rate(self) -> AsyncIterator[Verdict]:
+        """Build a line at the rate, stop both event stores while turns come due, and let the line run out."""
+        ground, steps = self._ground, RATE * max(12, round(25 * self._size))
+        await ground.connection.execute(RECORD_PERMITS)
+        await asyncio.gather(self._start(steps // 10, caller, 1), self._start(steps * 9 // 500, caller, 50))
+        await ground.wait_for("SELECT count(*) > $1 FROM permits", 2 * RATE)
+        for event_store in ground.event_stores:
+            event_store.kill()
+        await asyncio.sleep(OUTAGE_S)
+        back_at = await ground.connection.fetchval("SELECT event_store.instant()")
+        for event_store in ground.event_stores:
+            event_store.start()
+        has_ended = await ground.wait_for_ends()
+        times = [row["at"] for row in await ground.connection.fetch("SELECT at FROM permits")]
+        busiest, after = count_busiest_second(times), count_busiest_second(at for at in times if at >= back_at)
+        holds = has_ended and len(times) >= steps and busiest == after == RATE
+        found = f"{len(times)} permits for {steps} steps; at most {busiest} in a second, {after} after the outage"
+        yield Verdict(holds, f"no second has more than {RATE} permits", found)
+
+    async def _set_limit(self, group: str, **numbers: int) -> None:
+        await self._client.store.ask(
+            c.SetLimit(namespace=Namespace(NAMESPACE), queue="default", group=group, **numbers)
+        )
+
+    async def _start(self, count: int, workflow: Workflow[..., Any], *args: object) -> None:
+        await asyncio.gather(*(self._client.start(workflow, *args) for _ in range(count)))
+
+
+def _show(peaks: dict[str, int]) -> str:
+    return "at most " + ", ".join(f"{peaks.get(group, 0)} of {limit}" for group, limit in LIMITS.items())
