@@ -5,9 +5,22 @@ from __future__ import annotations
 import asyncio
 import sys
 
-from dbos import DBOS, SetWorkflowID
+from dbos import DBOS, SetEnqueueOptions, SetWorkflowID
 
-from tools.bench.peers.protocol import CHILDREN, MANY_CHILDREN, MESSAGES, Order, converse, mark, reply, take_orders
+from tools.bench.peers.protocol import (
+    CHILDREN,
+    MANY_CHILDREN,
+    MESSAGES,
+    TENANT_LIMIT,
+    Order,
+    converse,
+    mark,
+    reply,
+    take_orders,
+    tenant_of,
+)
+
+POLL_S = 0.05  # for the queue and its results; with the default of a second, polls alone would set the pace
 
 
 @DBOS.step()
@@ -92,10 +105,11 @@ WORKFLOWS = {each.__name__: each for each in (three, parent, children, sleep, me
 
 async def run(order: Order, id: str) -> None:
     """Call a workflow, or start it and send it messages."""
+    if order.shape == "tenants":
+        return await enqueue(id)
     with SetWorkflowID(id):
         if order.shape not in ("message", "conversation"):
-            await WORKFLOWS[order.shape](id)
-            return
+            return await WORKFLOWS[order.shape](id)
         handle = await DBOS.start_workflow_async(WORKFLOWS[order.shape], id)
     if order.shape == "conversation":
         await converse(id, lambda number: DBOS.send_async(id, None, "go"))
@@ -106,8 +120,16 @@ async def run(order: Order, id: str) -> None:
     await handle.get_result()
 
 
+async def enqueue(id: str) -> None:
+    """Run three steps through the tenant's partition of the queue."""
+    with SetWorkflowID(id), SetEnqueueOptions(queue_partition_key=tenant_of(id)):
+        handle = await DBOS.enqueue_workflow_async("tenants", three, id)
+    await handle.get_result(polling_interval_sec=POLL_S)
+
+
 if __name__ == "__main__":
     DBOS(config={"name": "bench", "system_database_url": sys.argv[1], "log_level": "ERROR"})
     DBOS.launch()
+    DBOS.register_queue("tenants", partition_concurrency=TENANT_LIMIT, polling_interval_sec=POLL_S)
     asyncio.run(take_orders(run))
     DBOS.destroy()

@@ -7,7 +7,19 @@ import sys
 
 import loom
 from loom.client.executions import Execution
-from tools.bench.peers.protocol import CHILDREN, MANY_CHILDREN, MESSAGES, Order, converse, mark, reply, take_orders
+from loom.flow import Limit
+from tools.bench.peers.protocol import (
+    CHILDREN,
+    MANY_CHILDREN,
+    MESSAGES,
+    TENANT_LIMIT,
+    Order,
+    converse,
+    mark,
+    reply,
+    take_orders,
+    tenant_of,
+)
 
 
 @loom.step
@@ -28,6 +40,12 @@ async def three(ctx: loom.Context, id: str) -> None:
     await leave_mark(id, "first")
     await leave_mark(id, "second")
     await leave_mark(id, "third")
+
+
+@loom.workflow(limits=[Limit(running=TENANT_LIMIT)])
+async def tenants(ctx: loom.Context, id: str) -> None:
+    """Run three steps, in the group of a tenant."""
+    await three.function(ctx, id)
 
 
 @loom.workflow
@@ -85,7 +103,7 @@ async def conversation(ctx: loom.Context, id: str) -> None:
         await answer(id, number)
 
 
-WORKFLOWS = {workflow.name: workflow for workflow in (three, parent, children, sleep, message, fanout, conversation)}
+WORKFLOWS = {each.name: each for each in (three, tenants, parent, children, sleep, message, fanout, conversation)}
 
 
 async def start_workflows(url: str) -> None:
@@ -93,7 +111,8 @@ async def start_workflows(url: str) -> None:
     async with loom.Client(url) as client:
 
         async def run(order: Order, id: str) -> None:
-            execution = await client.start(WORKFLOWS[order.shape].options(id=id), id)
+            group = tenant_of(id) if order.shape == "tenants" else None
+            execution = await client.start(WORKFLOWS[order.shape].options(id=id, group=group), id)
             if order.shape == "message":
                 await asyncio.sleep(order.pause_ms / 1000)
                 mark(id, "sent")

@@ -6,7 +6,8 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from tools.bench.peers.protocol import CHILDREN, POINTS
+from tools.bench.peers.protocol import CHILDREN, POINTS, TENANT_LIMIT, tenant_of
+from tools.drills.limits.peaks import Span, find_peaks
 
 Marks = Mapping[str, Mapping[str, float]]
 """The time of each mark in seconds, by the workflow's id and the point that it had reached."""
@@ -24,6 +25,10 @@ SPANS: dict[str, tuple[str, Sequence[tuple[Sequence[str], str]]]] = {
 
 class MarkMissing(Exception):
     """A workflow has ended, but one of its steps left no mark."""
+
+
+class LimitExceeded(Exception):
+    """A system has ignored the limit of a tenant, so its speed means nothing."""
 
 
 def read_marks(path: Path, batch: str) -> Marks:
@@ -46,6 +51,13 @@ def check_marks(marks: Marks, shape: str, workflows: int) -> None:
     complete = sum(all(point in found for point in POINTS[shape]) for found in marks.values())
     if complete != workflows:
         raise MarkMissing(f"{workflows} workflows of the shape {shape} ended, but {complete} left all their marks")
+
+
+def check_tenants(marks: Marks) -> None:
+    """Raise LimitExceeded if too many workflows of a tenant were between their first and last steps at once."""
+    spans = (Span(tenant_of(id), found["first"], found["third"]) for id, found in marks.items())
+    if (most := max(find_peaks(spans).values())) > TENANT_LIMIT:
+        raise LimitExceeded(f"a tenant ran {most} workflows at a time, although its limit is {TENANT_LIMIT}")
 
 
 def read_latencies(marks: Marks, span: str) -> list[float]:

@@ -60,7 +60,8 @@ def draw_costs(results: Results) -> str:
 
 def _list_by_shape(results: Results, workers: int) -> Iterator[tuple[str, list[Throughput]]]:
     for shape, title in SHAPES.items():
-        yield title, [each for each in results.throughput if (each.workers, each.shape) == (workers, shape)]
+        if found := [each for each in results.throughput if (each.workers, each.shape) == (workers, shape)]:
+            yield title, found
 
 
 def _count_workers(workers: int) -> str:

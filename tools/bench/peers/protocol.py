@@ -22,8 +22,10 @@ from functools import cache
 from itertools import count, takewhile
 
 CHILDREN, MANY_CHILDREN, MESSAGES = 5, 500, 200
+TENANTS, TENANT_LIMIT = 8, 2
 POINTS = {
     "three": ("first", "second", "third"),
+    "tenants": ("first", "second", "third"),
     "children": (*(f"child-{number}" for number in range(CHILDREN)), "parent"),
     "parent": ("child-0", "ended-0", "woken"),
     "sleep": ("slept",),
@@ -71,6 +73,11 @@ def mark(workflow: str, point: str) -> None:
 @cache
 def _open_marks() -> int:
     return os.open(os.environ[MARKS], os.O_WRONLY | os.O_APPEND | os.O_CREAT)
+
+
+def tenant_of(workflow: str) -> str:
+    """Return the tenant of the workflow with this id. The tenants take turns."""
+    return f"tenant-{int(workflow.rpartition('-')[2]) % TENANTS}"
 
 
 def reply(workflow: str, number: int) -> None:

@@ -24,6 +24,8 @@ from tools.bench.peers.protocol import POINTS
 
 PROGRAM = "tools.bench.peers.loom_program"
 
+WITHOUT_LIMITS = tuple(shape for shape in POINTS if shape != "tenants")
+
 Servers = Mapping[str, tuple[int, ...]]
 """The process ids of each group."""
 
@@ -131,7 +133,7 @@ def running_pgqueuer(folder: Path, in_flight: int) -> Iterator[System]:
         yield _prepare(servers, "tools.bench.peers.pgqueuer_program", database, shapes=("sleep",))
 
 
-def _prepare(servers: Servers, program: str, database: str, shapes: Sequence[str] = tuple(POINTS)) -> System:
+def _prepare(servers: Servers, program: str, database: str, shapes: Sequence[str] = WITHOUT_LIMITS) -> System:
     """Let the program create what it needs in the database."""
     command = (str(install_peers()), "-m", program)
     environ = {**os.environ, "PYTHONPATH": str(ROOT)}
@@ -171,6 +173,7 @@ def running_restate(folder: Path, in_flight: int) -> Iterator[System]:
             servers={"services": (server.pid,)},
             client=(*command, "client", f"http://127.0.0.1:{ingress}"),
             worker=(*command, "worker", f"http://127.0.0.1:{admin}"),
+            shapes=WITHOUT_LIMITS,
         )
     finally:
         server.terminate()

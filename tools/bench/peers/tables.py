@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from tools.bench.document import QUIET_LOAD, format_table
 from tools.bench.peers.machine import LOAD
 from tools.bench.peers.marks import SPANS
-from tools.bench.peers.protocol import MANY_CHILDREN, MESSAGES
+from tools.bench.peers.protocol import MANY_CHILDREN, MESSAGES, TENANT_LIMIT, TENANTS
 from tools.bench.peers.results import GROUPS, Results, Throughput
 
 NAMES = {"loom": "Loom", "dbos": "DBOS", "absurd": "absurd", "restate": "Restate", "pgqueuer": "PgQueuer"}
@@ -16,6 +16,7 @@ SHAPES = {
     "children": "A parent with five children",
     "sleep": "A sleep of 0",
     "message": "A message",
+    "tenants": f"Three steps, {TENANT_LIMIT} at a time for each of {TENANTS} tenants",
 }
 """The shapes whose rates are measured, with their titles."""
 

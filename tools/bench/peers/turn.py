@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from tools.bench.cpu_time import read_cpu_s
-from tools.bench.peers.marks import Marks, check_marks, list_processes, read_marks
+from tools.bench.peers.marks import Marks, check_marks, check_tenants, list_processes, read_marks
 from tools.bench.peers.programs import Program, Programs, running_programs
 from tools.bench.peers.protocol import Order, Report
 from tools.bench.peers.results import GROUPS
@@ -52,6 +52,8 @@ class Turn:
         number = sum(report.workflows for report in reports)
         marks = read_marks(self.marks, batch)
         check_marks(marks, shape, number)
+        if shape == "tenants":
+            check_tenants(marks)
         cpu_ms = {group: (after[group] - before[group]) / number * 1000 for group in before}
         return Measured(rate=number / max(report.seconds for report in reports), cpu_ms=cpu_ms, marks=marks)
 
