@@ -18,11 +18,13 @@ from loom.worker.registry import Workflow
 from tests.fixtures.stack import Stack, running_stack
 from tools.drills.limits.ground import NAMESPACE, RECORD_PERMITS, Ground, Worker
 from tools.drills.limits.peaks import count_busiest_second, find_peaks, list_ownerships, list_taken_slots
-from tools.drills.limits.worker import GATE_FILE, LEASE_MS, RATE, caller, job, probe, trifle
+from tools.drills.limits.worker import GATE_FILE, RATE, caller, job, probe, trifle
 
 LIMITS = {"one": 1, "two": 2, "three": 3}
 WEIGHTS = {"heavy": 3, "light-1": 1, "light-2": 1, "light-3": 1}
 TOLERANCE = 0.05
+LEASE_MS = 4_000
+LONG_LEASE_MS = 60_000  # outlasts the outage, so that all steps ask at once when it is over
 OUTAGE_S = 7.0  # so long that some overdue steps get no permit
 BACKLOG = 8  # waiting executions for each slot
 
@@ -80,7 +82,7 @@ class Course:
         for group, weight in WEIGHTS.items():
             await self._set_limit(group, weight=weight)
             await self._start(each, trifle.options(group=group))
-        self._ground.start_workers()
+        self._ground.start_workers(LEASE_MS)
         has_ended = await self._ground.wait_for_ends()
         claims = [row["group"] for row in await self._ground.connection.fetch(_CLAIMS)]
         rounds = each // max(WEIGHTS.values())
@@ -140,7 +142,9 @@ class Course:
         """Build a line at the rate, stop both event stores while turns come due, and let the line run out."""
         ground, steps = self._ground, RATE * max(12, round(25 * self._size))
         await ground.connection.execute(RECORD_PERMITS)
-        await asyncio.gather(self._start(steps // 10, caller, 1), self._start(steps * 9 // 500, caller, 50))
+        await ground.wait_for_ends()
+        ground.start_workers(LONG_LEASE_MS)
+        await asyncio.gather(self._start(steps // 10, caller, 1), self._start(steps * 9 // 100, caller, 10))
         await ground.wait_for("SELECT count(*) > $1 FROM permits", 2 * RATE)
         for event_store in ground.event_stores:
             event_store.kill()

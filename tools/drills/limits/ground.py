@@ -47,10 +47,11 @@ class Worker(Process):
 
     url: str
     prefix: str = ""
+    lease_ms: int = 0
 
     def start(self) -> None:
         self.prefix = f"{self.name}-{secrets.token_hex(4)}"  # a new name, or it would end its old leases early
-        words = ["-m", "tools.drills.limits.worker", self.url, str(self.log.parent), self.prefix]
+        words = ["-m", "tools.drills.limits.worker", self.url, str(self.log.parent), self.prefix, str(self.lease_ms)]
         self.run(words, {**os.environ, "PYTHONPATH": str(ROOT)})
 
 
@@ -67,11 +68,12 @@ class Ground:
         ]
         self._killed_at: dict[int, int] = {}  # by process id
 
-    def start_workers(self) -> None:
-        """Start the workers that don't run."""
+    def start_workers(self, lease_ms: int) -> None:
+        """Replace the workers by new ones."""
+        self.kill(*self.workers)
         for worker in self.workers:
-            if not worker.runs:
-                worker.start()
+            worker.lease_ms = lease_ms
+            worker.start()
 
     def kill(self, *workers: Worker) -> None:
         """Kill the workers, and remember when."""

@@ -1,4 +1,4 @@
-"""A worker of the drill: `python -m tools.drills.limits.worker URL FOLDER NAME`. Its steps write a side file there."""
+"""A worker of the drill: `python -m tools.drills.limits.worker URL FOLDER NAME LEASE_MS`. It writes to the folder."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from pathlib import Path
 
 import loom
 
-LEASE_MS = 4_000
 CONCURRENCY = 40
 STEP_S = 0.15
 RATE = 100
@@ -71,5 +70,5 @@ async def caller(ctx: loom.Context, calls: int) -> None:
 
 if __name__ == "__main__":
     loom.run_worker(
-        sys.argv[1], [job, probe, trifle, caller], name=sys.argv[3], ttl_ms=LEASE_MS, concurrency=CONCURRENCY
+        sys.argv[1], [job, probe, trifle, caller], name=sys.argv[3], ttl_ms=int(sys.argv[4]), concurrency=CONCURRENCY
     )
