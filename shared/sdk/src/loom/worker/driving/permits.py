@@ -46,7 +46,7 @@ class Permits:
         self._ask = ask
         self._seat = seat
         self._now = now
-        self._asking = asyncio.Lock()  # calls for one execution would only wait for each other in the store
+        self._asking = asyncio.Lock()  # or a fan-out would take all places, only to wait at its head in the store
 
     async def take(self, command: Command, rate: Rate) -> None:
         """Take a place and a permit for the step, and return when its attempt may begin.
@@ -56,10 +56,12 @@ class Permits:
         """
         assert isinstance(command.request, RunStep)
         step, call = command.request.step.name, self._make_call(command.request, rate)
-        await self._seat.take(step)
-        is_seated = True
+        is_seated = False
         try:
-            begin_at = await self._request(replace(call, overdue_ms=self._count_overdue_ms(command, rate)))
+            async with self._asking:
+                await self._seat.take(step)
+                is_seated = True
+                begin_at = await self._request(replace(call, overdue_ms=self._count_overdue_ms(command, rate)))
             if begin_at - _time() > SEATED_S:
                 is_seated = False
                 self._leave_place(step)
@@ -91,8 +93,7 @@ class Permits:
     async def _request(self, call: c.RequestPermit) -> float:
         """Return the loop's time of the permit. Raises Delayed and Unanswered."""
         try:
-            async with self._asking:
-                permit = await self._ask(call)
+            permit = await self._ask(call)
         except (FleetBehind, NotFound, Invalid) as error:
             raise Unanswered(_explain(error, call.rate)) from error
         except LoomError as error:
