@@ -7,12 +7,10 @@ loom queues                   # shows the invoices that wait for their tenant's 
 
 import asyncio
 from datetime import timedelta
-from zoneinfo import ZoneInfo
 
 import loom
 from loom.flow import Limit
 
-ZONE = "Europe/Berlin"
 CUSTOMERS = {"acme": 12, "globex": 3, "initech": 5}
 
 
@@ -38,10 +36,10 @@ async def invoice(ctx: loom.Context, tenant: str, customer: str, month: str) -> 
     return await charge(tenant, customer, month)
 
 
-@loom.workflow(schedule=loom.Cron("0 6 1 * *", zone=ZONE, overlap="wait", catch_up="all"))
+@loom.workflow(schedule=loom.Cron("0 6 1 * *", zone="Europe/Berlin", overlap="wait", catch_up="all"))
 async def billing(ctx: loom.Context) -> str:
     """Bill the month that has ended. After an outage no month is left out, and one failed invoice stops no other."""
-    today = (ctx.scheduled_at or ctx.now()).astimezone(ZoneInfo(ZONE))
+    today = ctx.scheduled_at or ctx.now()
     month = f"{today.replace(day=1) - timedelta(days=1):%Y-%m}"
     invoices = [
         await ctx.start_child(invoice.options(group=tenant), tenant, customer, month)
