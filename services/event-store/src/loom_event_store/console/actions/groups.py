@@ -38,7 +38,9 @@ async def ask(treatment: Treatment, press: Press) -> Question:
     for head in heads:
         with report.count(head.execution_id):
             found.append((head, await _foresee(treatment, press, head)))
-    filters = ", ".join(f"{name} {value}" for name, value in _read_filters(press).items())
+    filters = ", ".join(
+        "same cause" if name == "cause" else f"{name} {value}" for name, value in _read_filters(press).items()
+    )
     return Question(
         title=treatment.title.format(format_count(len(found)) + " or more" * bool(cursor)),
         text=f"{treatment.text} This group has the {filters}." if heads else f"No execution has the {filters}.",

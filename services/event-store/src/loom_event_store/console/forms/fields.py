@@ -4,14 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
 from typing import Any, Literal
 from urllib.parse import quote
+from uuid import UUID
 
 from loom.kernel.arguments import UNCHECKED
 from loom.kernel.raw_json import NULL, RawJson
 
 FIELDS_MAX = 200  # further objects are typed as JSON, because models within models multiply
 DEPTH_MAX = 8  # of objects and references
+
+FORMATS: Mapping[str, tuple[type[Any], str]] = {
+    "date": (date, "a date, such as 2030-01-31"),
+    "date-time": (datetime, "a date and time, such as 2030-01-31T09:00:00Z"),
+    "time": (time, "a time, such as 09:00:00"),
+    "duration": (timedelta, "a duration, such as PT1H30M"),
+    "decimal": (Decimal, "a number, such as 12.50"),
+    "uuid": (UUID, "a UUID"),
+}
+"""The formats of texts that a worker converts, with their types and descriptions."""
 
 Kind = Literal["text", "line", "integer", "number", "choice", "json", "object"]
 
@@ -66,7 +79,7 @@ class _Maker:
             case {"anyOf": [only, {"type": "null"}] | [{"type": "null"}, only]}:
                 return self.make(replace(blank, is_nullable=True), only, (*within, ""), is_checked=is_checked)
             case {"anyOf": [{"type": "number"}, {"type": "string"}, *rest]} if rest in _NULLS:
-                return replace(blank, kind="line", is_nullable=bool(rest))  # a Decimal, which only a text keeps exact
+                blank, schema = replace(blank, is_nullable=bool(rest)), _DECIMAL
             case {"type": "object", "properties": dict(members)} if self.count + len(members) <= FIELDS_MAX:
                 made = {
                     key: self.make(_make_member(blank, key, schema), part, (*within, ""), is_checked=is_checked)
@@ -76,6 +89,7 @@ class _Maker:
         return _make_single(replace(blank, schema=schema if is_checked else {}), schema)
 
 
+_DECIMAL = {"type": "string", "format": "decimal"}  # only a text keeps it exact
 _NULLS: tuple[list[Any], ...] = ([], [{"type": "null"}])
 
 
@@ -92,8 +106,8 @@ def _make_single(blank: Field, schema: dict[str, Any]) -> Field:
             return _make_choice(blank, values)
         case {"type": "boolean"}:
             return _make_choice(blank, [True, False])
-        case {"type": "string", "format": str(format)}:
-            return replace(blank, kind="line", hint=blank.hint or _EXAMPLES.get(format, ""))
+        case {"type": "string", "format": str(format)} if format in FORMATS:
+            return replace(blank, kind="line", hint=blank.hint or f"Type {FORMATS[format][1]}.")
         case {"type": "string"}:
             return replace(blank, kind="text")
         case {"type": "integer" | "number" as kind}:
@@ -101,15 +115,6 @@ def _make_single(blank: Field, schema: dict[str, Any]) -> Field:
         case {"type": "array"}:
             return replace(blank, hint=blank.hint or "A list, in square brackets.")
     return blank
-
-
-_EXAMPLES = {
-    "date": "A date, such as 2030-01-31.",
-    "date-time": "A date and time, such as 2030-01-31T09:00:00Z.",
-    "time": "A time, such as 09:00:00.",
-    "duration": "A duration, such as PT1H30M.",
-    "uuid": "A UUID.",
-}
 
 
 def _make_choice(blank: Field, values: list[Any]) -> Field:

@@ -9,12 +9,14 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import NoReturn
 
+from pydantic import TypeAdapter, ValidationError
+
 from loom.errors import Invalid
 from loom.kernel.limits import Limits
 from loom.kernel.raw_json import NULL, RawJson, encode
 from loom.kernel.schemas import why_unfit
 from loom.wire.scanner import depth_of
-from loom_event_store.console.forms.fields import DEPTH_MAX, Field
+from loom_event_store.console.forms.fields import DEPTH_MAX, FORMATS, Field
 
 _NUMBERS = {
     "integer": (re.compile(r"[+-]?[0-9]{1,4000}"), "a whole number, such as 12"),
@@ -87,7 +89,17 @@ def _convert(field: Field, text: str) -> RawJson:
     value = _convert_number(field.kind, text) if field.kind in _NUMBERS else encode(text)
     if fault := why_unfit(field.schema, value.parse(), ""):
         raise ValueError(fault.strip())
+    if field.kind == "line" and field.schema:
+        _check_format(*FORMATS[field.schema["format"]], value)
     return value
+
+
+def _check_format(kind: type[object], wanted: str, value: RawJson) -> None:
+    """Otherwise the execution would start, and only its worker would refuse the value."""
+    try:
+        TypeAdapter(kind).validate_json(value)
+    except ValidationError:
+        raise ValueError(f"must be {wanted}") from None
 
 
 def _convert_number(kind: str, text: str) -> RawJson:
