@@ -35,7 +35,7 @@ from tools.drills.access.identity import AUDIENCE, ISSUER, WRONG, jwks
 
 ALL = Scope(-1)
 TABLES = {(path.method, path.template): path for path in (*PATHS, ENDS, SCHEDULE, RETIRE, READ, REDRIVE, *RETENTION)}
-OWN_BUSINESS = ("clock", "leader_leases", "nodes", "polls", "tallies")
+OWN_BUSINESS = ("clock", "leader_leases", "nodes", "polls", "tallies", "tally_cursor")
 """Tables that services change all the time without a request."""
 
 

@@ -57,7 +57,7 @@ def _show_row(visit: Visit, backlog: c.Backlog, workers: str, now: Instant) -> E
         td(".number")[workers],
         td(".number")[_format_count(backlog.waiting, backlog.more)],
         td(".number")[_format_count(backlog.limited, backlog.more_limited)],
-        td[_show_cause(backlog, now) or "-"],
+        td[p[_show_cause(backlog, now) or "-"]],
         button and td(".number")[button],
     ]
 

@@ -70,7 +70,7 @@ def _list_paused(view: View, namespace: Namespace | None, now: Instant) -> Itera
     """Yield a need for each paused queue, also an empty one, because somebody has to resume it."""
     paused = [state for state in view.paused_queues(PAUSED_SEARCHED) if namespace in (None, state.namespace)]
     for state in paused[:QUEUES_MAX]:
-        count = view.count_limited(Place(state.namespace, state.queue), now, LOOKED_MAX)
+        count = len(view.list_limited(Place(state.namespace, state.queue), now, LOOKED_MAX))
         yield c.Need(
             code="paused",
             text=format_paused(state, count=count, more=count >= LOOKED_MAX),
