@@ -297,6 +297,7 @@ bench-streams: $(STAMP) ## Measure what 10,000 open streams of updates cost; ARG
 crowds: $(STAMP) ## Count the rows that claims read beside 100,000 waiting executions; ARGS="--size 10000" is shorter
 	@$(BIN)/python -m tools.bench.crowds $(ARGS)
 	@$(BIN)/python -m tools.bench.full_groups $(ARGS)
+	@$(BIN)/python -m tools.bench.crowded_schedules $(ARGS)
 
 bench-wake: $(STAMP) ## Measure the time from a child's end until its parent runs, with and without Kafka
 	$(KAFKA)

@@ -13,6 +13,7 @@ from tools.drills.storm.course import storm
 from tools.drills.storm.findings import Findings
 from tools.drills.storm.forms import CONTROL, FORMS
 from tools.drills.storm.reports import list_faults, list_findings, list_violations
+from tools.drills.storm.schedules import storm_schedules
 
 TOO_FEW_FAULTS = 2
 SHOWN = 5
@@ -21,6 +22,8 @@ SHOWN = 5
 def main() -> int:
     """Return 0 if every promise was kept and the broken store was caught, 1 if not, 2 if there were too few faults."""
     options = _options()
+    if options.schedules:
+        return 0 if _storm_schedules(options) else 1
     if not options.broken:
         print(f"seed {options.seed}, form {options.form}", flush=True)
         findings = storm(FORMS[options.form], options.seed, say=_print)
@@ -28,10 +31,15 @@ def main() -> int:
         if findings.missing:
             print(f"too few faults happened to prove anything: {'; '.join(findings.missing)}")
             return TOO_FEW_FAULTS
-        if not findings.holds:
+        if not findings.holds or not _storm_schedules(options):
             return 1
     print("\nnegative control: a store that doesn't check the grants of writes", flush=True)
     return _report_control(storm(CONTROL, options.seed, broken=True, say=_print))
+
+
+def _storm_schedules(options: Namespace) -> bool:
+    print(f"\nschedules, with a clock that jumps; seed {options.seed}", flush=True)
+    return storm_schedules(options.seed, min(FORMS[options.form].length_s, 90), _print)
 
 
 def _print(text: str) -> None:
@@ -47,6 +55,7 @@ def _options() -> Namespace:
     )
     parser.add_argument("--form", choices=sorted(FORMS), default="long", help="length of the storm (default: long)")
     parser.add_argument("--broken", action="store_true", help="run only the negative control")
+    parser.add_argument("--schedules", action="store_true", help="run only the storm of schedules")
     return parser.parse_args()
 
 

@@ -43,8 +43,8 @@ class SqlScheduleView:
         names = {"least": max(prefix, after + "!"), "above": prefix + "~"}  # names have neither character
         return self._all("schedules", _schedule_from, namespace=namespace, **names, limit=limit)
 
-    def next_schedules(self, limit: int) -> tuple[c.ScheduleState, ...]:
-        return self._all("next_schedules", _schedule_from, limit=limit)
+    def next_schedules(self, until: Instant, limit: int) -> tuple[c.ScheduleState, ...]:
+        return self._all("next_schedules", _schedule_from, until=until, limit=limit)
 
     def troubled_schedules(
         self, namespace: Namespace | None, now: Instant, ahead_at: Instant, limit: int

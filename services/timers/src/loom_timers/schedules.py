@@ -31,11 +31,11 @@ class ScheduleFirer:
     async def step(self) -> int | None:
         """Fire one time of each schedule that is due. Return the milliseconds until the next one is."""
         try:
-            due = await self._store.ask(c.ListDueSchedules(limit=PAGE))
+            due = await self._store.ask(c.ListDueSchedules(within_ms=2 * self._poll_ms, limit=PAGE))
         except NotFound:  # the event store is older, and has no schedules
             return None
         if not due.items:
-            return None if due.look_at is None or due.look_at - due.now > self._poll_ms else due.look_at - due.now
+            return None if due.look_at is None else min(due.look_at - due.now, self._poll_ms)
         waiting = self._rng.sample(due.items, len(due.items))  # so that replicas seldom meet at one schedule
         changed = await asyncio.gather(*(self._fire_all(waiting, due.now) for _ in range(AT_ONCE)))
         return 0 if any(changed) else RETRY_MS

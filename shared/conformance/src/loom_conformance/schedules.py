@@ -110,7 +110,7 @@ async def a_time_starts_the_workflow_with_its_input_and_options(harness: Harness
 
 @SUITE.case
 async def of_rival_firings_only_one_counts(harness: Harness) -> None:
-    """Two replicas, a retry and a late call start one execution and record one firing."""
+    """I70: two replicas, a retry and a late call start one execution and record one firing."""
     async with _minutely(harness, overlap="allow") as it:
         call = await it.plan()
 
@@ -122,7 +122,7 @@ async def of_rival_firings_only_one_counts(harness: Harness) -> None:
 
 @SUITE.case
 async def a_firing_from_before_a_change_does_nothing(harness: Harness) -> None:
-    """It doesn't count after a pause, nor for a new schedule with the same name and revision."""
+    """I70: it doesn't count after a pause, nor for a new schedule with the same name and revision."""
     async with _minutely(harness) as it:
         call = await it.plan()
         await harness.store.ask(c.PauseSchedule(**it.at))

@@ -14,7 +14,7 @@ SELECT namespace, name, incarnation, revision, cron, zone, every_ms, spread_ms, 
        changed_by, paused, note, fault, next_at, look_at, decided_at, last_firing, last_id, last_is_backfill,
        held_since, skips, catching_up_until, backfill_at, backfill_since, backfill_until, backfill_at_once,
        declared_since, declared_until
-  FROM own.schedules WHERE look_at IS NOT NULL ORDER BY look_at LIMIT :limit;
+  FROM own.schedules WHERE look_at <= :until ORDER BY look_at LIMIT :limit;
 
 -- name: troubled_schedules
 SELECT namespace, name, incarnation, revision, cron, zone, every_ms, spread_ms, overlap, catch_up, start, created_at,

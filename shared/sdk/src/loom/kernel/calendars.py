@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import deque
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
@@ -49,9 +50,10 @@ class Calendar:
         if self.cron is None:
             yield from map(Instant, range((after // self.every_ms + 1) * self.every_ms, LAST, self.every_ms))
         elif after < LAST:
-            for local in CronSim(self.cron, datetime.fromtimestamp(after // 1000, self.zone)):
-                # Several times in a gap all become its end, and a repeated time becomes its first occurrence.
-                if (at := round(local.timestamp()) * 1000) > after:
+            is_fixed = not any(field.startswith("*") for field in self.cron.split()[:2])
+            local = datetime.fromtimestamp(after // 1000, self.zone)
+            for seconds in (_list_fixed if is_fixed else _follow_clock)(self.cron, local):
+                if (at := round(seconds) * 1000) > after:
                     yield Instant(after := at)
 
     def locate_last(self, first: Instant, until: int) -> Instant:
@@ -80,6 +82,30 @@ class Calendar:
             return Instant(max(0, round(local.replace(tzinfo=local.tzinfo or self.zone).timestamp() * 1000)))
         except (ValueError, OverflowError):
             raise Invalid(f"{text!r} is not a date or time: write it as 2027-01-04 or 2027-01-04T06:00") from None
+
+
+def _list_fixed(cron: str, after: datetime) -> Iterator[float]:
+    """Yield timestamps. All times in a gap become its end, and a repeated time becomes its first occurrence."""
+    return (local.timestamp() for local in CronSim(cron, after))
+
+
+def _follow_clock(cron: str, after: datetime) -> Iterator[float]:
+    """Yield a timestamp whenever the clock shows a matching time. The first ones may be earlier than `after`.
+
+    CronSim can do this itself, but loses or invents times where the clocks change at midnight or by half an hour.
+    """
+    tomorrow = (after + timedelta(days=1)).utcoffset() or timedelta()
+    repeated = max((after.utcoffset() or timedelta()) - tomorrow, timedelta())  # earlier local times may come again
+    again: deque[float] = deque()
+    for local in CronSim(cron, after.replace(tzinfo=None) - repeated):
+        first, second = (local.replace(tzinfo=after.tzinfo, fold=fold).timestamp() for fold in (0, 1))
+        if first > second:  # in a gap
+            continue
+        while again and again[0] < first:
+            yield again.popleft()
+        yield first
+        if second > first:
+            again.append(second)
 
 
 def read_calendar(timing: Timing) -> Calendar:

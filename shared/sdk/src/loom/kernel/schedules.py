@@ -43,8 +43,8 @@ class ScheduleView(Protocol):
     def schedules(self, namespace: Namespace, prefix: str, after: str, limit: int) -> tuple[c.ScheduleState, ...]:
         """Return schedules whose names begin with `prefix`, by name, after the name `after`."""
 
-    def next_schedules(self, limit: int) -> tuple[c.ScheduleState, ...]:
-        """Return the schedules of all namespaces that have the earliest `look_at`, in that order."""
+    def next_schedules(self, until: Instant, limit: int) -> tuple[c.ScheduleState, ...]:
+        """Return the schedules of all namespaces whose `look_at` is at most `until`, in its order."""
 
     def troubled_schedules(
         self, namespace: Namespace | None, now: Instant, ahead_at: Instant, limit: int

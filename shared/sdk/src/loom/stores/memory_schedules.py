@@ -30,10 +30,9 @@ class ScheduleRows:
         rows = (row for row in self.schedule_rows.values() if row.namespace == namespace and row.name > after)
         return _list_first(((0, row) for row in rows if row.name.startswith(prefix)), limit)
 
-    def next_schedules(self, limit: int) -> tuple[c.ScheduleState, ...]:
-        return _list_first(
-            ((row.look_at, row) for row in self.schedule_rows.values() if row.look_at is not None), limit
-        )
+    def next_schedules(self, until: Instant, limit: int) -> tuple[c.ScheduleState, ...]:
+        rows = self.schedule_rows.values()
+        return _list_first(((at, row) for row in rows if (at := row.look_at) is not None and at <= until), limit)
 
     def troubled_schedules(
         self, namespace: Namespace | None, now: Instant, ahead_at: Instant, limit: int

@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 
 from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
+from loom.kernel.calendars import LAST
 from loom.kernel.decide import answer
 from loom.kernel.decisions.cancel_deadlines import cancel_ends_at
 from loom.kernel.heads import LIVE, Head
@@ -104,7 +105,7 @@ class LocalStore(MemoryEventStore):
         """Return the loop's time of the next instant at which a service or a worker has something to do."""
         now = self.rows.now()
         instants = (at for head in self.rows.list_next_due(now) for at in self._list_instants(head, now))
-        looks = (schedule.look_at for schedule in self.rows.next_schedules(1))
+        looks = (schedule.look_at for schedule in self.rows.next_schedules(LAST, 1))
         future = [at for at in (*instants, *looks) if at is not None and at > now]
         return to_loop_time(min(future)) if future else None
 

@@ -321,7 +321,7 @@ class DueSchedules:
     """The schedules to fire.
 
     `now`: the store's clock. `items`: those whose `look_at` has come, the earliest first. `look_at`: that of the first
-    schedule that isn't listed.
+    schedule that isn't listed, unless it is further ahead than `within_ms`.
     """
 
     now: Instant
@@ -331,8 +331,12 @@ class DueSchedules:
 
 @strict_dataclass
 class ListDueSchedules(Query[DueSchedules]):
-    """List the schedules of all namespaces that the timers service has to fire."""
+    """List the schedules of all namespaces that the timers service has to fire.
 
+    `within_ms`: how far to look ahead for the next one.
+    """
+
+    within_ms: int = 0
     limit: int = 100
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from itertools import islice, takewhile
+from typing import Any
 
 from loom.errors import (
     Contended,
@@ -16,7 +17,7 @@ from loom.errors import (
 )
 from loom.ids import ANY, ExecutionId, Incarnation, Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.calendars import read_calendar
+from loom.kernel.calendars import Calendar, read_calendar
 from loom.kernel.change import Change, ReleaseValues, TxContext, UseValues, Write, WriteHead, WriteHint
 from loom.kernel.decisions.change_builder import ChangeBuilder
 from loom.kernel.decisions.ending import cancel
@@ -56,13 +57,13 @@ class _Draft:
         self.firings: list[c.Firing] = []
         self.others: list[Write] = []
 
-    def update(self, **fields: object) -> None:
-        self.schedule = replace(self.schedule, **fields)  # type: ignore[arg-type]
+    def update(self, **fields: Any) -> None:
+        self.schedule = replace(self.schedule, **fields)
 
-    def record(self, time: Instant, cause: str, outcome: str, **details: object) -> None:
+    def record(self, time: Instant, cause: str, outcome: str, **details: Any) -> None:
         self.update(last_firing=self.schedule.last_firing + 1)
         firing = c.Firing(number=self.schedule.last_firing, time=time, at=self.tx.now, cause=cause, outcome=outcome)
-        self.firings.append(replace(firing, **details))  # type: ignore[arg-type]
+        self.firings.append(replace(firing, **details))
 
     def finish(self) -> tuple[Write, ...]:
         """Return all rows. The new revision makes every firing fail that was planned before."""
@@ -206,7 +207,7 @@ def _define(draft: _Draft, definition: _Definition) -> None:
     draft.others += [UseValues(holder_of(before), before.namespace, stored)] if stored else []
 
 
-def _read_calendar_or_none(timing: c.Timing) -> object:
+def _read_calendar_or_none(timing: c.Timing) -> Calendar | None:
     try:
         return read_calendar(timing)
     except Invalid:

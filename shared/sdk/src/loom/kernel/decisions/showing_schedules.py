@@ -103,8 +103,10 @@ def list_firings(view: View, call: c.ListFirings, limits: Limits) -> c.Firings:
 
 def list_due_schedules(view: View, call: c.ListDueSchedules, limits: Limits) -> c.DueSchedules:
     """Read one schedule first, because usually none is due."""
-    now, first = view.now(), view.next_schedules(1)
-    found = view.next_schedules(call.limit + 1) if first and _is_due(first[0], now) else first
+    now = view.now()
+    until = Instant(now + call.within_ms)
+    first = view.next_schedules(until, 1)
+    found = view.next_schedules(until, call.limit + 1) if first and _is_due(first[0], now) else first
     items = tuple(schedule for schedule in found[: call.limit] if _is_due(schedule, now))
     return c.DueSchedules(now=now, items=items, look_at=found[len(items)].look_at if len(found) > len(items) else None)
 
