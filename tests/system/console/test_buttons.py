@@ -355,6 +355,7 @@ async def test_who_decides_second_sees_who_was_first(desk):
 
     assert late.status == 200
     assert "denied by grace 4s ago" in late.text
+    assert "Your decision came too late" in late.text
 
 
 async def test_only_listed_people_get_the_buttons_of_an_approval(desk):

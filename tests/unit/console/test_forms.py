@@ -102,6 +102,7 @@ def test_a_field_gives_its_value_and_the_empty_ones_are_left_out(name, text, exp
         ("weight", "1e999", "weight must be a number"),
         ("price", "19,90", "price must be a number"),
         ("day", "31.01.2030", "day must be a date"),
+        ("day", "86400", "day must be a date"),
         ("gift", "yes", "gift must be one of the choices"),
         ("to/floor", "3", "zip is required"),
         ("either", "abc", "A text needs double quotes"),

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
 from htpy import Node, div, p, span
 from starlette.responses import Response
 
@@ -50,7 +48,9 @@ async def _ask(press: Press) -> Question:
     execution_id, key = ExecutionId(press.require("id")), press.require("key")
     subject, back = f"{key} of {execution_id}", section_of(APPROVALS, press.namespace)
     if (first := await _locate_open(press, execution_id, key)) is None:
-        return Question(title=subject, text=None, back=back, shown=await _show_closed(press, execution_id, key))
+        late = "late" in press.query and p(".notice.tone-wanted")["Your decision came too late, and doesn't count."]
+        shown = late, await _show_closed(press, execution_id, key)
+        return Question(title=subject, text=None, back=back, shown=shown)
     now = (await press.ask(c.ReadStore())).now or first.requested_at
     if not may_decide(press.visit.request, first):
         text = f"Only {' or '.join(first.by)} may decide this, and you are {press.actor}."
@@ -102,9 +102,12 @@ async def _act(press: Press) -> Response:
     if press.caller is None:
         press.actor = press.form.get(NAME.name, "").strip() or press.actor
     if "alike" not in press.query:
-        with suppress(AlreadyDecided):  # the next page names who was first
+        place = {"id": ticked[0].execution_id, "key": ticked[0].key}
+        try:
             await _decide(press, ticked[0], decision)
-        return press.go_to(DECIDE.address_in(press.namespace, id=ticked[0].execution_id, key=ticked[0].key))
+        except AlreadyDecided:  # the next page names who was first
+            place["late"] = "yes"
+        return press.go_to(DECIDE.address_in(press.namespace, **place))
     report = Report()
     for seen in ticked:
         with report.count(seen.execution_id):

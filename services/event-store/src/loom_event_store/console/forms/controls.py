@@ -12,6 +12,7 @@ from loom.kernel.raw_json import RawJson
 from loom_event_store.console.forms.fields import Field
 
 _KINDS = {"integer": "whole number", "number": "number", "json": "JSON"}
+_WHOLE = "If you fill in any of these, the empty ones get the defaults of their class, not those of this value."
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,7 +26,7 @@ class Controls:
         """Return the field's control with its label, or for an object those of its members."""
         if field.kind == "object":
             members = [self.show(member) for member in field.members.values()]
-            hint = field.hint and p(".hint")[field.hint]
+            hint = [p(".hint")[text] for text in (field.hint, not field.is_required and _WHOLE) if text]
             return members and fieldset[legend[field.label, _show_kind(field)], hint, members]
         notes = {"hint": field.hint, "fault": self.faults.get(field.name)}
         shown = {f"{kind}-{field.name}": (kind, text) for kind, text in notes.items() if text}

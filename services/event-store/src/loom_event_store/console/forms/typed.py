@@ -8,6 +8,7 @@ import re
 from collections.abc import Mapping
 from decimal import Decimal
 from typing import NoReturn
+from uuid import UUID
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -96,6 +97,8 @@ def _convert(field: Field, text: str) -> RawJson:
 
 def _check_format(kind: type[object], wanted: str, value: RawJson) -> None:
     """Otherwise the execution would start, and only its worker would refuse the value."""
+    if kind is not Decimal and kind is not UUID and _NUMBERS["number"][0].fullmatch(value.parse().strip()):
+        raise ValueError(f"must be {wanted}")  # a worker would take 20300131 for seconds since 1970
     try:
         TypeAdapter(kind).validate_json(value)
     except ValidationError:
