@@ -7,6 +7,7 @@ large enough to fill most lists. A second table shows how the page of an executi
 from __future__ import annotations
 
 import asyncio
+import logging
 import statistics
 import sys
 import time
@@ -95,6 +96,7 @@ if __name__ == "__main__":
     parser = ArgumentParser(description=__doc__)
     for flag, default in {"--small": 10_000, "--large": 500_000, "--events": 20_000, "--rounds": 7}.items():
         parser.add_argument(flag, type=int, default=default, help=f"default: {default}")
+    logging.disable(logging.ERROR)  # the failures of the sample are deliberate
     with running_postgres() as postgres:
         missed = asyncio.run(measure(postgres, **vars(parser.parse_args())))
     sys.exit(f"too slow: {', '.join(missed)}" if missed else 0)

@@ -14,7 +14,6 @@ from tools.sample import day
 from tools.sample.stage import NAMESPACE, QuietStore, working
 from tools.sample.workflows import BY_QUEUE
 
-SETTLE_S = 25  # until all but the catalogs have ended or parked
 FIRST = 1_000  # the row id of the first copy
 WEEK_MS = 7 * 24 * 3_600_000
 
@@ -56,7 +55,7 @@ SELECT copy.* FROM copies JOIN event_store.heads ON heads.head = model AND heads
 
 INSERT INTO event_store.troubles
 SELECT copy.* FROM copies JOIN event_store.troubles AS one ON one.head = model
- CROSS JOIN LATERAL jsonb_populate_record(one, jsonb_build_object('head', n, 'incarnation', n, 'at', at)) AS copy;
+ CROSS JOIN LATERAL jsonb_populate_record(one, jsonb_build_object('head', n, 'incarnation', n, 'at', copies.at)) AS copy;
 
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE
 SELECT copy.* FROM copies JOIN event_store.approvals AS one ON one.head = model JOIN event_store.heads ON heads.head = n
@@ -73,7 +72,9 @@ async def run_sample(store: PostgresEventStore) -> None:
     async with working(QuietStore(store), BY_QUEUE) as client:
         for _, call in (*day.list_orders(client, 0), *day.list_starts(client), *day.list_rules(client)):
             await call()
-        await asyncio.sleep(SETTLE_S)
+        await client.result("report-2026-03-09")
+        while [head async for head in client.list(statuses=["running"]) if head.workflow != "export_catalog"]:  # noqa: ASYNC110
+            await asyncio.sleep(1)
     await store.ask(c.ListFailures(namespace=NAMESPACE))
 
 
