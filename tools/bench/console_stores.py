@@ -23,11 +23,11 @@ SELECT row_number() OVER (ORDER BY md5(execution_id || copy)) - 1 AS slot, head 
   FROM event_store.heads CROSS JOIN generate_series(1, CASE
        WHEN status = 'completed' AND workflow IN ('order', 'shipment') THEN 400
        WHEN workflow = 'subscription' THEN 40
-       WHEN status IN ('completed', 'failed') OR workflow = 'order' THEN 4
+       WHEN status IN ('completed', 'failed') OR workflow IN ('order', 'refund') THEN 5
        ELSE 1 END) AS copy
  WHERE status <> 'running'
 """
-"""Of the copies, about 85 % have completed, 10 % wait for a message, 3 % have failed and 1 % are blocked."""
+"""Of the copies, about 85 % have completed, 10 % wait for a message, 3 % have failed and 2 % need a person."""
 
 COPIES = f"""
 CREATE TEMP TABLE copies AS

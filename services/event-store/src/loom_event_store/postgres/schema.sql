@@ -75,7 +75,9 @@ CREATE INDEX heads_by_parent ON event_store.heads (namespace, coalesce(parent_in
 CREATE INDEX heads_by_group ON event_store.heads (namespace, "group", status, (-head))
     WHERE head > 0 AND "group" IS NOT NULL;
 CREATE INDEX heads_by_rerun ON event_store.heads (namespace, rerun_of, head) WHERE rerun_of IS NOT NULL;
-CREATE INDEX heads_created ON event_store.heads (created_at);
+CREATE INDEX heads_by_blocked ON event_store.heads (namespace, (-head))
+    WHERE status = 'parked' AND waits @? '$[*].operator';
+CREATE INDEX heads_created ON event_store.heads (created_at, head);
 -- list_needs: by queue, the longest wait first
 CREATE INDEX heads_runnable ON event_store.heads (namespace, queue, status_at, head)
     WHERE status IN ('pending', 'running') AND queue IS NOT NULL;

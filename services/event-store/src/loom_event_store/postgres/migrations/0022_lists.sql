@@ -5,4 +5,6 @@ CREATE INDEX IF NOT EXISTS heads_by_parent ON heads (namespace, coalesce(parent_
 CREATE INDEX IF NOT EXISTS heads_by_group ON heads (namespace, "group", status, (-head))
     WHERE head > 0 AND "group" IS NOT NULL;
 CREATE INDEX IF NOT EXISTS heads_by_rerun ON heads (namespace, rerun_of, head) WHERE rerun_of IS NOT NULL;
-CREATE INDEX IF NOT EXISTS heads_created ON heads (created_at);
+CREATE INDEX IF NOT EXISTS heads_by_blocked ON heads (namespace, (-head))
+    WHERE status = 'parked' AND waits @? '$[*].operator';
+CREATE INDEX IF NOT EXISTS heads_created ON heads (created_at, head);

@@ -23,13 +23,9 @@ SELECT found.* FROM unnest(:statuses::text[]) AS wanted (status)
  ORDER BY head DESC LIMIT :limit;
 
 -- name: listed_by_blocked
--- reads all that are blocked, because they are few beside those that are parked
-WITH blocked AS MATERIALIZED (
-    SELECT head, namespace FROM own.heads WHERE status = 'parked' AND waits @? '$[*].operator'
-)
-SELECT * FROM own.heads WHERE head IN (
-    SELECT head FROM blocked WHERE namespace = :namespace AND head < :before::bigint ORDER BY head DESC LIMIT :limit)
- ORDER BY head DESC;
+SELECT * FROM own.heads
+ WHERE status = 'parked' AND waits @? '$[*].operator' AND namespace = :namespace AND -head > -:before::bigint
+ ORDER BY -head LIMIT :limit;
 
 -- name: newest_children
 SELECT found.* FROM unnest(:parents::bigint[]) AS given (parent) CROSS JOIN unnest(:statuses::text[]) AS wanted (status)
