@@ -55,7 +55,9 @@ SELECT copy.* FROM copies JOIN event_store.heads ON heads.head = model AND heads
 
 INSERT INTO event_store.troubles
 SELECT copy.* FROM copies JOIN event_store.troubles AS one ON one.head = model
- CROSS JOIN LATERAL jsonb_populate_record(one, jsonb_build_object('head', n, 'incarnation', n, 'at', copies.at)) AS copy;
+ CROSS JOIN LATERAL jsonb_populate_record(one, jsonb_build_object(
+       'head', n, 'incarnation', n, 'at', copies.at
+ )) AS copy;
 
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE
 SELECT copy.* FROM copies JOIN event_store.approvals AS one ON one.head = model JOIN event_store.heads ON heads.head = n

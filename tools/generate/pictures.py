@@ -21,8 +21,8 @@ IMAGES = ROOT / "docs" / "images"
 ORDERS = 300
 WIDTH = 1280
 OF_SAMPLE = {
-    "console-home": ("console/home/shop", 960),
-    "console-execution": ("console/executions/shop/ticket-5120", 740),
+    "console-home": ("console/home/shop", 930),
+    "console-execution": ("console/executions/shop/ticket-5131", 600),
 }
 """The address and the height of each picture."""
 

@@ -133,7 +133,7 @@ async def support_agent(ctx: loom.Context, question: str, number: int) -> str:
     await ctx.gather(*(call_tool(tool) for tool in tools))
     await ask_model.options(label="decide")("weigh the findings")
     if "arrive" in question:
-        await ctx.run_child(refund.options(key="refund"), number, 8_450, "the parcel is lost")
+        await ctx.run_child(refund.options(key=f"refund-{number}"), number, 8_450, "the parcel is lost")
     await ask_model.options(label="reply")("write the reply")
     await send_mail(f"Re: {question}")
     return "answered"

@@ -9,6 +9,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.testing.sweeps import sweep
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.kernel.drivers import StoreHarness
 from tests.system.console.test_pages import read, words
@@ -91,6 +92,16 @@ async def test_a_cause_narrows_the_list_beside_other_filters(harness, http):
     assert names(page) == ["report / lisbon"]
     assert "Rerun all" in page
     assert names(await read(http, f"{LIST}?cause={group.cause}&tag=other")) == []
+
+
+async def test_executions_of_a_schedule_keep_their_times_in_their_names(harness, http):
+    """Their ids are derived, like those of children."""
+    client = loom.Client(harness.store, namespace="shop")
+    await client.schedule("sync", loom.Every(60), "w")
+    harness.clock.advance(60_000)
+    await sweep(harness.store)
+
+    assert re.fullmatch(r"sync~\d+T\d+Z", names(await read(http, LIST))[0])
 
 
 async def test_a_replaced_run_is_not_listed_as_failed(harness, http):

@@ -17,7 +17,7 @@ from loom.kernel.approvals import Approval
 from loom.kernel.prose.events import shorten
 from loom.kernel.raw_json import NULL, RawJson, split_members
 from loom_event_store.console.buttons import DECIDE, Buttons, show_row
-from loom_event_store.console.links import APPROVALS, EXECUTIONS, section_of, show_lines, workflow_of
+from loom_event_store.console.links import APPROVALS, EXECUTIONS, section_of, shorten_id, show_lines, workflow_of
 from loom_event_store.console.visit import Visit
 from loom_servicekit.access.gate import allows, locate_caller
 from loom_servicekit.pages.frame import Page
@@ -143,7 +143,7 @@ def _format_value(value: RawJson, indent: int | None = None) -> str:
 
 
 def _link(approval: Approval) -> Element:
-    return a(href=f"{EXECUTIONS}/{approval.namespace}/{approval.execution_id}")[approval.execution_id]
+    return a(href=f"{EXECUTIONS}/{approval.namespace}/{approval.execution_id}")[shorten_id(approval.execution_id)]
 
 
 def _name(approval: Approval) -> str:

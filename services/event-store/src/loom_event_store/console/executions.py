@@ -117,7 +117,7 @@ def _form(visit: Visit, asked: Filter) -> Element:
         datalist("#times")[[option(value=ago) for ago in ("15m", "1h", "24h", "7d")]],
         _choice("Include", "scope", _SCOPES, asked.scope),
         [input(type="hidden", name=name, value=query[name]) for name in linked],
-        button(".primary")["Show"],
+        button["Show"],
         query and a(".button", href=listing_of(visit.namespace))["Clear"],
         chips and div(".actions.chips")[chips],
     ]

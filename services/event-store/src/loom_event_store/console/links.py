@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 from htpy import Element, Node, a, details, summary, time
 
 from loom.ids import ExecutionRef, Instant
+from loom.kernel.digests import chain_id
 from loom.kernel.heads import Head
 from loom.kernel.prose.commands import Commands
 from loom.kernel.prose.times import show_duration, show_instant
@@ -58,17 +59,22 @@ def address_of(execution: ExecutionRef | Head) -> str:
 
 
 def link_to(execution: ExecutionRef | Head) -> Element:
-    """Return a link to the execution. Without its head, a child is named by the beginning of its derived id."""
-    name = name_of(execution) if isinstance(execution, Head) else _DERIVED.sub(r" / child \1", execution.execution_id)
+    """Return a link to the execution, with a readable name."""
+    name = name_of(execution) if isinstance(execution, Head) else shorten_id(execution.execution_id)
     return a(href=address_of(execution))[name]
+
+
+def shorten_id(execution_id: str) -> str:
+    """Return a name for an execution whose head is unknown. A child gets the beginning of its derived id."""
+    return _DERIVED.sub(r" / child \1", execution_id)
 
 
 def name_of(head: Head) -> str:
     """Return a name for people. A child's id is derived, so it is named by its root's id and its key."""
-    root = head.execution_id.partition("~")[0]
-    if head.parent_key is None or "~c" not in head.execution_id:
-        return root
-    return f"{root} / {'… / ' if head.execution_id.count('~c') > 1 else ''}{name_child(head.parent_key)}"
+    root, *below = chain_id(head.ref).split("~c")
+    if head.parent_key is None or not below:
+        return chain_id(head.ref)
+    return f"{root} / {'… / ' if len(below) > 1 else ''}{name_child(head.parent_key)}"
 
 
 def name_child(key: str) -> str:
