@@ -21,7 +21,7 @@ IMAGES = ROOT / "docs" / "images"
 ORDERS = 300
 WIDTH = 1280
 OF_SAMPLE = {
-    "console-home": ("console/home/shop", 930),
+    "console-home": ("console/home/shop", 965),
     "console-execution": ("console/executions/shop/ticket-5131", 600),
 }
 """The address and the height of each picture."""
