@@ -71,3 +71,11 @@ def test_a_spread_is_even_and_leaves_the_times_as_they_are():
 
     assert all(70 < minutes.count(minute) < 130 for minute in range(10))
     assert [plan_firing(schedule, now).time for now in (due - 1, due)] == [None, MINUTE_MS]
+
+
+@pytest.mark.parametrize(("days", "same"), [("SAT-SUN", "0,6"), ("mon-sun", "*"), ("SUN-SUN", "0")])
+def test_a_range_of_days_may_end_on_sunday(days, same):
+    """Sunday is day 0 and day 7."""
+    one, other = (read_calendar(c.Timing(cron=f"0 0 * * {each}")).list_after(0) for each in (days, same))
+
+    assert [next(one) for _ in range(9)] == [next(other) for _ in range(9)]

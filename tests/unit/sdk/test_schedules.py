@@ -114,6 +114,8 @@ def test_a_schedule_without_a_worker_starts_one_execution_and_needs_action():
     async def scenario(env):
         await env.client.schedule("s", loom.Every(3600), "nobody")
         await asyncio.sleep(5 * 3600)
+        skipped = await anext(env.client.firings("s"))
+        assert (skipped.execution_id, skipped.status, skipped.skipped_for) == (None, None, "s~20231114T230000Z")
         return [need for need in (await env.memory.ask(c.ListNeeds())).items if need.schedule]
 
     (need,) = run_in_loom(scenario)
@@ -154,6 +156,8 @@ def test_a_deploy_changes_a_declared_schedule_but_not_one_that_was_set_by_hand(c
     [
         (lambda: loom.Cron("0 0 31 4,6 *"), ValueError, "never fires"),
         (lambda: loom.Cron("0 0 */31 2 1#5"), ValueError, "never fires"),
+        (lambda: loom.Cron("*/90 * * * *"), ValueError, "step above 60"),
+        (lambda: loom.Cron("@daily", zone="CEST"), ValueError, "such as Europe/Berlin"),
         (lambda: loom.Cron("0 24 * * *"), ValueError, "invalid hour"),
         (lambda: loom.Cron("0 0 1 13 *"), ValueError, "invalid month"),
         (lambda: loom.Cron("0 0 * * 5L/2"), ValueError, "invalid"),
@@ -182,6 +186,10 @@ def test_a_client_refuses_wrong_arguments_and_names_and_explains_an_old_server()
     async def scenario(env):
         with pytest.raises(TypeError, match="don't fit bill"):
             await env.client.schedule("s", loom.Every(1), bill)
+        with pytest.raises(TypeError, match="must be a str"):
+            await env.client.schedule(17, loom.Every(1), stamp)
+        with pytest.raises(TypeError, match="with delay: use queue"):
+            await env.client.schedule("s", loom.Every(1), stamp.options(delay=5))
         with pytest.raises(Invalid, match="name: must be"):
             await env.client.schedule("acme corp", loom.Every(1), stamp)
         with pytest.raises(NotFound, match="has no schedules: upgrade it"):

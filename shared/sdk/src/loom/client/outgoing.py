@@ -55,6 +55,7 @@ class Outgoing:
         self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any
     ) -> c.StartIfAbsent:
         """Return the start for `Client.schedule`. A schedule outlives deploys, so only a named version is kept."""
+        workflow.read_options("queue", "timeout", "subject", "group", "priority")
         workflow.check_arguments(args, kwargs)
         start = workflow.describe_start(args, self._converter, DEFAULT_QUEUE, kwargs)
         return await self._values.write_start(start if workflow.is_exact else replace(start, code_version=None))

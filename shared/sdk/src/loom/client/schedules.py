@@ -56,14 +56,29 @@ class Schedule:
 class Firing:
     """The fate of a scheduled `time`. `outcome` is `started`, `skipped`, `missed` or `exists`, and `text` says why.
 
-    `execution_id`: the execution of this time, or the one because of which it was skipped. `status`: its status now.
+    `execution_id`: the execution of this time, if it has one. `status`: its status now. `skipped_for`: the execution
+    that hadn't ended when this time was skipped.
     """
 
     time: datetime
     outcome: str
     execution_id: str | None
     status: str | None
+    skipped_for: str | None
     text: str
+
+    @classmethod
+    def of(cls, firing: c.Firing) -> Firing:
+        """Return the firing in a response of the store."""
+        is_skipped = firing.outcome == "skipped"
+        return cls(
+            time=_to_datetime(firing.time),
+            outcome=firing.outcome,
+            execution_id=None if is_skipped else firing.execution_id,
+            status=firing.status,
+            skipped_for=firing.execution_id if is_skipped else None,
+            text=firing.text,
+        )
 
 
 def _to_datetime(at: Instant) -> datetime:
@@ -116,6 +131,8 @@ class ScheduleMethods:
         Raises TypeError if the arguments don't fit the workflow's function, and Invalid for a name that isn't made of
         letters, digits, `.`, `_` and `-`.
         """
+        if not isinstance(name, str):
+            raise TypeError(f"the name of a schedule must be a str, not {name!r}")
         timing = read_timing(when)
         start = await self._outgoing.build_scheduled_start(as_ref(workflow), args, kwargs)
         return await self._show(c.SetSchedule(namespace=self.namespace, name=name, timing=timing, start=start))
@@ -135,8 +152,7 @@ class ScheduleMethods:
         while True:
             page = await ask_about_schedules(self.store, call)
             for each in page.items:
-                members = {member: getattr(each, member) for member in ("outcome", "execution_id", "status", "text")}
-                yield Firing(time=_to_datetime(each.time), **members)
+                yield Firing.of(each)
             if page.cursor is None:
                 return
             call = replace(call, cursor=page.cursor)

@@ -128,6 +128,13 @@ def _read_expression(given: str) -> str:
     if len(fields) != 5:
         remedy = ". For seconds, use an interval" if len(fields) == 6 else ""
         raise Invalid(f"the cron expression {given!r} doesn't have five fields: write {_FIELDS}{remedy}")
+    fields[4] = re.sub(r"(?i)(?<!SUN)(?<!0)-SUN", "-7", fields[4])  # Sunday is also the last day of a week
+    expression = " ".join(fields)
+    for field, greatest in zip(fields, (60, 24, 31, 12, 7), strict=True):
+        if any(int(step) > greatest for step in re.findall("/([0-9]+)", field)):
+            raise Invalid(
+                f"the cron expression {given!r} has a step above {greatest}, which can't work: use an interval"
+            )
     try:
         CronSim(" ".join([*fields[:3], "*", fields[4]]), _SOME_DAY)  # in any month, so that each day exists
         CronSim(f"* * * {fields[3]} *", _SOME_DAY)
@@ -148,7 +155,8 @@ def read_zone(name: str | None) -> tzinfo:
     if name is None:
         return UTC
     if name not in _list_zones():
-        spellings = {part.lower(): zone for zone in sorted(_list_zones()) for part in (zone.split("/")[-1], zone)}
+        places = sorted(zone for zone in _list_zones() if "/" in zone)  # not abbreviations, which mislead
+        spellings = {part.lower(): zone for zone in places for part in (zone.split("/")[-1], zone)}
         nearest = [spellings[part] for part in get_close_matches(name.lower(), spellings, 1, 0.8)]
         raise Invalid(f"there is no time zone {name!r}: use an IANA name, such as {[*nearest, 'Europe/Berlin'][0]}")
     return _load_zone(name)

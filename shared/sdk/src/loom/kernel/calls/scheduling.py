@@ -97,7 +97,8 @@ class Firing:
 
     `outcome`: `started`, `skipped` because of an overlap, `missed`, or `exists` if the time had started before.
     `execution_id`: the execution of this time, or the one because of which it was skipped. `found`: the status of that
-    execution at the time, unless this firing started it. `status`: its status now. `text`: all this in words.
+    execution at the time, unless this firing started it. `status`: the status now of this time's own execution.
+    `text`: all this in words.
     """
 
     number: int

@@ -91,9 +91,10 @@ def list_firings(view: View, call: c.ListFirings, limits: Limits) -> c.Firings:
     now, schedule = view.now(), require_schedule(view, call)
     found = view.firings(schedule.incarnation, int(call.cursor or schedule.last_firing + 1), call.limit + 1)
     page = found[: call.limit]
-    heads = view.heads_with_ids(call.namespace, sorted({each.execution_id for each in page if each.execution_id}))
-    statuses = {execution_id: head.display_status for execution_id, head in heads.items()}
-    items = (replace(each, status=each.execution_id and statuses.get(each.execution_id)) for each in page)
+    own = {each.number: each.execution_id for each in page if each.outcome != "skipped"}
+    heads = view.heads_with_ids(call.namespace, sorted({id for id in own.values() if id is not None}))
+    statuses: dict[str | None, str] = {execution_id: head.display_status for execution_id, head in heads.items()}
+    items = (replace(each, status=statuses.get(own.get(each.number))) for each in page)
     return c.Firings(
         now=now,
         items=tuple(replace(each, text=format_fate(each, schedule.timing)) for each in items),
