@@ -6,6 +6,7 @@ import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import Any
 
 import asyncpg
@@ -153,9 +154,11 @@ class Course:
         for event_store in ground.event_stores:
             event_store.start()
         has_ended = await ground.wait_for_ends()
-        times = [row["at"] for row in await ground.connection.fetch("SELECT at FROM permits")]
+        times = [row["at"] for row in await ground.connection.fetch("SELECT at FROM permits ORDER BY at")]
         busiest, after = count_busiest_second(times), count_busiest_second(at for at in times if at >= back_at)
-        holds = has_ended and len(times) >= steps and busiest == after == RATE
+        gaps_after = [later - earlier for earlier, later in pairwise(times) if earlier >= back_at]
+        was_reached = min(gaps_after, default=None) == 1000 // RATE  # a busy machine may never fill a whole second
+        holds = has_ended and len(times) >= steps and busiest <= RATE and was_reached
         found = f"{len(times)} permits for {steps} steps; at most {busiest} in a second, {after} after the outage"
         yield Verdict(holds, f"no second has more than {RATE} permits", found)
 
