@@ -80,6 +80,8 @@ async def run(size: int) -> bool:
                 owner = await asyncpg.connect(database.owner)
                 crowded = CrowdedDatabase(Harness(Subject(name="postgres", store=store), "crowds"), store, owner)
                 try:
+                    for table in ("heads", "lanes", "lane_changes"):  # its reads would count as those of the claims
+                        await owner.execute(f"ALTER TABLE event_store.{table} SET (autovacuum_enabled = false)")
                     for group, running in (("*", 0), (FULL, 1), ("other", 1)):
                         await store.ask(c.SetLimit(**place(crowded.harness), group=group, running=running))
                     await add_to_full_group(crowded, 4 * TIMES)

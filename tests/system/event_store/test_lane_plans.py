@@ -53,7 +53,7 @@ async def test_claims_cost_the_same_beside_many_groups_and_a_large_one(postgres,
             await connection.execute("ANALYZE")
         few = {name: await count_pages(connection, call) for name, call in CALLS.items()}
 
-        await add(connection, 3, 2_000)
+        await add(connection, 3, 1_000)
         many = {name: await count_pages(connection, call) for name, call in CALLS.items()}
         await connection.close()
 

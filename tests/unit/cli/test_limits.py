@@ -21,11 +21,12 @@ async def test_why_names_the_limit_and_the_command_that_raises_it(shell):
     await shell("start", "export", "--id", "e-1", "--group", "acme", "--priority", "-3")
 
     why = await shell("why", "e-1")
-    head = (await shell("why", "e-1", "--json")).document["head"]
+    shown = [line.split() for line in (await shell("show", "e-1")).out.splitlines()]
 
     assert 'the group "acme" has a limit of 0 open executions' in why.out
     assert "loom limit set default acme --open N" in why.out
-    assert (head["group"], head["priority"]) == ("acme", -3)
+    assert ["group", "acme"] in shown
+    assert ["priority", "-3"] in shown
 
 
 async def test_a_paused_queue_is_listed_until_it_is_resumed(shell):

@@ -74,6 +74,7 @@ head_from = _make_reader(
     status=Status,
     unfenced=bool,
     unknown_tail=bool,
+    shares_slot=bool,
     waits=waits_in,
     parent_incarnation=Incarnation,
     rerun_as=Incarnation,

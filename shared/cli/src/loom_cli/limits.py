@@ -25,7 +25,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("group", metavar="GROUP", nargs="?", type=filled_text, help="group, or '*' for each group")
     parser.add_argument("strays", nargs="*", default=[], help=SUPPRESS)
     parser.add_argument("--running", type=int, metavar="N", help="how many executions may have a worker at once")
-    parser.add_argument("--open", type=int, metavar="N", help="how many may have begun and not ended, without children")
+    parser.add_argument("--open", type=int, metavar="N", help="how many may have begun and not ended, parked ones too")
     parser.add_argument("--weight", type=int, metavar="N", help="how many executions it gets in each turn (default: 1)")
     declare_server(parser)
 

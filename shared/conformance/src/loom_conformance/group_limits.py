@@ -148,6 +148,19 @@ async def an_open_slot_lasts_until_the_chain_ends(harness: Harness) -> None:
 
 
 @SUITE.case
+async def a_child_of_another_group_needs_an_open_slot(harness: Harness) -> None:
+    """Its parent has none that it could share, as when a nightly run starts children for each tenant."""
+    await _limit(harness, open=1)
+    parents = [await harness.start_owned(), await harness.start_owned(group="other")]
+    children = [await each.start_child(mint(), code_version=v, group=TENANT) for each in parents for v in ("0", None)]
+    own = await parents[1].start_child("own", code_version="0")
+
+    _, first = await check_polled(harness, own, children[0])
+    await first.end()
+    await check_polled(harness, children[1])
+
+
+@SUITE.case
 async def a_rerun_needs_an_open_slot(harness: Harness) -> None:
     """The failed run has given its slot away."""
     await _limit(harness, open=1)

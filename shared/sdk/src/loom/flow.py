@@ -19,7 +19,7 @@ class Limit:
 
     - `group`: the group, as in `options(group=...)`. The default, `*`, gives each group these limits
     - `running`: how many of its executions may have a worker at once
-    - `open`: how many may have begun and not ended, parked ones too. Children don't count
+    - `open`: how many may have begun and not ended, parked ones too. Children in their parent's group don't count
     - `weight`: how many executions it gets in each of its turns, by default 1
 
     Raises TypeError or ValueError if a value is invalid, or if there is no number.

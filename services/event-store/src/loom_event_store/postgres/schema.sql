@@ -60,6 +60,7 @@ CREATE TABLE event_store.heads (
     rerun_as            bigint,
     "group"             text COLLATE "C",
     priority            integer, -- null for 0
+    shares_slot         boolean, -- true for a child in the group and queue of its parent, else null
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)
@@ -93,7 +94,7 @@ CREATE INDEX heads_waiting ON event_store.heads (
     hashtextextended(
         workflow || '@' || code_version,
         (replay * 1024 + coalesce(priority, 0)) * 8 + (quarantined_at IS NOT NULL)::integer * 4
-            + (lease_ms IS NULL AND parent_head IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
+            + (lease_ms IS NULL AND shares_slot IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
     ),
     coalesce(not_before, created_at), head
 ) WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
@@ -101,7 +102,7 @@ CREATE INDEX heads_waiting ON event_store.heads (
 -- claim_runnable: the view `slots`
 CREATE INDEX heads_slots ON event_store.heads (
     (namespace || '/' || queue), "group", CAST(status = 'running' AND grant_hash IS NOT NULL AS integer),
-    CAST(parent_head IS NULL AS integer)
+    CAST(shares_slot IS NULL AS integer)
 ) WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');
 -- claim_runnable: executions whose lease may have expired
 CREATE INDEX heads_owned ON event_store.heads (namespace, queue, head)
@@ -551,11 +552,11 @@ SELECT head, incarnation, token, namespace || '/' || queue AS place, coalesce("g
     hashtextextended(
         workflow || '@' || code_version,
         (replay * 1024 + coalesce(priority, 0)) * 8 + (quarantined_at IS NOT NULL)::integer * 4
-            + (lease_ms IS NULL AND parent_head IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
+            + (lease_ms IS NULL AND shares_slot IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
     ) AS track,
     coalesce(not_before, created_at) AS at, not_before, workflow || '@' || code_version AS workflow, replay,
     quarantined_at IS NOT NULL AS quarantined, coalesce(priority, 0) AS priority,
-    lease_ms IS NULL AND parent_head IS NULL AS is_new
+    lease_ms IS NULL AND shares_slot IS NULL AS is_new
   FROM event_store.heads
  WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
        AND ("group" IS NOT NULL OR priority IS NOT NULL);
@@ -564,7 +565,7 @@ SELECT head, incarnation, token, namespace || '/' || queue AS place, coalesce("g
 CREATE VIEW event_store.slots AS
 SELECT head, namespace || '/' || queue AS place, "group",
        CAST(status = 'running' AND grant_hash IS NOT NULL AS integer) AS running,
-       CAST(parent_head IS NULL AS integer) AS open
+       CAST(shares_slot IS NULL AS integer) AS open
   FROM event_store.heads
  WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');
 
@@ -576,7 +577,7 @@ SELECT head, h.namespace, queue, status_at, lease_until, not_before, unfenced, u
         WHEN "group" IS NULL OR grant_hash IS NOT NULL OR (
             SELECT 1 FROM event_store.lanes
              WHERE place = h.namespace || '/' || h.queue AND "group" = h."group" AND due_at IS NULL
-               AND is_new = (h.lease_ms IS NULL AND h.parent_head IS NULL) LIMIT 1
+               AND is_new = (h.lease_ms IS NULL AND h.shares_slot IS NULL) LIMIT 1
         ) IS NULL THEN 0
         ELSE coalesce((
             SELECT min(freed_at) + 5000 FROM event_store.lane_changes

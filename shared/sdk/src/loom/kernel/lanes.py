@@ -102,14 +102,14 @@ def is_waiting(head: Head) -> bool:
 
 def is_new(head: Head) -> bool:
     """Return whether the execution needs an open slot to begin. A next run has the `lease_ms` of the one before."""
-    return head.lease_ms is None and head.parent_head is None
+    return head.lease_ms is None and not head.shares_slot
 
 
 def has_slot(head: Head, slot: Slot) -> bool:
     """Return whether the execution counts for this limit. An expired lease does, until a poll has removed it."""
     if slot == "running":
         return head.status is Status.RUNNING and head.grant_hash is not None
-    return head.status in LIVE and head.lease_ms is not None and head.parent_head is None
+    return head.status in LIVE and head.lease_ms is not None and not head.shares_slot
 
 
 def track_of(head: Head) -> str:

@@ -18,7 +18,7 @@ BEGIN
                             'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
                             'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
                             'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
-                            'group', "group", 'priority', priority
+                            'group', "group", 'priority', priority, 'shares_slot', shares_slot
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -31,7 +31,7 @@ BEGIN
                 cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
                 final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
                 traceparent, replay, note, failures, failure, quarantined_at,
-                lease_ms, delay_ms, rules, subject, "group", priority
+                lease_ms, delay_ms, rules, subject, "group", priority, shares_slot
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
                 excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
@@ -44,7 +44,7 @@ BEGIN
                 excluded.postponed_until, excluded.deletion, excluded.rerun_of, excluded.rerun_as,
                 excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
                 excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
-                excluded."group", excluded.priority
+                excluded."group", excluded.priority, excluded.shares_slot
             );
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
                 PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);

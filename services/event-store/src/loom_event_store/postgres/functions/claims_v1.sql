@@ -27,7 +27,8 @@ BEGIN
     PERFORM pg_advisory_xact_lock(hashtextextended(p_grant_hash, 0));
     now := instant();
     RETURN QUERY SELECT * FROM heads AS h
-     WHERE grant_hash = p_grant_hash AND namespace = p_namespace AND queue = p_queue AND status = 'running'
+     WHERE grant_hash = p_grant_hash
+       AND (namespace = p_namespace AND queue = p_queue AND status = 'running') IS TRUE -- not by their indexes (H56)
        AND holds_grant(h, incarnation, token, p_grant_hash, generation, now)
      ORDER BY head;
     IF FOUND THEN

@@ -32,8 +32,11 @@ LANGUAGE sql STABLE AS $$
            (min(ARRAY[rank, open]) FILTER (WHERE open IS NOT NULL))[2],
            coalesce((min(ARRAY[rank, weight]) FILTER (WHERE weight IS NOT NULL))[2], 1)
       FROM (
-        SELECT *, (workflow IS NOT NULL)::integer * 2 + ("group" = '*')::integer AS rank FROM event_store.limits
-         WHERE namespace = p_namespace AND queue = p_queue AND "group" IN (p_group, '*') AND p_group <> ''
+        SELECT *, (workflow IS NOT NULL)::integer * 2 AS rank FROM event_store.limits
+         WHERE namespace = p_namespace AND queue = p_queue AND "group" = p_group
+        UNION ALL -- with IN, a plan from an empty table would read all limits of the queue (H56)
+        SELECT *, (workflow IS NOT NULL)::integer * 2 + 1 FROM event_store.limits
+         WHERE namespace = p_namespace AND queue = p_queue AND "group" = '*' AND p_group <> ''
       ) AS ranked
 $$;
 
@@ -73,7 +76,7 @@ DECLARE
     own_group text := coalesce(NEW."group", '');
     frees boolean := (
         OLD.status = 'running' AND OLD.grant_hash IS NOT NULL
-        OR OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL AND OLD.lease_ms IS NOT NULL AND OLD.parent_head IS NULL
+        OR OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL AND OLD.lease_ms IS NOT NULL AND OLD.shares_slot IS NULL
     ) IS TRUE;
     urgency integer := CASE WHEN frees THEN 1000 ELSE coalesce(NEW.priority, 0) END;
 BEGIN

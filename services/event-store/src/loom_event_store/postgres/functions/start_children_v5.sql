@@ -81,12 +81,13 @@ BEGIN
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
             workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
             claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms, subject,
-            "group", priority
+            "group", priority, shares_slot
         ) SELECT
             parent.namespace, id, incarnation, incarnation, 1, own_queue IS NULL, 0, 'pending', 1, false,
             workflow, code_version, own_queue, now + delay_ms, now + timeout_ms, parent.head, parent.incarnation, key,
             parent.root, 0, size_of(first_event, types), now, now, given.traceparent, rules, delay_ms, parent.subject,
-            coalesce("group", parent."group"), nullif(coalesce(priority, parent.priority), 0)
+            coalesce("group", parent."group"), nullif(coalesce(priority, parent.priority), 0),
+            nullif(coalesce("group", parent."group") = parent."group" AND own_queue = parent.queue, false)
           FROM children
         RETURNING h, head, incarnation
     ), logged AS (

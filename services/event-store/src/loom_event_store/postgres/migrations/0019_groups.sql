@@ -2,7 +2,7 @@
 
 LOCK TABLE heads IN SHARE UPDATE EXCLUSIVE MODE; -- interrupts an autovacuum, and delays no call
 
-ALTER TABLE heads ADD COLUMN "group" text COLLATE "C", ADD COLUMN priority integer;
+ALTER TABLE heads ADD COLUMN "group" text COLLATE "C", ADD COLUMN priority integer, ADD COLUMN shares_slot boolean;
 ALTER TABLE queues ADD COLUMN paused_at bigint, ADD COLUMN paused_by text, ADD COLUMN turn bigint NOT NULL DEFAULT 0;
 CREATE SEQUENCE turns;
 
@@ -57,11 +57,11 @@ SELECT head, incarnation, token, namespace || '/' || queue AS place, coalesce("g
     hashtextextended(
         workflow || '@' || code_version,
         (replay * 1024 + coalesce(priority, 0)) * 8 + (quarantined_at IS NOT NULL)::integer * 4
-            + (lease_ms IS NULL AND parent_head IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
+            + (lease_ms IS NULL AND shares_slot IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
     ) AS track,
     coalesce(not_before, created_at) AS at, not_before, workflow || '@' || code_version AS workflow, replay,
     quarantined_at IS NOT NULL AS quarantined, coalesce(priority, 0) AS priority,
-    lease_ms IS NULL AND parent_head IS NULL AS is_new
+    lease_ms IS NULL AND shares_slot IS NULL AS is_new
   FROM heads
  WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
        AND ("group" IS NOT NULL OR priority IS NOT NULL);
@@ -70,7 +70,7 @@ SELECT head, incarnation, token, namespace || '/' || queue AS place, coalesce("g
 CREATE VIEW slots AS
 SELECT head, namespace || '/' || queue AS place, "group",
        CAST(status = 'running' AND grant_hash IS NOT NULL AS integer) AS running,
-       CAST(parent_head IS NULL AS integer) AS open
+       CAST(shares_slot IS NULL AS integer) AS open
   FROM heads
  WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');
 
@@ -82,7 +82,7 @@ SELECT head, h.namespace, queue, status_at, lease_until, not_before, unfenced, u
         WHEN "group" IS NULL OR grant_hash IS NOT NULL OR (
             SELECT 1 FROM lanes
              WHERE place = h.namespace || '/' || h.queue AND "group" = h."group" AND due_at IS NULL
-               AND is_new = (h.lease_ms IS NULL AND h.parent_head IS NULL) LIMIT 1
+               AND is_new = (h.lease_ms IS NULL AND h.shares_slot IS NULL) LIMIT 1
         ) IS NULL THEN 0
         ELSE coalesce((
             SELECT min(freed_at) + 5000 FROM lane_changes

@@ -15,7 +15,7 @@ CREATE INDEX IF NOT EXISTS heads_waiting ON heads (
     hashtextextended(
         workflow || '@' || code_version,
         (replay * 1024 + coalesce(priority, 0)) * 8 + (quarantined_at IS NOT NULL)::integer * 4
-            + (lease_ms IS NULL AND parent_head IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
+            + (lease_ms IS NULL AND shares_slot IS NULL)::integer * 2 + (not_before IS NOT NULL)::integer
     ),
     coalesce(not_before, created_at), head
 ) WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
@@ -23,5 +23,5 @@ CREATE INDEX IF NOT EXISTS heads_waiting ON heads (
 -- claim_runnable: the view `slots`
 CREATE INDEX IF NOT EXISTS heads_slots ON heads (
     (namespace || '/' || queue), "group", CAST(status = 'running' AND grant_hash IS NOT NULL AS integer),
-    CAST(parent_head IS NULL AS integer)
+    CAST(shares_slot IS NULL AS integer)
 ) WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');

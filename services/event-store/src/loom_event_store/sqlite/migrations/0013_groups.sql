@@ -1,6 +1,8 @@
 -- The group and the priority of an execution.
 ALTER TABLE heads ADD COLUMN "group" TEXT;
 ALTER TABLE heads ADD COLUMN priority INTEGER;
+-- Set for a child in the group and queue of its parent.
+ALTER TABLE heads ADD COLUMN shares_slot INTEGER;
 
 -- The pause of a queue, the turn of its executions without a group and a priority, and the last turn given out.
 ALTER TABLE queues ADD COLUMN paused_at INTEGER;
@@ -57,11 +59,11 @@ CREATE INDEX lane_changes_by_group ON lane_changes ("group", place);
 CREATE VIEW waiting AS
 SELECT head, incarnation, token, namespace || '/' || queue AS place, coalesce("group", '') AS "group",
     replay || ' ' || coalesce(priority, 0) || ' '
-        || ((quarantined_at IS NOT NULL) * 4 + (lease_ms IS NULL AND parent_head IS NULL) * 2 + (not_before IS NOT NULL))
+        || ((quarantined_at IS NOT NULL) * 4 + (lease_ms IS NULL AND shares_slot IS NULL) * 2 + (not_before IS NOT NULL))
         || ' ' || workflow || '@' || code_version AS track,
     coalesce(not_before, created_at) AS at, not_before, workflow || '@' || code_version AS workflow, replay,
     quarantined_at IS NOT NULL AS quarantined, coalesce(priority, 0) AS priority,
-    lease_ms IS NULL AND parent_head IS NULL AS is_new
+    lease_ms IS NULL AND shares_slot IS NULL AS is_new
   FROM heads
  WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
        AND ("group" IS NOT NULL OR priority IS NOT NULL);
@@ -70,7 +72,7 @@ SELECT head, incarnation, token, namespace || '/' || queue AS place, coalesce("g
 CREATE VIEW slots AS
 SELECT head, namespace || '/' || queue AS place, "group",
        CAST(status = 'running' AND grant_hash IS NOT NULL AS integer) AS running,
-       CAST(parent_head IS NULL AS integer) AS open
+       CAST(shares_slot IS NULL AS integer) AS open
   FROM heads
  WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');
 
@@ -82,7 +84,7 @@ SELECT head, h.namespace, queue, status_at, lease_until, not_before, unfenced, u
         WHEN "group" IS NULL OR grant_hash IS NOT NULL OR (
             SELECT 1 FROM lanes
              WHERE place = h.namespace || '/' || h.queue AND "group" = h."group" AND due_at IS NULL
-               AND is_new = (h.lease_ms IS NULL AND h.parent_head IS NULL) LIMIT 1
+               AND is_new = (h.lease_ms IS NULL AND h.shares_slot IS NULL) LIMIT 1
         ) IS NULL THEN 0
         ELSE coalesce((
             SELECT min(freed_at) + 5000 FROM lane_changes
@@ -103,7 +105,7 @@ CREATE INDEX heads_plain ON heads (
 CREATE INDEX heads_waiting ON heads (
     (namespace || '/' || queue), coalesce("group", ''),
     (replay || ' ' || coalesce(priority, 0) || ' '
-        || ((quarantined_at IS NOT NULL) * 4 + (lease_ms IS NULL AND parent_head IS NULL) * 2 + (not_before IS NOT NULL))
+        || ((quarantined_at IS NOT NULL) * 4 + (lease_ms IS NULL AND shares_slot IS NULL) * 2 + (not_before IS NOT NULL))
         || ' ' || workflow || '@' || code_version),
     coalesce(not_before, created_at), head
 ) WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND NOT unknown_tail
@@ -111,5 +113,5 @@ CREATE INDEX heads_waiting ON heads (
 -- claim_runnable: the view `slots`
 CREATE INDEX heads_slots ON heads (
     (namespace || '/' || queue), "group", CAST(status = 'running' AND grant_hash IS NOT NULL AS integer),
-    CAST(parent_head IS NULL AS integer)
+    CAST(shares_slot IS NULL AS integer)
 ) WHERE "group" IS NOT NULL AND lease_ms IS NOT NULL AND status IN ('pending', 'running', 'parked');

@@ -58,7 +58,8 @@ UPDATE heads SET
    AND status_at IS :status_at AND ended_at IS :ended_at AND final_status IS :final_status AND result_digest IS :result_digest
    AND postponed_until IS :postponed_until AND deletion IS :deletion AND rerun_of IS :rerun_of AND rerun_as IS :rerun_as
    AND traceparent IS :traceparent AND replay IS :replay AND rules IS :rules AND subject IS :subject AND note IS :note
-   AND not_before IS :not_before AND quarantined_at IS :quarantined_at AND "group" IS :group AND priority IS :priority;
+   AND not_before IS :not_before AND quarantined_at IS :quarantined_at AND "group" IS :group AND priority IS :priority
+   AND shares_slot IS :shares_slot;
 
 -- name: write_head
 INSERT INTO heads (
@@ -68,7 +69,7 @@ INSERT INTO heads (
     cancel_deadline, claims_without_progress, postponed_until, deletion, rerun_of, rerun_as,
     archived_seq, log_bytes, created_at, status_at, ended_at, final_status,
     result_digest, traceparent, replay, note, failures, failure, quarantined_at, lease_ms,
-    delay_ms, rules, subject, "group", priority
+    delay_ms, rules, subject, "group", priority, shares_slot
 ) VALUES (
     :head, :namespace, :execution_id, :incarnation, :chain, :link, :unfenced, :token, :grant_hash, :owner,
     :lease_until, :status, :last_seq, :last_position, :park_seq, :waits, :wake_at, :unknown_tail, :workflow,
@@ -77,7 +78,7 @@ INSERT INTO heads (
     :rerun_of, :rerun_as,
     :archived_seq, :log_bytes, :created_at,
     :status_at, :ended_at, :final_status, :result_digest, :traceparent, :replay, :note, :failures, :failure, :quarantined_at,
-    :lease_ms, :delay_ms, :rules, :subject, :group, :priority
+    :lease_ms, :delay_ms, :rules, :subject, :group, :priority, :shares_slot
 )
 ON CONFLICT (head) DO UPDATE SET
     namespace = excluded.namespace, execution_id = excluded.execution_id, incarnation = excluded.incarnation,
@@ -98,7 +99,7 @@ ON CONFLICT (head) DO UPDATE SET
     traceparent = excluded.traceparent, replay = excluded.replay, note = excluded.note,
     failures = excluded.failures, failure = excluded.failure, quarantined_at = excluded.quarantined_at,
     lease_ms = excluded.lease_ms, delay_ms = excluded.delay_ms, rules = excluded.rules, subject = excluded.subject,
-    "group" = excluded."group", priority = excluded.priority;
+    "group" = excluded."group", priority = excluded.priority, shares_slot = excluded.shares_slot;
 
 -- name: head_named
 SELECT * FROM own.heads WHERE namespace = :namespace AND execution_id = :execution_id;

@@ -246,7 +246,14 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
         name: getattr(old, name) for name in ("chain", "root", "parent_head", "parent_incarnation", "parent_key")
     }
     lease_ms = None if old.ended else old.lease_ms  # only a blocked run has an open slot to pass on
-    return replace(head, link=old.link + 1, lease_ms=lease_ms, rerun_of=ended_link_id(old.ref), **inherited)
+    return replace(
+        head,
+        link=old.link + 1,
+        shares_slot=old.shares_slot,
+        lease_ms=lease_ms,
+        rerun_of=ended_link_id(old.ref),
+        **inherited,
+    )
 
 
 def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> None:

@@ -151,6 +151,7 @@ def open_head(
         subject=_choose_subject(call, parent, tx),
         group=group,
         priority=priority or None,
+        shares_slot=True if parent and group and queue and (group, queue) == (parent.group, parent.queue) else None,
         created_at=now,
         status_at=now,
         replay=replay_of(tx.features),
