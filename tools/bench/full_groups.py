@@ -34,6 +34,7 @@ async def measure_claims(crowded: CrowdedDatabase) -> dict[str, Cost]:
         await poll(harness, workflows=("nothing@0",))
     await crowded.settle()
     await crowded.owner.execute("VACUUM (ANALYZE) event_store.lanes, event_store.lane_changes")
+    await crowded.owner.execute("SELECT pg_stat_force_next_flush()")  # or its reads would count for a claim
     (holder,) = await poll(harness, 1, ttl_ms=DAY_MS)
 
     async def find_nothing() -> None:
