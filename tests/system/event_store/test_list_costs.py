@@ -64,6 +64,11 @@ async def count_each(connection: asyncpg.Connection, first: int, last: int) -> d
         for name, filters in FILTERS.items()
     }
     pages["a rare tag"] = await count_pages(connection, tagged.text, *tagged.bind({**unset, "tags": ["rare"]}))
+    for name, filters in {
+        "a tag that none has": {"tags": ["unknown"]},
+        "a common tag": {"tags": ["w"], "recent": 400},
+    }.items():
+        pages[name] = await count_pages(connection, tagged.text, *tagged.bind({**unset, **filters}))
     pages["counts"] = await count_pages(connection, counts.text, *counts.bind({"namespace": "n", "limit": 100}))
     for index, key in {"parent": 7, "group": "nobody", "blocked": None, "rerun_of": "nobody"}.items():
         listed = STATEMENTS[f"listed_by_{index}"]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from functools import partial
 from typing import Any, TypeVar
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
@@ -25,6 +26,7 @@ Name = tuple[Namespace, ExecutionId]
 
 FEW_PAGES, RECENT_PAGES = 4, 512
 """If the ids with a prefix fill more than FEW_PAGES of a list, its newest RECENT_PAGES are searched first."""
+TAGGED_PAGES = 40  # the newest ones, which are searched for a tag before its index is
 
 T = TypeVar("T")
 
@@ -129,7 +131,9 @@ class PostgresView(SqlView):
         statuses = None if call.statuses is None else tuple(map(str, call.statuses))
         filters = {**rows.filters_row(call), "statuses": statuses, "before": before, "limit": limit}
         if filters["by_meta"]:
-            return self._all("executions_by_meta", rows.head_from, **filters)
+            search = partial(self._all, "executions_by_meta", rows.head_from, **filters)
+            tagged = search(recent=TAGGED_PAGES * limit) if call.tags else ()
+            return tagged if len(tagged) == limit else search(recent=None)
         recent = self._list_recent(filters, limit) if call.id_prefix else ()
         return recent if len(recent) == limit else self._all("executions", rows.head_from, **filters, after=None)
 

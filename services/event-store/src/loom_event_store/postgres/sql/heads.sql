@@ -97,9 +97,12 @@ SELECT head AS id FROM own.heads WHERE head < :before::bigint AND (
  ORDER BY head DESC LIMIT 1;
 
 -- name: executions_by_meta
--- like `executions`, for those with a meta; begins with the metas that match, because they may be few
+-- like `executions`, for those with a meta; begins with the metas that match, because they may be few.
+-- :recent limits the search to so many row ids. Without it, `+ 0` makes Postgres use the index of tags: it expects
+-- every tag to be common enough to fill a page soon, and would read all metas for one that nobody has.
 SELECT heads.* FROM own.metas JOIN own.heads USING (head)
  WHERE heads.head > 0 AND head < :before::bigint AND namespace = :namespace
+   AND (:recent::bigint IS NULL OR metas.head > (SELECT max(head) FROM own.heads WHERE head < :before) - :recent)
    AND (:name::text IS NULL OR name = :name)
    AND (:tags::text[] = '{}' OR tags <> '{}' AND tags @> :tags)
    AND (:states::text[] IS NULL OR state = ANY (:states))
@@ -109,4 +112,4 @@ SELECT heads.* FROM own.metas JOIN own.heads USING (head)
    AND (:id_prefix::text IS NULL OR starts_with(execution_id, :id_prefix))
    AND (:ended_before::bigint IS NULL
         OR ended_at < :ended_before AND status IN ('completed', 'failed', 'cancelled', 'continued'))
- ORDER BY head DESC LIMIT :limit;
+ ORDER BY CASE WHEN :recent IS NULL AND :tags <> '{}' THEN head + 0 ELSE head END DESC LIMIT :limit;
