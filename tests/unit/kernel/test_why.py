@@ -165,3 +165,12 @@ def test_why_names_all_messages_that_would_end_the_park() -> None:
     explained = harness.do(c.ReadWhy(namespace=driver.ref.namespace, execution_id=driver.ref.execution_id))
 
     assert explained.sentence.endswith('for the message "upgrade" with key 7 or "cancel".')
+
+
+def test_why_tells_a_terminated_execution_from_a_cancelled_one() -> None:
+    """Both have the status cancelled, but only one could clean up."""
+    harness = StoreHarness()
+    driver = harness.start_owned()
+    harness.do(c.Terminate(**driver.at, incarnation=driver.head.incarnation, reason="a duplicate"))
+
+    assert "ago: by terminate: a duplicate" in harness.do(c.ReadWhy(**driver.at)).sentence

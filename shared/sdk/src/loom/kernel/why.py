@@ -94,7 +94,7 @@ class Diagnostics:
     approvals: tuple[Approval, ...] = ()
     noted: tuple[Wait, ...] = ()
     blocked_steps: tuple[Reason, ...] = ()
-    error: str | None = None  # with which it has failed
+    error: str | None = None  # with which it has failed, or the cause of its cancellation
     limited: Reason | None = None  # the pause or the limit that holds it
 
 
@@ -113,10 +113,8 @@ def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
             yield from _why_not_running(head, diagnostics)
         case Status.DELETED:
             yield Reason(code="deleted", since=head.status_at, detail=head.final_status)
-        case Status.FAILED:
-            yield Reason(code="failed", since=head.ended_at, detail=diagnostics.error)
         case ended:
-            yield Reason(code=str(ended), since=head.ended_at)
+            yield Reason(code=str(ended), since=head.ended_at, detail=diagnostics.error)
     yield from map(explain_approval, diagnostics.approvals)
     yield from _why_beside(head, diagnostics)
 

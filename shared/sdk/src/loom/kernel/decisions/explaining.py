@@ -103,14 +103,23 @@ def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits, eve
 
 
 def _read_error(view: View, head: Head) -> str | None:
-    """Return the error of a failed execution with the line that raised it, also if that is in a step or child."""
+    """Return the error of a failed execution with the line that raised it, also if that is in a step or child.
+
+    For a cancelled one, return who has ended it and why.
+    """
+    if head.status is Status.CANCELLED:
+        return _read_end(view, head)
     if head.status is not Status.FAILED:
         return None
     origin = trace_origins(view, [head])[head.row_id]
     if origin.error == "failed":  # the failure isn't an exception
-        end = view.terminal_event(head.row_id)
-        return None if end is None else shorten(" ".join(format_event(end).split()), ERROR_CHARS) or None
+        return _read_end(view, head)
     return shorten(": ".join(filter(None, (" › ".join(origin.through), format_origin(origin)))), ERROR_CHARS)
+
+
+def _read_end(view: View, head: Head) -> str | None:
+    end = view.terminal_event(head.row_id)
+    return None if end is None else shorten(" ".join(format_event(end).split()), ERROR_CHARS) or None
 
 
 def count_outdated(view: View, head: Head, now: Instant) -> int:
