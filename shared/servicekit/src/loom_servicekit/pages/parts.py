@@ -42,7 +42,8 @@ _STATUSES = {
     "again": ("continued", "replaced"),
 }
 _TONES = {status: tone for tone, statuses in _STATUSES.items() for status in statuses}
-_UNITS_S = (("d", 86_400), ("h", 3_600), ("m", 60), ("s", 1))
+_UNITS_S = (("d", 86_400, 2), ("h", 3_600, 2), ("m", 60, 1), ("s", 1, 1))
+"""Each with its size and its smallest number. Numbers are rounded down, so `1d` could be almost two days."""
 
 
 def show_header(
@@ -94,7 +95,7 @@ def show_time(at: Instant | None, now: Instant) -> Node:
     if at is None:
         return "-"
     seconds = abs(now - at) // 1_000
-    distance = next((f"{seconds // size}{unit}" for unit, size in _UNITS_S if seconds >= size), None)
+    distance = next((f"{seconds // size}{unit}" for unit, size, least in _UNITS_S if seconds >= size * least), None)
     text = "just now" if distance is None else f"{distance} ago" if at < now else f"in {distance}"
     return time(title=show_instant(at))[text]
 
