@@ -57,6 +57,8 @@ async def order(
     tree: Tree | None = None,
     skus: list[str] | None = None,
     either: int | str = 0,
+    boxes: list[Box] | None = None,
+    stops: list[Address] | None = None,
 ) -> None:
     """Take an argument of each kind."""
 
@@ -80,6 +82,9 @@ FORM = make_field("a", "Arguments", describe_workflow(order).input_schema.parse(
         ("speed", "null", '"speed":null'),
         ("size", '"2"', '"size":"2"'),
         ("day", "2030-01-31", '"day":"2030-01-31"'),
+        ("day", " 2030-01-31 ", '"day":"2030-01-31"'),
+        ("skus", "null", '"skus":null'),
+        ("boxes", '[{"lenient":-3}]', '"boxes":[{"lenient":-3}]'),
         ("to/zip", "01067", '"to":{"zip":"01067"}'),
         ("tree/the%20name", "oak", '"tree":{"the name":"oak"}'),
         ("skus", '["a",\r\n"b"]', '"skus":["a",\n"b"]'),
@@ -107,6 +112,9 @@ def test_a_field_gives_its_value_and_the_empty_ones_are_left_out(name, text, exp
         ("to/floor", "3", "zip is required"),
         ("either", "abc", "A text needs double quotes"),
         ("either", '1, "gift": false', "isn't valid JSON"),
+        ("skus", "[1067]", "skus[0] must be a text"),
+        ("boxes", '[{"size":0}]', "boxes[0].size must be at least 1"),
+        ("stops", '[{"floor":1}]', "needs the member zip"),
         ("skus", "[NaN]", "has no NaN"),
         ("skus", "[" * 5_000, "nests deeper"),
     ],
@@ -118,6 +126,11 @@ def test_a_mistyped_field_is_named_with_its_rule(name, text, fault):
 
     (found,) = raised.value.faults.values()
     assert fault in found
+
+
+def test_a_list_of_models_names_their_members():
+    """Otherwise the reader would have to guess them."""
+    assert FORM.members["stops"].hint == "A list of objects with the members zip, floor (optional)."
 
 
 def test_a_field_that_a_deploy_has_removed_is_not_dropped_silently():

@@ -55,14 +55,15 @@ class Field:
 
 def make_field(name: str, label: str, schema: Any) -> Field:
     """Return the required field for a value of this schema."""
-    return _Maker(_read(schema, "$defs", dict)).make(
-        Field(name=name, label=label, kind="json", is_required=True), schema
-    )
+    definitions = _read(schema, "$defs", dict)
+    blank = Field(name=name, label=label, kind="json", is_required=True)
+    return _Maker(definitions, _drop_unchecked(definitions)).make(blank, schema)
 
 
 @dataclass(slots=True)
 class _Maker:
     definitions: dict[str, Any]
+    checked: dict[str, Any]  # the same without their unchecked parts
     count: int = 0
 
     def make(self, blank: Field, schema: Any, within: tuple[str, ...] = (), *, is_checked: bool = True) -> Field:
@@ -86,7 +87,28 @@ class _Maker:
                     for key, part in members.items()
                 }
                 return replace(blank, kind="object", members=made)
-        return _make_single(replace(blank, schema=schema if is_checked else {}), schema)
+            case {"type": "array", "items": items} if not blank.hint:
+                blank = replace(blank, hint=self._describe_list(items))
+        single = _make_single(blank, schema)
+        return replace(single, schema=self._complete(single, schema) if is_checked else {})
+
+    def _complete(self, single: Field, schema: dict[str, Any]) -> dict[str, Any]:
+        """Return the schema against which the field's value can be checked by itself."""
+        return {**_drop_unchecked(schema), "$defs": self.checked} if single.kind == "json" else schema
+
+    def _describe_list(self, items: Any) -> str:
+        """Name the members of its objects, because the form shows them nowhere else."""
+        target = self.definitions.get(_read(items, "$ref", str).removeprefix("#/$defs/"), items)
+        required = _read(target, "required", list)
+        names = [name + " (optional)" * (name not in required) for name in _read(target, "properties", dict)]
+        return f"A list of objects with the members {', '.join(names[:FIELDS_MAX])}." if names else ""
+
+
+def _drop_unchecked(schema: Any) -> Any:
+    """Return the schema without the parts where a validator may accept more."""
+    if isinstance(schema, dict):
+        return {} if schema.get(UNCHECKED) else {key: _drop_unchecked(part) for key, part in schema.items()}
+    return [_drop_unchecked(part) for part in schema] if isinstance(schema, list) else schema
 
 
 _DECIMAL = {"type": "string", "format": "decimal"}  # only a text keeps it exact

@@ -6,6 +6,7 @@ import json
 import math
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from decimal import Decimal
 from typing import NoReturn
 from uuid import UUID
@@ -74,7 +75,8 @@ def _read(field: Field, typed: Mapping[str, str], faults: dict[str, str]) -> Raw
 def _read_text(field: Field, typed: Mapping[str, str]) -> str:
     """Browsers send each line break as CR LF. Spaces only count in a text."""
     text = typed.get(field.name, "").replace("\r\n", "\n")
-    return text if field.kind in ("text", "line") else text.strip()
+    is_text = field.kind == "text" or (field.kind == "line" and not field.schema)
+    return text if is_text else text.strip()
 
 
 def _convert(field: Field, text: str) -> RawJson:
@@ -82,7 +84,7 @@ def _convert(field: Field, text: str) -> RawJson:
     if not text:
         raise ValueError("is required")
     if field.kind == "json":
-        return _check_json(text)
+        return _check_shape(field, _check_json(text))
     if field.kind == "choice":
         if text not in field.choices:
             raise ValueError("must be one of the choices")
@@ -97,7 +99,7 @@ def _convert(field: Field, text: str) -> RawJson:
 
 def _check_format(kind: type[object], wanted: str, value: RawJson) -> None:
     """Otherwise the execution would start, and only its worker would refuse the value."""
-    if kind is not Decimal and kind is not UUID and _NUMBERS["number"][0].fullmatch(value.parse().strip()):
+    if kind is not Decimal and kind is not UUID and _NUMBERS["number"][0].fullmatch(value.parse()):
         raise ValueError(f"must be {wanted}")  # a worker would take 20300131 for seconds since 1970
     try:
         TypeAdapter(kind).validate_json(value)
@@ -122,6 +124,15 @@ def _check_json(text: str) -> RawJson:
             f"isn't valid JSON at line {error.lineno}, column {error.colno}. A text needs double quotes"
         ) from None
     return RawJson(text)
+
+
+def _check_shape(field: Field, value: RawJson) -> RawJson:
+    """Otherwise the execution would start and block, for example with numbers in a list of texts."""
+    if field.schema and not (field.is_nullable and value == NULL):
+        with suppress(Invalid):  # the value is too large to check
+            if fault := why_unfit(field.schema, value.parse(), field.label):
+                raise ValueError(f"doesn't fit: {fault}")
+    return value
 
 
 def _refuse_constant(name: str) -> NoReturn:
