@@ -252,6 +252,16 @@ async def test_a_rerun_fails_if_the_log_has_grown_since_its_preview(desk):
     assert read_head(desk.harness, driver.head.execution_id).rerun_of is None
 
 
+async def test_a_rerun_without_a_failed_step_shows_the_command_that_names_one(desk):
+    """The page has nothing to confirm."""
+    desk.harness.start_owned(id="done").append(event(K.EXECUTION_COMPLETED))
+
+    sheet = await ask(desk.ada, "rerun", id="done")
+
+    assert (sheet.status, sheet.buttons) == (200, {})
+    assert sheet.commands[0].startswith("loom rerun done --from STEP")
+
+
 async def test_the_command_does_what_the_button_would(desk):
     """It follows the form, and hostile text stays one word."""
     driver = desk.harness.start_parked(message("-paid", key=HOSTILE))

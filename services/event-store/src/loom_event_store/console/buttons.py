@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import urlencode
 
@@ -109,7 +109,8 @@ class Buttons:
             RERUN: why_not_rerunnable(head) is None,
             **dict.fromkeys(_FOR_OPEN_GROUPS, not head.ended),
         }
-        return (self.link(verb, head.namespace, id=head.execution_id) for verb, fits in fitting.items() if fits)
+        verbs = (replace(verb, look="") if head.status == "completed" else verb for verb in fitting if fitting[verb])
+        return (self.link(verb, head.namespace, id=head.execution_id) for verb in verbs)
 
 
 def show_row(*buttons: Node) -> Node:

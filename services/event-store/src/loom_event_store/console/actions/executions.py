@@ -30,6 +30,11 @@ async def _ask(treatment: Treatment, press: Press) -> Question:
         prospect = await treatment.foresee(press, head)
     except Refused as error:
         return Question(title=title, text=f"{error.detail}.", back=back, shown=_show_subject(head))
+    except Invalid as error:
+        if type(error) is not Invalid or not (command := treatment.format_other_command(press, head.execution_id)):
+            raise
+        text = f"{error.detail}. Use the command below."
+        return Question(title=title, text=text, back=back, shown=_show_subject(head), commands=(command,))
     return Question(
         title=title,
         text=treatment.text,

@@ -73,6 +73,10 @@ class Treatment(ABC):
             raise IllegalTransition(f"{head.execution_id} has already ended with status {head.status}")
         return Prospect(Seen(execution_id=head.execution_id, incarnation=head.incarnation))
 
+    def format_other_command(self, press: Press, execution_id: str) -> str | None:
+        """Return the command for a run that needs an option which the form doesn't have."""
+        return None
+
     @abstractmethod
     async def apply(self, press: Press, seen: Seen) -> None:
         """Make the call. It fails if the id has another run by now, and a repeat has no second effect."""
@@ -175,6 +179,9 @@ class Rerun(Treatment):
 
     def format_command(self, press: Press, execution_id: str) -> str:
         return press.commands.format("rerun", execution_id, yes=True)
+
+    def format_other_command(self, press: Press, execution_id: str) -> str:
+        return press.commands.format("rerun", execution_id, **{"from": "STEP"})
 
 
 TREATMENTS = (Send(), Cancel(), Terminate(), Resume(), Rerun())
