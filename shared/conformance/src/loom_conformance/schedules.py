@@ -212,13 +212,27 @@ async def missed_times_are_recorded_as_one_firing(harness: Harness) -> None:
 
 @SUITE.case
 async def all_missed_times_start_one_after_the_other(harness: Harness) -> None:
-    """With `all` and `skip` a missed time waits for the one before. A time that comes afterwards is skipped."""
+    """With `all` a missed time waits for the one before. A time that comes afterwards skips or cancels."""
+    for overlap, afterwards in (("skip", "skipped"), ("cancel", "started")):
+        async with _minutely(harness, catch_up="all", overlap=overlap) as it:
+            check_equal([await it.fire(2), await it.fire(0)], ["started", "held"])
+
+            await (await it.last()).terminate()
+
+            check_equal([await it.fire(0), await it.fire()], ["started", afterwards])
+
+
+@SUITE.case
+async def missed_times_wait_for_an_execution_from_before_the_outage(harness: Harness) -> None:
+    """With `all` and `skip`, only a time that comes while Loom runs is skipped."""
     async with _minutely(harness, catch_up="all") as it:
-        check_equal([await it.fire(2), await it.fire(0)], ["started", "held"])
+        check_equal([await it.fire(), await it.fire(3)], ["started", "held"])
 
-        await (await it.last()).terminate()
+        for _ in range(3):
+            await (await it.last()).terminate()
+            check_equal(await it.fire(0), "started")
 
-        check_equal([await it.fire(0), await it.fire()], ["started", "skipped"])
+        check_equal(await it.fire(), "skipped")
 
 
 @SUITE.case

@@ -352,6 +352,7 @@ def _check_times(schedule: c.ScheduleState, call: c.FireSchedule, now: Instant) 
 
 
 def _fire_own(draft: _Draft, call: c.FireSchedule) -> None:
+    _note_outage(draft)
     schedule, time = draft.schedule, call.time
     if time is None:
         return _advance(draft, call) if call.missed_until is not None else None
@@ -377,6 +378,14 @@ def _choose_overlap(schedule: c.ScheduleState, time: Instant) -> c.Overlap:
     """A backfill or a catch-up delays a time, but doesn't cost it. Otherwise `all` would skip all but the first."""
     is_catching_up = schedule.catching_up_until is not None and time <= schedule.catching_up_until
     return "wait" if schedule.last_is_backfill or is_catching_up else schedule.timing.overlap
+
+
+def _note_outage(draft: _Draft) -> None:
+    """Begin a catch-up if Loom hasn't run. The last execution couldn't end then, and would skip each missed time."""
+    schedule, now = draft.schedule, draft.tx.now
+    is_late = now - (schedule.look_at or now) > LATE_MS
+    if is_late and (schedule.timing.catch_up, schedule.timing.overlap) == ("all", "skip"):
+        draft.update(catching_up_until=Instant(now - offset_of(schedule)))
 
 
 def _note_catching_up(draft: _Draft, time: Instant) -> None:
