@@ -1,8 +1,13 @@
 """`loom schedule`."""
 
+from argparse import Namespace
+
 import pytest
 
+import loom
 from loom.testing.sweeps import sweep
+from loom_cli.output import Output
+from loom_cli.workflows import _suggest_start
 
 SET = ("schedule", "set", "nightly", "report", "17", "--cron", "0 3 * * *", "--zone", "Europe/Berlin")
 
@@ -61,3 +66,14 @@ async def test_a_wrong_command_says_what_is_wrong(shell, words, message):
     result = await shell("schedule", *words)
 
     assert (result.exit, message in result.err) == (2, True), result.err
+
+
+def test_a_worker_suggests_trying_a_scheduled_workflow_through_its_schedule():
+    """After `loom start`, it would have no `ctx.scheduled_at`."""
+
+    @loom.workflow(schedule=loom.Cron("@daily"), version="2")
+    async def report(ctx: loom.Context) -> None: ...
+
+    args = Namespace(queue="default", codec=None)
+
+    assert _suggest_start(args, Output(), report, "report@2") == "loom schedule run report"

@@ -325,7 +325,7 @@ async def test_the_rows_of_idle_keys_go_away(env):
     [
         (lambda item: item.account, "AttributeError"),
         (lambda item: object(), "the key of the rate api failed: object can't be a key"),
-        (lambda a, b: a, "the key of the rate api failed"),
+        (lambda a, b: a, "the key of the rate api failed: the step has no parameter a: name one of (item)"),
     ],
 )
 @virtually

@@ -291,6 +291,8 @@ def _name_among(workflow: AnyWorkflow, workflows: Sequence[AnyWorkflow]) -> str:
 
 
 def _suggest_start(args: Namespace, output: Output, workflow: AnyWorkflow, name: str) -> str:
+    if workflow.timing is not None:  # after `loom start`, its `ctx.scheduled_at` would be None
+        return output.commands.format("schedule", "run", workflow.name)
     parameters, queue = list_parameters(workflow), args.queue != "default" and args.queue
     whole = parameters is None and "JSON"
     return output.commands.format(

@@ -107,6 +107,12 @@ def call_as_step(key: Callable[..., object], function: Callable[..., Any], args:
     named = bound.arguments | ({"self": function.__self__} if ismethod(function) else {})
     if names is not None and named.keys() >= names:
         return key(**{name: named[name] for name in names})
+    if names is not None:
+        try:
+            read_signature(key).bind(*bound.args, **bound.kwargs)
+        except TypeError:
+            unknown = min(names - named.keys())
+            raise TypeError(f"the step has no parameter {unknown}: name one of ({', '.join(named)})") from None
     return key(*bound.args, **bound.kwargs)
 
 
