@@ -8,9 +8,10 @@ async def test_set_merges_numbers_and_unset_removes_them(shell):
     await shell("limit", "set", "default", "acme/eu", "--running", "5")
     merged = await shell("limit", "set", "default", "acme/eu", "--weight", "3")
     listed = await shell("limit")
-    await shell("limit", "unset", "default", "acme/eu")
+    unset = await shell("limit", "unset", "default", "acme/eu")
 
     assert listed.out.splitlines()[1].split()[:5] == ["default", "acme/eu", "5", "-", "3"]
+    assert unset.out == "the group acme/eu of the queue default has no limits of an operator\n"
     assert "no worker has polled the queue default" in merged.err
     assert (await shell("limit", "list", "--json")).document["items"] == []
 

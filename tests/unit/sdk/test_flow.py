@@ -15,6 +15,7 @@ from loom.kernel.features import FLOW_CONTROL
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker.runner import IncompatibleStore
+from tests.fixtures.sdk.virtually import virtually
 
 
 @loom.workflow(limits=[Limit(running=1)])
@@ -69,6 +70,41 @@ def test_options_reach_a_child_and_the_start_of_a_message():
             return {head.workflow: (head.group, head.priority) for head in heads}
 
     assert run_virtually(main) == {"parent": ("acme", 5), "limited": ("acme", -2)}
+
+
+@virtually
+async def test_a_client_overrides_a_limit_and_pauses_a_queue(env):
+    """The code's limit applies again after the operator's is removed."""
+    client = env.client
+    env.work(limited)
+    await client.set_limit(Limit("ü@acme.example", running=0))
+    execution = await client.start(limited.options(group="ü@acme.example"))
+    await asyncio.sleep(60)
+    assert "a limit of 0" in (await client.why(execution.id)).sentence
+
+    await client.pause_queue("default")
+    await client.unset_limit("ü@acme.example")
+    await asyncio.sleep(60)
+    assert "paused" in (await client.why(execution.id)).sentence
+
+    await client.resume_queue("default")
+    assert await execution.result() is None
+    for mistake in (client.set_limit("acme"), client.unset_limit(17)):
+        with pytest.raises(TypeError, match=r"Limit\(|str\("):
+            await mistake
+
+
+@virtually
+async def test_a_worker_warns_once_that_limits_need_a_group(env, caplog):
+    """Nothing else would show that the limit has no effect."""
+    env.work(limited)
+
+    executions = []
+    for group in ("acme", None, None):
+        executions.append(await env.client.start(limited.options(group=group)))
+        await executions[-1].result()
+
+    assert [text.split()[0] for text in caplog.messages if "has no group" in text] == [executions[1].id]
 
 
 class OlderStore(MemoryEventStore):

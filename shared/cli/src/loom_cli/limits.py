@@ -12,7 +12,7 @@ from loom.kernel.prose.queues import format_setter
 from loom.stores.event_store import EventStore
 from loom_cli.command import Command, Session, declare_server, filled_text
 from loom_cli.exits import Exit
-from loom_cli.output import Output, TableBlock
+from loom_cli.output import Output, TableBlock, TextBlock
 from loom_cli.queues import warn_if_unknown
 
 
@@ -70,9 +70,9 @@ async def _set(store: EventStore, args: Namespace, output: Output) -> None:
 
 async def _unset(store: EventStore, args: Namespace, output: Output) -> None:
     left = await store.ask(c.UnsetLimit(namespace=args.namespace, queue=args.queue, group=args.group))
-    output.result(left, *([_tabulate(left.items)] if left.items else []))
     declared = "; those in the code apply until you remove them there" if left.items else ""
-    output.note(f"the group {args.group} of the queue {args.queue} has no limits of an operator{declared}")
+    text = f"the group {args.group} of the queue {args.queue} has no limits of an operator{declared}"
+    output.result(left, TextBlock(text), *([_tabulate(left.items)] if left.items else []))
 
 
 def _tabulate(limits: Iterable[c.GroupLimit]) -> TableBlock:

@@ -21,6 +21,7 @@ from loom.client.listing import list_heads, locate_moment
 from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
+from loom.client.queues import QueueMethods
 from loom.client.reruns import Code, Planner, Wish, apply_plan
 from loom.client.runs import Place, Runs
 from loom.client.schedules import ScheduleMethods, ask_about_schedules
@@ -88,7 +89,7 @@ class LogEvent:
     run: int = field(default=1, compare=False)
 
 
-class Client(ScheduleMethods):
+class Client(ScheduleMethods, QueueMethods):
     """Starts and controls the executions of one namespace.
 
     ```python

@@ -9,8 +9,11 @@ from dataclasses import asdict, replace
 from typing import Any
 
 from loom.errors import Contended, FleetBehind, LoomError, NotFound
+from loom.flow import Limit
 from loom.ids import Namespace
 from loom.kernel import calls as c
+from loom.kernel.groups import EVERY_GROUP
+from loom.kernel.heads import Head
 from loom.stores.event_store import EventStore
 from loom.worker.registry import Workflow
 
@@ -26,6 +29,7 @@ class Declaration:
         self, store: EventStore, namespace: Namespace, queue: str, workflows: Collection[Workflow[..., Any]]
     ) -> None:
         self._store = store
+        self._unwarned = {workflow.key for workflow in workflows if any(map(_limits_each_group, workflow.limits))}
         names = tuple(sorted({workflow.name for workflow in workflows}))
         limits = (c.DeclaredLimit(workflow=each.name, **asdict(limit)) for each in workflows for limit in each.limits)
         self._call = c.DeclareLimits(
@@ -58,6 +62,20 @@ class Declaration:
                 logger.log(logging.DEBUG if is_usual else logging.WARNING, "could not declare the limits: %s", error)
             await asyncio.sleep(REPEAT_S)
 
+    def warn_if_ungrouped(self, head: Head) -> None:
+        """Log once for each workflow that an execution escapes its limits, because its start has named no group."""
+        if head.workflow_key in self._unwarned and head.group is None:
+            self._unwarned.remove(head.workflow_key)
+            logger.warning(
+                "%s has no group, so the limits of %s don't apply to it: start it with options(group=...) or --group",
+                head.execution_id,
+                head.workflow,
+            )
+
     async def _declare(self) -> None:
         await self._store.ask(self._call)
         self._call = replace(self._call, is_first=False)
+
+
+def _limits_each_group(limit: Limit) -> bool:
+    return limit.group == EVERY_GROUP and (limit.running, limit.open) != (None, None)

@@ -361,6 +361,7 @@ class Worker:
             return await self._release(claimed, None if workflow else UNKNOWN_DELAY_MS)
         if self._name:
             self._name.keep(claimed.credential)
+        self._declaration.warn_if_ungrouped(claimed.head)
         run = Run(workflow, claimed, requested_at, runtime, seat)
         bare = replace(claimed, log=None)  # the run keeps it while the execution waits
         task = asyncio.create_task(self._run_claimed(run, bare, seat), name=f"run {claimed.head.execution_id}")
