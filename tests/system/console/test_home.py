@@ -92,6 +92,20 @@ async def test_home_shows_a_key_only_its_namespaces(shop, tmp_path):
     assert re.findall(r"<strong>(\d+)</strong><span", page) == ["2", "2", "2", "0"]
 
 
+async def test_the_list_of_workflows_links_only_to_what_is_unresolved(shop):
+    """A blocked execution is in no tally, and a failed one stays in it after its rerun."""
+    await shop.start_parked(operator("the code has changed"))
+    failed = await shop.start_ended("EXECUTION_FAILED")
+    await shop.store.ask(c.Rerun(**failed.seen, batch_id="again"))
+    await shop.pass_time(SETTLE_MS + 1)
+    await shop.store.tallies.count()
+
+    page = await read(browse(shop), f"/console/workflows/{shop.namespace}")
+
+    assert words(page).endswith("1 blocked301-")
+    assert ("status=blocked" in page, "status=failed" in page) == (True, False)
+
+
 async def test_a_workflow_shows_its_versions_rates_and_causes_as_text(shop):
     """Its docstring, its worker's name and its errors are the user's."""
     at = {"namespace": shop.namespace, "queue": shop.queue}
@@ -108,7 +122,7 @@ async def test_a_workflow_shows_its_versions_rates_and_causes_as_text(shop):
     listed = await read(http, f"/console/workflows/{shop.namespace}")
     page = await read(http, f"/console/workflow/{shop.namespace}?name={WORKFLOW}&span=day")
 
-    assert words(listed).endswith(f"{shop.queue}2112.5s")
+    assert words(listed).endswith(f"{shop.queue}1 failed2112.5s")
     for text in (
         f"Sells {HOSTILE}",
         f"Tea {HOSTILE}",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from urllib.parse import quote
 
@@ -32,9 +32,10 @@ from loom_servicekit.pages.parts import (
     show_status,
     show_table,
     show_time,
+    tone_of,
 )
 
-VERSIONS_MAX = 1_000  # that a page reads
+VERSIONS_MAX, CAUSES_MAX = 1_000, 100  # that a page reads
 VERSIONS_SHOWN, WORKERS_NAMED = 20, 3
 SUMMARY_CHARS_MAX, OWNER_CHARS_MAX = 120, 60
 
@@ -49,11 +50,16 @@ async def make_workflows(visit: Visit) -> Page:
         versions[item.workflow].append(item)
     for tally in await tallies.read_totals(DAY, known.now, visit.namespace) if tallies else ():
         totals[tally.workflow].append(tally)
-    rows = [_show_row(visit, name, versions[name], totals[name], known.now) for name in sorted({*versions, *totals})]
-    columns = ("Workflow", "Workers", "Queue", ">Started", ">Completed", ">Failed", ">Median duration")
+    failures = await visit.store.ask(c.ListFailures(namespace=visit.namespace, limit=CAUSES_MAX))
+    names = sorted({*versions, *totals, *(group.workflow for group in failures.items)})
+    rows = [_show_row(visit, name, versions[name], totals[name], failures) for name in names]
+    columns = ("Workflow", "Workers", "Queue", "Unresolved", ">Started", ">Completed", ">Failed", ">Median duration")
     empty = show_empty("No workflows yet", "Start a worker:", _show_run(visit), icon="Workflows")
     main = (
-        show_header("Workflows", about="The numbers cover the last day."),
+        show_header(
+            "Workflows",
+            about="Unresolved executions are blocked, or failed and not rerun. The other numbers cover the last day.",
+        ),
         show_card(None, show_table("Workflows", columns, rows) if rows else empty),
         known.cursor and p(".quiet")[_ALL_VERSIONS],
     )
@@ -93,7 +99,7 @@ async def _read_versions(visit: Visit, workflow: str | None) -> c.Workflows:
 
 
 def _show_row(
-    visit: Visit, name: str, versions: Sequence[c.KnownWorkflow], totals: Sequence[Tally], now: Instant
+    visit: Visit, name: str, versions: Sequence[c.KnownWorkflow], totals: Sequence[Tally], failures: c.Failures
 ) -> Element:
     started, completed, failed = (
         sum(tally.number for tally in totals if tally.measure == measure)
@@ -101,20 +107,28 @@ def _show_row(
     )
     summary = next((item.description for item in versions if item.description), "").partition("\n")[0]
     queues = dict.fromkeys(item.queue for item in versions)
-    failures = a(
-        ".marked.tone-bad", href=listing_of(visit.namespace, workflow=name, status="failed", since="24h", scope="all")
-    )
     return tr(id=f"workflow-{quote(name)}")[
         td(".workflow-name")[
             a(href=workflow_of(visit.namespace, name))[name], div(".quiet")[shorten(summary, SUMMARY_CHARS_MAX)]
         ],
-        td[_show_workers(versions, now)],
+        td[_show_workers(versions, failures.now)],
         td[[(", " if n else "", a(href=queue_of(visit.namespace, queue))[queue]) for n, queue in enumerate(queues)]],
+        td[list(_show_unresolved(visit, name, failures))],
         td(".number")[f"{started:,}"],
         td(".number")[f"{completed:,}"],
-        td(".number")[failures[f"{failed:,}"] if failed else "0"],
+        td(".number")[f"{failed:,}"],
         td(".number")[charts.format_percentile(charts.read_durations(totals), 0.5)],
     ]
+
+
+def _show_unresolved(visit: Visit, name: str, failures: c.Failures) -> Iterator[Node]:
+    """Yield links to the executions that are blocked or failed. Those in the day's tally may have been rerun."""
+    is_cut = failures.is_partial or len(failures.items) == CAUSES_MAX
+    for status in ("blocked", "failed"):
+        if groups := [group for group in failures.items if (group.workflow, group.status) == (name, status)]:
+            count = format_count(sum(group.count for group in groups), is_cut or any(group.more for group in groups))
+            address = listing_of(visit.namespace, workflow=name, status=status)
+            yield div[a(class_=f"marked nowrap tone-{tone_of(status)}", href=address)[f"{count} {status}"]]
 
 
 def _show_workers(versions: Sequence[c.KnownWorkflow], now: Instant) -> Element:

@@ -10,7 +10,7 @@ SELECT namespace, workflow, at / 60000 * 60000 AS minute, measure, substr(CAST(m
        length(CAST(ms AS text)) AS digits, count(*) AS number, sum(ms) AS total_ms
   FROM (
     SELECT namespace, workflow, created_at AS at, 'started' AS measure, 0 AS ms FROM own.heads
-     WHERE created_at >= :since AND created_at < :until AND link = 1
+     WHERE created_at >= :since AND created_at < :until AND (link = 1 OR rerun_of IS NOT NULL)
     UNION ALL
     SELECT namespace, workflow, ended_at, final_status,
            CASE WHEN final_status = 'completed' THEN greatest(ended_at - created_at, 0) ELSE 0 END
