@@ -50,13 +50,19 @@ class SqlTroubleView(SqlAuditView):
         return self._all("troubled", rows.head_from, namespace=namespace, cause=cause, before=before, limit=limit)
 
     def in_progress(
-        self, namespaces: tuple[Namespace, ...], statuses: tuple[Status, ...], overdue_at: Instant, limit: int
+        self,
+        namespaces: tuple[Namespace, ...],
+        statuses: tuple[Status, ...],
+        now: Instant,
+        overdue_at: Instant,
+        limit: int,
     ) -> tuple[InProgress, ...]:
         lists = {"namespaces": json.dumps(namespaces), "statuses": json.dumps(statuses)}
         return self._all(
             "in_progress",
             lambda row: InProgress(*(row[name] for name in InProgress._fields)),
             **lists,
+            now=now,
             overdue_at=overdue_at,
             limit=limit,
         )

@@ -6,6 +6,7 @@ from collections.abc import Awaitable
 from typing import Any
 
 from loom.errors import Invalid, NotYet
+from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.hints import NotifyResume
 from loom_conformance.case import Suite
@@ -171,6 +172,20 @@ async def a_rerun_needs_an_open_slot(harness: Harness) -> None:
     await check_polled(harness)
     await running.end()
     await check_polled(harness, failed)
+
+
+@SUITE.case
+async def limited_executions_are_counted_apart_from_running_ones(harness: Harness) -> None:
+    """They need nobody, but they aren't next in their queue either."""
+    harness.namespace = Namespace(mint("limited"))
+    await _limit(harness, open=1)
+    first, *_ = await _start(harness, 3)
+    await check_polled(harness, first)
+    await check_polled(harness)
+
+    needs = await harness.store.ask(c.ListNamespaceNeeds(namespace=harness.namespace))
+
+    check_equal(needs.others, "No action needed: 1 running or next in a queue, 2 waiting for a limit.")
 
 
 @SUITE.case

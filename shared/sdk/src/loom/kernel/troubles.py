@@ -59,7 +59,7 @@ class InProgress(NamedTuple):
     namespace: Namespace
     queue: str | None
     workflow: str
-    kind: str | None  # queued, sleeping, listening or parent
+    kind: str | None  # queued, limited, sleeping, listening or parent
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +91,12 @@ class TroubleView(OriginView, Protocol):
         """Return the heads with this cause and a `row_id` below `before`, newest first."""
 
     def in_progress(
-        self, namespaces: tuple[Namespace, ...], statuses: tuple[Status, ...], overdue_at: Instant, limit: int
+        self,
+        namespaces: tuple[Namespace, ...],
+        statuses: tuple[Status, ...],
+        now: Instant,
+        overdue_at: Instant,
+        limit: int,
     ) -> tuple[InProgress, ...]:
         """Return any `limit` executions with these statuses. A timer is overdue if it was due by `overdue_at`."""
 

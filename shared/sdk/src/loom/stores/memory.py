@@ -77,7 +77,7 @@ from loom.kernel.values import list_digests
 from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
 from loom.kernel.wellformed import check_wellformed
 from loom.stores.lanes import LanedClaim
-from loom.stores.memory_lanes import LaneRows, is_free
+from loom.stores.memory_lanes import is_free
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
 from loom.stores.memory_troubles import TroubleRows
@@ -87,7 +87,7 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(LaneRows, RateRows, ScheduleRows, TroubleRows):
+class Rows(RateRows, ScheduleRows, TroubleRows):
     """The tables as dicts, with the methods of the kernel's `View`."""
 
     def __init__(self, clock: Clock) -> None:

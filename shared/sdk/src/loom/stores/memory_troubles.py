@@ -15,9 +15,10 @@ from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ
 from loom.kernel.parks import ChildWait, GroupWait, MessageWait
 from loom.kernel.troubles import InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
 from loom.stores.memory_audits import AuditRows
+from loom.stores.memory_lanes import LaneRows
 
 
-class TroubleRows(AuditRows):
+class TroubleRows(LaneRows, AuditRows):
     """The methods of `TroubleView`. `Rows` inherits them."""
 
     def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]:
@@ -51,13 +52,23 @@ class TroubleRows(AuditRows):
         return tuple(self.heads[number] for number in numbers[:limit])
 
     def in_progress(
-        self, namespaces: tuple[Namespace, ...], statuses: tuple[Status, ...], overdue_at: Instant, limit: int
+        self,
+        namespaces: tuple[Namespace, ...],
+        statuses: tuple[Status, ...],
+        now: Instant,
+        overdue_at: Instant,
+        limit: int,
     ) -> tuple[InProgress, ...]:
         heads = (head for head in self.heads.values() if head.namespace in namespaces and head.status in statuses)
         return tuple(
-            InProgress(head.row_id, head.namespace, head.queue, head.workflow, _read_kind(head, overdue_at))
+            InProgress(head.row_id, head.namespace, head.queue, head.workflow, self._read_kind(head, now, overdue_at))
             for head in islice(heads, limit)
         )
+
+    def _read_kind(self, head: Head, now: Instant, overdue_at: Instant) -> str | None:
+        if head.status is Status.PARKED:
+            return _read_kind_of_park(head, overdue_at)
+        return None if head.queue is None else "limited" if self.is_limited(head, now) else "queued"
 
     def _sort(self, namespace: Namespace | None) -> dict[str, list[Trouble]]:
         """Return the rows by cause, oldest first."""
@@ -74,9 +85,7 @@ def _may_be_failure(event: Event) -> bool:
     return event.kind in (EventKind.EXECUTION_FAILED, EventKind.STEP_FAILED)
 
 
-def _read_kind(head: Head, overdue_at: Instant) -> str | None:
-    if head.status is not Status.PARKED:
-        return None if head.queue is None else "queued"
+def _read_kind_of_park(head: Head, overdue_at: Instant) -> str | None:
     messages = sum(isinstance(wait, MessageWait) for wait in head.waits)
     is_overdue = head.wake_at is not None and head.wake_at <= overdue_at
     if is_troubled(head) or is_overdue or messages > len(list_wanted(head.waits)):

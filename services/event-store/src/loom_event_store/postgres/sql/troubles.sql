@@ -40,7 +40,10 @@ SELECT oldest.cause, named.* FROM jsonb_array_elements(:groups::jsonb) AS given 
 SELECT found.* FROM jsonb_array_elements_text(:namespaces::jsonb) AS names (name)
  CROSS JOIN jsonb_array_elements_text(:statuses::jsonb) AS wanted (status) CROSS JOIN LATERAL (
     SELECT head, namespace, queue, workflow, CASE
-               WHEN status <> 'parked' THEN CASE WHEN queue IS NOT NULL THEN 'queued' END
+               WHEN status <> 'parked' THEN CASE
+                   WHEN (SELECT limited_until FROM own.backlog WHERE backlog.head = heads.head) > :now THEN 'limited'
+                   WHEN queue IS NOT NULL THEN 'queued'
+               END
                WHEN waits @? '$[*] ? (exists(@.operator) || @.message.name == "")' OR wake_at <= :overdue_at THEN NULL
                WHEN waits @? '$[*] ? (exists(@.child) || exists(@.group))' THEN 'parent'
                WHEN waits @? '$[*].message' THEN 'listening'

@@ -31,7 +31,10 @@ SELECT cause, heads.namespace, execution_id, heads.incarnation FROM json_each(:g
 -- name: in_progress
 -- the message of a decision has no name
 SELECT head, namespace, queue, workflow, CASE
-           WHEN status <> 'parked' THEN CASE WHEN queue IS NOT NULL THEN 'queued' END
+           WHEN status <> 'parked' THEN CASE
+               WHEN (SELECT limited_until FROM backlog WHERE backlog.head = heads.head) > :now THEN 'limited'
+               WHEN queue IS NOT NULL THEN 'queued'
+           END
            WHEN instr(waits, '"operator":') OR instr(waits, '"message":{"name":""') OR wake_at <= :overdue_at THEN NULL
            WHEN instr(waits, '"child":') OR instr(waits, '"group":') THEN 'parent'
            WHEN instr(waits, '"message":') THEN 'listening'

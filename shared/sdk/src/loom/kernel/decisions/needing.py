@@ -98,7 +98,7 @@ def _count_others(
     stuck = {(need.namespace, need.queue, need.workflow) for need in needs if need.more or need.code == "paused"}
     counts: dict[str, tuple[int, bool]] = {}
     for statuses in ((Status.PENDING, Status.RUNNING), (Status.PARKED,)):
-        found = view.in_progress(namespaces, statuses, Instant(now - GRACE_MS), LOOKED_MAX)
+        found = view.in_progress(namespaces, statuses, now, Instant(now - GRACE_MS), LOOKED_MAX)
         free = (each for each in found if not _is_stuck(each, stuck))
         kinds = Counter(each.kind for each in free if each.kind and each.head not in seen)
         counts |= {kind: (count, len(found) == LOOKED_MAX) for kind, count in kinds.items()}
@@ -108,7 +108,7 @@ def _count_others(
 def _is_stuck(execution: InProgress, stuck: set[tuple[Namespace, str | None, str | None]]) -> bool:
     """Return whether it is in a queue for which a need stands as a whole, or for all executions of its workflow."""
     place = (execution.namespace, execution.queue)
-    return execution.kind == "queued" and bool({(*place, execution.workflow), (*place, None)} & stuck)
+    return execution.kind in ("queued", "limited") and bool({(*place, execution.workflow), (*place, None)} & stuck)
 
 
 def _group(found: list[Needing], seen: set[int]) -> Iterator[c.Need]:

@@ -17,6 +17,7 @@ RATES_SHOWN = 5
 
 _IN_PROGRESS = {
     "queued": "running or next in a queue",
+    "limited": "waiting for a limit",
     "sleeping": "sleeping",
     "listening": "listening for a message",
     "parent": "waiting for children",
