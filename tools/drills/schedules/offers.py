@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from itertools import product
 from typing import Any
 
 from loom.ids import Credential, ExecutionId, Sequence
@@ -458,45 +457,41 @@ def describe_workflows(scenario: Scenario) -> Iterator[Any]:
         yield c.DescribeWorkflows(namespace=scenario.namespace, queue="default", items=items)
 
 
-def _list_flowing(scenario: Scenario) -> list[dict[str, Any]]:
-    """Return the address of the queue, in the scenarios that have a limit or a pause."""
-    rows = scenario.store.rows
-    return [{"namespace": scenario.namespace, "queue": "default"}] * bool(
-        rows.queue_rows or any(rows.limit_rows.values())
-    )
+def _queue(scenario: Scenario) -> dict[str, Any]:
+    return {"namespace": scenario.namespace, "queue": "default"}
 
 
 @_offer
 def set_limit(scenario: Scenario) -> Iterator[Any]:
-    for queue in _list_flowing(scenario):
-        yield from (c.SetLimit(**queue, group="*", running=2), c.SetLimit(**queue, group="*", open=0))
+    yield c.SetLimit(**_queue(scenario), group="*", running=2)
+    yield c.SetLimit(**_queue(scenario), group="*", open=0)
 
 
 @_offer
 def unset_limit(scenario: Scenario) -> Iterator[Any]:
-    return (c.UnsetLimit(**queue, group="*") for queue in _list_flowing(scenario))
+    yield c.UnsetLimit(**_queue(scenario), group="*")
 
 
 @_offer
 def declare_limits(scenario: Scenario) -> Iterator[Any]:
-    for queue, most in product(_list_flowing(scenario), (0, 1)):
+    for most in (0, 1):
         limit = c.DeclaredLimit(workflow="w", group="g", open=most)
-        yield c.DeclareLimits(**queue, workflows=("w",), limits=(limit,), is_first=True)
+        yield c.DeclareLimits(**_queue(scenario), workflows=("w",), limits=(limit,), is_first=True)
 
 
 @_offer
 def list_limits(scenario: Scenario) -> Iterator[Any]:
-    return (c.ListLimits(**queue) for queue in _list_flowing(scenario))
+    yield c.ListLimits(**_queue(scenario))
 
 
 @_offer
 def pause_queue(scenario: Scenario) -> Iterator[Any]:
-    return (c.PauseQueue(**queue) for queue in _list_flowing(scenario))
+    yield c.PauseQueue(**_queue(scenario))
 
 
 @_offer
 def resume_queue(scenario: Scenario) -> Iterator[Any]:
-    return (c.ResumeQueue(**queue) for queue in _list_flowing(scenario))
+    yield c.ResumeQueue(**_queue(scenario))
 
 
 @_offer

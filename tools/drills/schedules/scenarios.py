@@ -342,9 +342,6 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     free_schedule,
     due_schedule,
     cancelling_schedule,
-    last_slot,
-    full_group,
-    paused_queue,
 )
 
 
@@ -415,9 +412,15 @@ STOPPED = (blocked_parent, failed_child, failed_parent_and_child)
 """Scenarios for the races of a rerun, which come before the others."""
 
 
+FLOWING = (last_slot, full_group, paused_queue)
+"""Scenarios with a limit or a pause. They come first for the calls that change these, and last for all others."""
+
+
 def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
     """Return the scenarios in which the calls with these names race."""
-    return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *SCENARIOS)
+    is_of_queue = any(name.endswith(("_limit", "_limits", "_queue")) for name in calls)
+    usual = (*FLOWING, *SCENARIOS) if is_of_queue else (*SCENARIOS, *FLOWING)
+    return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *usual)
 
 
 def build_scenario(setting: Callable[[Scenario], None], name: str) -> Scenario:
