@@ -35,6 +35,7 @@ WRITTEN = {
     "attach": "edges",
     "messages": "inbox",
     "meta": "metas",
+    "permits": "rates",
     "reports": "reports",
     "transcripts": "blobs",
     "transcripts-delete": "blobs",

@@ -111,7 +111,7 @@ async def test_status_gauge_counts_live_executions_by_display_status(store: Meas
     await Gauges(store).read()
 
     counts = {status: count for (status,), count in metrics.EXECUTIONS.series().items()}
-    assert counts == {"pending": 1, "runnable": 1, "running": 0, "parked": 0, "blocked": 1}
+    assert counts == {"pending": 1, "limited": 0, "runnable": 1, "running": 0, "parked": 0, "blocked": 1}
 
 
 async def test_oldest_runnable_gauge_ignores_delayed_and_leased_executions(

@@ -76,6 +76,7 @@ def request_of(rng: Random, path: Path, client: httpx.AsyncClient) -> httpx.Requ
         "owner": "o",
         "name": "d",
         "ref": "r",
+        "cause": "0" * 16,
         "digest": "0" * 64,
     }
     url = path.template.format(**{name: quote(value, safe="") for name, value in place.items()})

@@ -271,6 +271,7 @@ async def test_frequent_calls_are_decided_by_their_sql_function(
     await ask(c.Renew(**NAME, credential=first, ttl_ms=60_000))
     await ask(c.RenewBatch(namespace=first.namespace, credentials=(first,), ttl_ms=60_000))
     await ask(append(first))
+    await ask(c.RequestPermit(**NAME, credential=first, rate="r", interval_us=1_000))
     child: dict[str, Any] = {"workflow": "w", "code_version": "0"}
     await ask(c.StartChild(**NAME, credential=first, batch_id="c1", child_key="c1", **child))
     children = tuple(c.NewChild(batch_id=key, child_key=key, **child) for key in ("c2", "c3"))

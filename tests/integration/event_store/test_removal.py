@@ -5,6 +5,7 @@ from importlib.resources import files
 
 PACKAGE = files("loom_event_store")
 LASTING = {"heads", "outbox", "audit_cursors"}  # the tombstone, hints that the relay deletes, and places in a scan
+BY_TRIGGER = {"troubles"}  # its row goes when the status of the head changes
 
 
 def test_a_deletion_covers_every_table_with_rows_of_a_head():
@@ -12,7 +13,7 @@ def test_a_deletion_covers_every_table_with_rows_of_a_head():
     tables = re.findall(
         r"CREATE TABLE event_store\.(\w+) \((.*?)\n\)", (PACKAGE / "postgres/schema.sql").read_text(), re.S
     )
-    owned = {name for name, columns in tables if re.search(r"^ +(parent_)?head ", columns, re.M)} - LASTING
+    owned = {name for name, columns in tables if re.search(r"^ +(parent_)?head ", columns, re.M)} - LASTING - BY_TRIGGER
 
     assert {"events", "edges", "value_uses"} < owned
     assert (

@@ -181,7 +181,7 @@ async def test_scheduling_a_timer_wakes_the_loop_that_fires_it() -> None:
     timers, store = MemoryTimerStore(clock), MemoryEventStore(clock)
     settings = TimersSettings(dev=True, poll_ms=3_600_000)
     service = build_service(settings, store=store, timers=timers, bus=InProcessBus(), redrivers=(), owner="me")
-    (firing,) = [background for background in service.background if isinstance(background, Loop)]
+    firing = next(background for background in service.background if isinstance(background, Loop))
     await firing.start()
     await firing.wait_for_rounds(1)
 

@@ -1,2 +1,4 @@
 -- Turn on every feature gate of this version. An empty database has no older nodes that couldn't read the new data.
-UPDATE event_store.store SET features = ARRAY['redrives', 'replay-2', 'replay-3', 'replay-4', 'replay-5', 'replay-6', 'workflow-policies', 'flow-control', 'schedules'];
+UPDATE event_store.store SET features = ARRAY[
+    'flow-control', 'redrives', 'replay-2', 'replay-3', 'replay-4', 'replay-5', 'replay-6', 'schedules', 'workflow-policies'
+];

@@ -29,16 +29,8 @@ FLOW_CONTROL = "flow-control"
 SCHEDULES = "schedules"
 """Schedules can be set. An older timers service would never fire them."""
 
-FEATURES: tuple[str, ...] = (
-    REDRIVES,
-    REPLAY_2,
-    REPLAY_3,
-    REPLAY_4,
-    REPLAY_5,
-    REPLAY_6,
-    POLICIES,
-    FLOW_CONTROL,
-    SCHEDULES,
+FEATURES: tuple[str, ...] = tuple(
+    sorted((REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, REPLAY_6, POLICIES, FLOW_CONTROL, SCHEDULES))
 )
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
