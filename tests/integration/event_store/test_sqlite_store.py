@@ -203,7 +203,7 @@ SCANNED = {
     "count_heads_between": ("found",),
     "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day
     **dict.fromkeys(("tally_cursor", "move_tally_cursor", "add_tally"), ("tally_cursor",)),  # one row
-    "trouble_groups": ("found", "shown"),
+    "trouble_groups": ("found", "newest", "shown"),
     "workflows": ("page", "ranked"),
 }
 

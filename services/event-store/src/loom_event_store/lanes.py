@@ -5,16 +5,19 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Callable
 from dataclasses import fields
+from operator import itemgetter
 from typing import Any, Literal, TypeVar
 
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.heads import Head
-from loom.kernel.lanes import Place, Room, Slot
+from loom.kernel.lanes import Place, Room, Slot, Waiter
 from loom_event_store import rows
 from loom_event_store.rows import Parameters, Row
 
 T = TypeVar("T")
+
+_WAITER = itemgetter("head", *Waiter._fields[1:])
 
 
 class SqlFlowView:
@@ -63,20 +66,20 @@ class SqlFlowView:
     def is_limited(self, head: Head, now: Instant) -> bool:
         return (self._first("limited_until", lambda row: int(row[0]), head=head.row_id) or 0) > now
 
-    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Head, ...]:
-        return tuple(head for head, until in self._list_oldest(place, now, limit) if until > now)
+    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Waiter, ...]:
+        return tuple(each for each, until in self._list_oldest(place, now, limit) if until > now)
 
-    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
+    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Waiter, ...]:
         """Return the oldest that wait for a worker. If limited ones fill the page, look behind them."""
         place = Place(namespace, queue)
         oldest = self._list_oldest(place, now, limit)
-        found = {head.row_id: head for head, until in oldest if until <= now}
+        found = {each.row_id: each for each, until in oldest if until <= now}
         if len(found) < len(oldest) == limit and self.queue_state(place).paused_at is None:
-            behind = self._all("unheld", rows.head_from, **name_place(place), now=now, limit=limit)
-            found |= {head.row_id: head for head in behind}
-        return tuple(sorted(found.values(), key=lambda head: (head.status_at, head.row_id)))[:limit]
+            behind = self._all("unheld", _waiter_from, **name_place(place), now=now, limit=limit)
+            found |= {each.row_id: each for each in behind}
+        return tuple(sorted(found.values(), key=lambda each: (each.status_at, each.row_id)))[:limit]
 
-    def _list_oldest(self, place: Place, now: Instant, limit: int) -> tuple[tuple[Head, Instant], ...]:
+    def _list_oldest(self, place: Place, now: Instant, limit: int) -> tuple[tuple[Waiter, Instant], ...]:
         return self._all("oldest_unclaimed", _unclaimed_from, **name_place(place), now=now, limit=limit)
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
@@ -104,8 +107,12 @@ def state_from(row: Row) -> c.QueueState:
     return c.QueueState(namespace=row["namespace"], queue=row["name"], paused_at=paused_at, paused_by=row["paused_by"])
 
 
-def _unclaimed_from(row: Row) -> tuple[Head, Instant]:
-    return rows.head_from(row), row["limited_until"]
+def _waiter_from(row: Row) -> Waiter:
+    return Waiter._make(_WAITER(row))
+
+
+def _unclaimed_from(row: Row) -> tuple[Waiter, Instant]:
+    return _waiter_from(row), row["limited_until"]
 
 
 def _due_from(row: Row) -> tuple[int, Instant | Literal["missing"] | None]:

@@ -10,7 +10,7 @@ from loom.kernel.calls import Origin
 from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
 from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ
-from loom.kernel.troubles import InProgress, Trouble, TroubleGroup
+from loom.kernel.troubles import InProgress, Trouble, TroubleGroup, is_troubled
 from loom_event_store import rows
 from loom_event_store.audits import SqlAuditView
 from loom_event_store.rows import Parameters, Row
@@ -48,6 +48,10 @@ class SqlTroubleView(SqlAuditView):
 
     def troubled(self, namespace: Namespace, cause: str, before: int, limit: int) -> tuple[Head, ...]:
         return self._all("troubled", rows.head_from, namespace=namespace, cause=cause, before=before, limit=limit)
+
+    def troubled_among(self, heads: tuple[int, ...]) -> set[int]:
+        found = self._all("troubled_among", rows.head_from, heads=json.dumps(heads))
+        return {head.row_id for head in found if is_troubled(head)}
 
     def in_progress(
         self,

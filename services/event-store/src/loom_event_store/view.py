@@ -20,7 +20,7 @@ from loom.kernel.pins import Ties
 from loom.kernel.rates import RateRow
 from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta, StepReport, Transcript
-from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
+from loom.kernel.view import PendingItems, StoreRow, Ts, UncheckedEdge, View
 from loom_event_store import rows
 from loom_event_store.lanes import SqlFlowView
 from loom_event_store.rows import GREATEST, Row
@@ -50,6 +50,9 @@ class SqlView(SqlFlowView, SqlTroubleView, SqlScheduleView):
 
     def _number(self, name: str, /, **parameters: Any) -> int:
         return self._first(name, _number_from, **parameters) or 0
+
+    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+        return part(self, *arguments)
 
     # Heads.
 

@@ -189,7 +189,9 @@ async def listeners_need_nobody_and_nothing_is_counted_twice(harness: Harness) -
     await parent.park(child("unclaimed"), timer(3_600_000))
     await asking.append(requested())
     await asking.park(FOR_DECISION, timer(3_600_000))
-    await _block(await harness.start_owned())
+    blocked = await harness.start_owned()
+    await blocked.append(requested())
+    await _block(blocked)
     await _fail(harness)
 
     needs = await _needs(harness)

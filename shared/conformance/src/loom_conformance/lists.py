@@ -74,6 +74,7 @@ async def lists_filter_by_group_and_by_blocked(harness: Harness) -> None:
     await _check_list(harness, [child, parent, waiting, blocked], group=group)
     await _check_list(harness, [parent, waiting, blocked], group=group, roots=True)
     await _check_list(harness, [waiting, blocked], group=group, statuses=(Status.PARKED,))
+    await _check_list(harness, [waiting, blocked], group=group, workflow=workflow)
     await _check_list(harness, [outside, blocked], blocked=True, workflow=workflow)
     await _check_list(harness, [blocked], blocked=True, group=group)
 

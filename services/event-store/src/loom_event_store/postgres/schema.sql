@@ -73,7 +73,7 @@ CREATE INDEX heads_by_status ON event_store.heads (namespace, status, (-head), e
 CREATE INDEX heads_by_workflow ON event_store.heads (namespace, workflow, status, (-head)) WHERE head > 0;
 CREATE INDEX heads_by_parent ON event_store.heads (namespace, coalesce(parent_incarnation, 0), status, (-head))
     WHERE head > 0;
-CREATE INDEX heads_by_group ON event_store.heads (namespace, "group", status, (-head))
+CREATE INDEX heads_by_group ON event_store.heads (namespace, "group", status, (-head), workflow)
     WHERE head > 0 AND "group" IS NOT NULL;
 CREATE INDEX heads_by_rerun ON event_store.heads (namespace, rerun_of, head) WHERE rerun_of IS NOT NULL;
 CREATE INDEX heads_by_blocked ON event_store.heads (namespace, (-head))

@@ -16,7 +16,7 @@ from loom.kernel.pages import PAGE_BYTES
 from loom.kernel.parks import Edge
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta
-from loom.kernel.view import PendingItems
+from loom.kernel.view import PendingItems, Ts, View
 from loom_event_store import rows
 from loom_event_store.lanes import name_place, room_from
 from loom_event_store.postgres.statements import From, Statements
@@ -62,6 +62,13 @@ class PostgresView(SqlView):
         self._read[question.key] = answer
         if question.statement == "due_closes":
             await self._read_parents(answer, statements)
+
+    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+        key = (part, *arguments)
+        if key not in self._read:
+            self._read[key] = part(self, *arguments)
+        kept: T = self._read[key]
+        return kept
 
     def forget(self) -> None:
         """Drop everything read so far, because a wait for more locks has made it stale."""

@@ -34,7 +34,8 @@ SELECT limited_until FROM own.backlog WHERE head = :head;
 
 -- name: oldest_unclaimed
 -- oldest first, whether they wait for a worker or for a limit
-SELECT heads.*, oldest.limited_until FROM (
+SELECT heads.head, execution_id, incarnation, workflow, code_version, replay, "group", quarantined_at, status_at,
+       not_before, lease_until, oldest.limited_until FROM (
     SELECT head, limited_until FROM own.backlog
      WHERE namespace = :namespace AND queue = :queue
        AND (lease_until IS NULL OR lease_until <= :now) AND (not_before IS NULL OR not_before <= :now)

@@ -10,7 +10,7 @@ SELECT * FROM own.heads WHERE head IN (
 
 -- name: trouble_groups
 -- one index lookup for each cause, to its newest row; counts up to :counted_max rows of the groups that it returns.
--- With `=` instead of BETWEEN, Postgres might read the whole table for the join.
+-- With `=` instead of BETWEEN, or without MATERIALIZED, Postgres might read the whole table for the join.
 WITH RECURSIVE firsts (head) AS (
     SELECT (SELECT head FROM own.troubles WHERE cause IS NOT NULL AND namespace BETWEEN :first AND :last
              ORDER BY namespace DESC, cause DESC, at DESC, head DESC LIMIT 1)
@@ -20,10 +20,11 @@ WITH RECURSIVE firsts (head) AS (
                AND (next.namespace, next.cause) < (found.namespace, found.cause)
              ORDER BY next.namespace DESC, next.cause DESC, next.at DESC, next.head DESC LIMIT 1)
       FROM firsts JOIN own.troubles AS found ON found.head = firsts.head
-), shown AS (
+), newest AS MATERIALIZED (
     SELECT found.* FROM firsts JOIN own.troubles AS found ON found.head BETWEEN firsts.head AND firsts.head
-     WHERE workflow = coalesce(:workflow, workflow)
-     ORDER BY is_child, status, at DESC, found.head DESC LIMIT :limit
+), shown AS (
+    SELECT * FROM newest WHERE workflow = coalesce(:workflow, workflow)
+     ORDER BY is_child, status, at DESC, head DESC LIMIT :limit
 )
 SELECT shown.*,
        (SELECT count(*) FROM (

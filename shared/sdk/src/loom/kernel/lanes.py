@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Literal, NamedTuple, Protocol
 
-from loom.ids import Instant, Namespace
+from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.groups import EVERY_GROUP
 from loom.kernel.heads import LIVE, Head, Status
@@ -137,6 +137,26 @@ class WriteQueue:
     state: c.QueueState
 
 
+class Waiter(NamedTuple):
+    """The few columns of a waiting head that counts need. They are much cheaper to read than the head."""
+
+    row_id: int
+    execution_id: ExecutionId
+    incarnation: Incarnation
+    workflow: str
+    code_version: str
+    replay: int
+    group: str | None
+    quarantined_at: Instant | None
+    status_at: Instant
+    not_before: Instant | None
+    lease_until: Instant | None
+
+    @classmethod
+    def of(cls, head: Head) -> Waiter:
+        return cls._make(getattr(head, name) for name in cls._fields)
+
+
 class FlowView(Protocol):
     """The part of a `View` that flow control reads. Each method is a single read."""
 
@@ -169,7 +189,7 @@ class FlowView(Protocol):
     def is_limited(self, head: Head, now: Instant) -> bool:
         """Return whether a pause holds the execution, or a limit did when a poll last looked (see FREED_MS)."""
 
-    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Head, ...]:
+    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Waiter, ...]:
         """Return the limited ones among the `limit` executions that have waited longest."""
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:

@@ -90,6 +90,9 @@ class TroubleView(OriginView, Protocol):
     def troubled(self, namespace: Namespace, cause: str, before: int, limit: int) -> tuple[Head, ...]:
         """Return the heads with this cause and a `row_id` below `before`, newest first."""
 
+    def troubled_among(self, heads: tuple[int, ...]) -> set[int]:
+        """Return those of these row ids whose heads are troubled."""
+
     def in_progress(
         self,
         namespaces: tuple[Namespace, ...],

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Protocol, TypeVar, TypeVarTuple
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
@@ -13,13 +13,16 @@ from loom.kernel.audit_rows import AuditView
 from loom.kernel.change import ForgetTombstones, ForgetValues
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
-from loom.kernel.lanes import FlowView
+from loom.kernel.lanes import FlowView, Waiter
 from loom.kernel.parks import Edge, EdgeStatus
 from loom.kernel.pins import Ties
 from loom.kernel.rates import RateRow
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.schedules import ScheduleView
 from loom.kernel.troubles import TroubleView
+
+T = TypeVar("T")
+Ts = TypeVarTuple("Ts")
 
 
 @dataclass(frozen=True, slots=True)
@@ -274,5 +277,11 @@ class View(FlowView, AuditView, ScheduleView, TroubleView, Protocol):
     def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
         """Return the queues with running or waiting executions, ordered by namespace and name."""
 
-    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
-        """Return heads of the queue that could be claimed at `now`, without those that a limit or a pause holds."""
+    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Waiter, ...]:
+        """Return those of the queue that could be claimed at `now`, without those that a limit or a pause holds."""
+
+    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+        """Return `part(self, *arguments)`, which the caller must not change.
+
+        Postgres starts a decision again after each read. It keeps this result, so that costly parts aren't repeated.
+        """

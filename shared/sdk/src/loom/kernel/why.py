@@ -10,6 +10,7 @@ from loom.ids import ExecutionId, Instant, WorkflowKey
 from loom.kernel.approvals import DECISION, Approval
 from loom.kernel.calls import Cause, Reason
 from loom.kernel.heads import LIVE, Head, Pin, Status
+from loom.kernel.lanes import Waiter
 from loom.kernel.limits import Limits, filling_of
 from loom.kernel.parks import (
     ChildWait,
@@ -213,7 +214,7 @@ def _format_known(wanted: str, known: Sequence[str]) -> str | None:
     return ", ".join(get_close_matches(wanted, known) or known[:3]) or None
 
 
-def claimable_since(head: Head) -> Instant:
+def claimable_since(head: Head | Waiter) -> Instant:
     """Return since when a worker could have claimed this execution, which nobody owns."""
     return max(head.status_at, head.not_before or head.status_at, head.lease_until or head.status_at)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, MutableMapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMapping
 from dataclasses import replace
 from itertools import islice
 from random import Random, SystemRandom
@@ -66,7 +66,7 @@ from loom.kernel.features import FEATURES
 from loom.kernel.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.hints import Envelope
 from loom.kernel.kinds import TERMINAL_KINDS, kind_of
-from loom.kernel.lanes import Place, WriteLimits, WriteQueue, is_laned
+from loom.kernel.lanes import Place, Waiter, WriteLimits, WriteQueue, is_laned
 from loom.kernel.limits import TOGETHER_MAX, Limits
 from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.parks import Edge, children_of
@@ -74,7 +74,7 @@ from loom.kernel.pins import Ties
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.schedules import RemoveSchedule, WriteSchedule
 from loom.kernel.values import list_digests
-from loom.kernel.view import PendingItems, StoreRow, UncheckedEdge
+from loom.kernel.view import PendingItems, StoreRow, T, Ts, UncheckedEdge, View
 from loom.kernel.wellformed import check_wellformed
 from loom.stores.lanes import LanedClaim
 from loom.stores.memory_lanes import is_free
@@ -450,9 +450,12 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
         heads = (head for head in self._list_queued() if namespace in (None, head.namespace))
         return tuple(sorted({(head.namespace, head.queue) for head in heads if head.queue}))[:limit]
 
-    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Head, ...]:
-        there = (head for head in self._list_queued() if (head.namespace, head.queue) == (namespace, queue))
-        return self._longest(limit, (head for head in there if is_free(head, now) and not self.is_limited(head, now)))
+    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Waiter, ...]:
+        free = (head for head in self._list_in_queue(Place(namespace, queue)) if is_free(head, now))
+        return tuple(Waiter.of(head) for head in free if not self.is_limited(head, now))[:limit]
+
+    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+        return part(self, *arguments)
 
     def list_for_polls(self) -> Iterable[Head]:
         """Return at least the heads that are pending or running."""
@@ -461,9 +464,6 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
     def _list_queued(self) -> list[Head]:
         queued = (Status.PENDING, Status.RUNNING)
         return [head for head in self.heads.values() if head.status in queued and head.queue is not None]
-
-    def _longest(self, limit: int, heads: Iterable[Head]) -> tuple[Head, ...]:
-        return tuple(sorted(heads, key=lambda head: (head.status_at, head.row_id))[:limit])
 
     def apply(self, write: Write) -> None:
         """Apply one write of a change."""

@@ -21,6 +21,7 @@ from loom.kernel.lanes import (
     Place,
     Room,
     Slot,
+    Waiter,
     WriteLimits,
     has_slot,
     is_laned,
@@ -93,9 +94,9 @@ class LaneRows:
         is_held = any(lane.due_at is None and lane.is_new == is_new(head) for lane in self.lanes(place, head.group))
         return is_held and min(freed, default=now) + FREED_MS > now
 
-    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Head, ...]:
+    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Waiter, ...]:
         free = (head for head in self._list_in_queue(place) if is_free(head, now))
-        return tuple(head for head in islice(free, limit) if self.is_limited(head, now))
+        return tuple(Waiter.of(head) for head in islice(free, limit) if self.is_limited(head, now))
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
         changed = {(place, change.group) for place, changes in self.change_rows.items() for change in changes}

@@ -51,6 +51,9 @@ class TroubleRows(LaneRows, AuditRows):
         numbers = sorted((row.head for row in self._sort(namespace)[cause] if row.head < before), reverse=True)
         return tuple(self.heads[number] for number in numbers[:limit])
 
+    def troubled_among(self, heads: tuple[int, ...]) -> set[int]:
+        return {number for number in self.heads.keys() & heads if is_troubled(self.heads[number])}
+
     def in_progress(
         self,
         namespaces: tuple[Namespace, ...],

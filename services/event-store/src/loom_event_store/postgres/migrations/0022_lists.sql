@@ -2,7 +2,7 @@
 
 CREATE INDEX IF NOT EXISTS heads_by_parent ON heads (namespace, coalesce(parent_incarnation, 0), status, (-head))
     WHERE head > 0;
-CREATE INDEX IF NOT EXISTS heads_by_group ON heads (namespace, "group", status, (-head))
+CREATE INDEX IF NOT EXISTS heads_by_group ON heads (namespace, "group", status, (-head), workflow)
     WHERE head > 0 AND "group" IS NOT NULL;
 CREATE INDEX IF NOT EXISTS heads_by_rerun ON heads (namespace, rerun_of, head) WHERE rerun_of IS NOT NULL;
 CREATE INDEX IF NOT EXISTS heads_by_blocked ON heads (namespace, (-head))

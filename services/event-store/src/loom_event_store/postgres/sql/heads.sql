@@ -98,13 +98,17 @@ SELECT head AS id FROM own.heads WHERE head < :before::bigint AND (
 
 -- name: executions_by_meta
 -- like `executions`, for those with a meta; begins with the metas that match, because they may be few.
--- :recent limits the search to so many row ids. Without it, `+ 0` makes Postgres use the index of tags: it expects
+-- :recent limits the search to so many row ids. Without it, the array makes Postgres use the index of tags: it expects
 -- every tag to be common enough to fill a page soon, and would read all metas for one that nobody has.
 SELECT heads.* FROM own.metas JOIN own.heads USING (head)
  WHERE heads.head > 0 AND head < :before::bigint AND namespace = :namespace
    AND (:recent::bigint IS NULL OR metas.head > (SELECT max(head) FROM own.heads WHERE head < :before) - :recent)
    AND (:name::text IS NULL OR name = :name)
-   AND (:tags::text[] = '{}' OR tags <> '{}' AND tags @> :tags)
+   AND (:tags::text[] = '{}' OR :recent IS NOT NULL AND tags @> :tags OR :recent IS NULL AND head = ANY (ARRAY(
+        SELECT head FROM own.metas
+         WHERE tags <> '{}' AND tags @> :tags AND head < :before
+           AND (:name IS NULL OR name = :name) AND (:states::text[] IS NULL OR state = ANY (:states))
+   )))
    AND (:states::text[] IS NULL OR state = ANY (:states))
    AND (:statuses::text[] IS NULL OR status = ANY (:statuses))
    AND (:workflow::text IS NULL OR workflow = :workflow)
@@ -112,4 +116,4 @@ SELECT heads.* FROM own.metas JOIN own.heads USING (head)
    AND (:id_prefix::text IS NULL OR starts_with(execution_id, :id_prefix))
    AND (:ended_before::bigint IS NULL
         OR ended_at < :ended_before AND status IN ('completed', 'failed', 'cancelled', 'continued'))
- ORDER BY CASE WHEN :recent IS NULL AND :tags <> '{}' THEN head + 0 ELSE head END DESC LIMIT :limit;
+ ORDER BY head DESC LIMIT :limit;

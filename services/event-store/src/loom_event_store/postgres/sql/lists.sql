@@ -13,10 +13,12 @@ SELECT found.* FROM unnest(:statuses::text[]) AS wanted (status)
  ORDER BY head DESC LIMIT :limit;
 
 -- name: listed_by_group
+-- the index has the workflow, so that the rows of others aren't read
 SELECT found.* FROM unnest(:statuses::text[]) AS wanted (status)
  CROSS JOIN LATERAL (
     SELECT * FROM own.heads
      WHERE namespace = :namespace AND "group" = :group AND status = wanted.status
+       AND (:workflow::text IS NULL OR workflow = :workflow)
        AND head > 0 AND -head > -:before::bigint
      ORDER BY -head LIMIT :limit
  ) AS found

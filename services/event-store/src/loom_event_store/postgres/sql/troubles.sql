@@ -25,6 +25,11 @@ SELECT child_incarnation FROM own.edges
  WHERE child_incarnation = ANY (ARRAY(SELECT jsonb_array_elements_text(:incarnations::jsonb)::bigint))
    AND on_parent_close = 'abandon';
 
+-- name: troubled_among
+SELECT * FROM own.heads WHERE head = ANY (ARRAY(
+    SELECT head FROM own.troubles WHERE head = ANY (ARRAY(SELECT jsonb_array_elements_text(:heads::jsonb)::bigint))
+));
+
 -- name: oldest_troubled
 -- :groups has a namespace and a cause for each
 SELECT oldest.cause, named.* FROM jsonb_array_elements(:groups::jsonb) AS given CROSS JOIN LATERAL (

@@ -18,6 +18,9 @@ SELECT events.* FROM json_each(:heads) AS given CROSS JOIN events ON events.head
 SELECT child_incarnation FROM edges
  WHERE child_incarnation IN (SELECT value FROM json_each(:incarnations)) AND on_parent_close = 'abandon';
 
+-- name: troubled_among
+SELECT * FROM heads WHERE head IN (SELECT head FROM troubles WHERE head IN (SELECT value FROM json_each(:heads)));
+
 -- name: oldest_troubled
 -- :groups has a namespace and a cause for each
 SELECT cause, heads.namespace, execution_id, heads.incarnation FROM json_each(:groups) AS given

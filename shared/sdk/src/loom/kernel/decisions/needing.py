@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from collections.abc import Callable, Iterable, Iterator
+from typing import NamedTuple
 
-from loom.ids import Instant, Namespace
+from loom.ids import ExecutionRef, Instant, Namespace
 from loom.kernel import calls as c
+from loom.kernel.approvals import Approval
 from loom.kernel.audits.examination import read_row
 from loom.kernel.decisions.explaining import POLL_SEEN_MS, count_outdated
 from loom.kernel.decisions.failing import OLDEST_SHOWN, add_sorted, make_need, read_failures
 from loom.kernel.decisions.showing_schedules import list_schedule_needs
 from loom.kernel.heads import Head, Status
-from loom.kernel.lanes import Place
+from loom.kernel.lanes import Place, Waiter
 from loom.kernel.limits import Limits
 from loom.kernel.parks import TimerWait
 from loom.kernel.prose.needs import format_holds, format_need, format_others, format_paused
@@ -32,21 +33,34 @@ GRACE_MS = 10_000  # a timer that should have fired longer ago than this is over
 FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
 """A group of failures is a need for this long after its latest one, which covers a weekend. Blocks don't expire."""
 
-Needing = tuple[Head, c.Reason]
+
+class Needing(NamedTuple):
+    """An execution that needs action. `like` is its head, or that of another one with the same need."""
+
+    row_id: int
+    execution: Head | Waiter | Approval
+    since: Instant
+    like: Head
+    reason: c.Reason
+
+    @classmethod
+    def of(cls, head: Head, reason: c.Reason) -> Needing:
+        return cls(head.row_id, head, reason.since or head.status_at, head, reason)
+
+    @property
+    def ref(self) -> ExecutionRef:
+        id, incarnation = self.execution.execution_id, self.execution.incarnation
+        return ExecutionRef(namespace=self.like.namespace, execution_id=id, incarnation=incarnation)
+
+
+Finder = Callable[[View, Namespace | None, Instant], Iterator[Needing]]
 
 
 def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Limits) -> c.Needs | Sorted[c.Needs]:
     """Group the executions by the action that they need. Findings of the audit come first, then blocks and failures."""
     now, namespace = view.now(), call.namespace if isinstance(call, c.ListNamespaceNeeds) else None
-    failures = read_failures(view, namespace, None, GROUPS_MAX)
-    kinds = (
-        list(_find_audited(view, namespace)),
-        list(_find_without_worker(view, namespace, now)),
-        list(_find_overdue(view, namespace, now)),
-        list(_find_without_decision(view, namespace, now)),
-    )
-    seen: set[int] = set()
-    findings, *waits = [list(_group(kind, seen)) for kind in kinds]
+    failures = view.once(read_failures, namespace, None, GROUPS_MAX)
+    (findings, *waits), seen = view.once(_group_all, namespace, now)
     troubles = [make_need(group) for group in failures.items if _is_need(group, now)]
     troubles += list_schedule_needs(view, namespace, now)
     troubles += _list_paused(view, namespace, now)
@@ -60,6 +74,18 @@ def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Lim
         is_partial=failures.is_partial,
     )
     return add_sorted(view, namespace, needs)
+
+
+def _group_all(view: View, namespace: Namespace | None, now: Instant) -> tuple[list[list[c.Need]], set[int]]:
+    """Return the needs of each kind, and the row ids of their executions."""
+    finders = (_find_audited, _find_without_worker, _find_overdue, _find_without_decision)
+    kinds = [view.once(_find, finder, namespace, now) for finder in finders]
+    seen: set[int] = set()
+    return [list(_group(kind, seen)) for kind in kinds], seen
+
+
+def _find(view: View, finder: Finder, namespace: Namespace | None, now: Instant) -> list[Needing]:
+    return list(finder(view, namespace, now))
 
 
 def _is_need(group: c.FailureGroup, now: Instant) -> bool:
@@ -114,10 +140,10 @@ def _is_stuck(execution: InProgress, stuck: set[tuple[Namespace, str | None, str
 def _group(found: list[Needing], seen: set[int]) -> Iterator[c.Need]:
     """Yield a need for each namespace and reason, the largest first. Skip the heads in `seen`, and add the others."""
     groups: defaultdict[tuple[str, ...], list[Needing]] = defaultdict(list)
-    for head, reason in found:
-        if head.row_id not in seen:
-            seen.add(head.row_id)
-            groups[_need_of(head, reason)].append((head, reason))
+    for each in found:
+        if each.row_id not in seen:
+            seen.add(each.row_id)
+            groups[_need_of(each.like, each.reason)].append(each)
     for group in sorted(groups.values(), key=len, reverse=True):
         yield _need(group, more=len(found) >= LOOKED_MAX)
 
@@ -130,13 +156,13 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
         case "finding":
             return head.namespace, reason.detail or ""
         case "no-worker" | "quarantined":
-            return head.namespace, head.queue or "", head.workflow_key
+            return head.namespace, head.queue or "", head.workflow, head.code_version
     return (head.namespace,)
 
 
 def _need(group: list[Needing], *, more: bool) -> c.Need:
-    waited = sorted(group, key=lambda found: found[1].since or 0)
-    head, reason = waited[0]
+    waited = sorted(group, key=lambda found: found.since)
+    _, _, since, head, reason = waited[0]
     return c.Need(
         code=reason.code,
         text=format_need(head, reason, count=len(group), more=more),
@@ -146,24 +172,30 @@ def _need(group: list[Needing], *, more: bool) -> c.Need:
         key=reason.key,
         count=len(group),
         more=more,
-        since=reason.since or head.status_at,
-        oldest=tuple(head.ref for head, _ in waited[:OLDEST_SHOWN]),
+        since=since,
+        oldest=tuple(each.ref for each in waited[:OLDEST_SHOWN]),
     )
 
 
-def _find_audited(view: View, namespace: Namespace | None) -> Iterator[Needing]:
+def _find_audited(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
     for subject in view.subjects(view.numbers_with_findings(namespace, 0, LOOKED_MAX)):
         if subject.head is not None and (findings := read_row(subject).findings):
-            yield subject.head, c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
+            reason = c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
+            yield Needing.of(subject.head, reason)
 
 
 def _find_without_decision(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
     """Yield each execution with an open approval once, whether it is parked or runs a step in another branch."""
     approvals = view.oldest_approvals(namespace, LOOKED_MAX, now)
-    heads = view.heads_of(approval.incarnation for approval in approvals) if approvals else {}
+    if not approvals:
+        return
+    skipped = view.troubled_among(tuple(approval.head for approval in approvals))
+    samples = {(approval.namespace, approval.workflow): approval.incarnation for approval in approvals}
+    heads = view.heads_of(samples.values())
     for approval in approvals:
-        if (head := heads.pop(approval.incarnation, None)) and not is_troubled(head):
-            yield head, explain_approval(approval)
+        if approval.head not in skipped and (like := heads.get(samples[approval.namespace, approval.workflow])):
+            skipped.add(approval.head)
+            yield Needing(approval.head, approval, approval.requested_at, like, explain_approval(approval))
 
 
 def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
@@ -172,7 +204,7 @@ def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iter
         if namespace not in (None, head.namespace) or is_troubled(head):
             continue
         if head.wake_at is not None and head.wake_at <= before and any(isinstance(w, TimerWait) for w in head.waits):
-            yield head, c.Reason(code="timer-overdue", since=head.wake_at)
+            yield Needing.of(head, c.Reason(code="timer-overdue", since=head.wake_at))
 
 
 def _is_full(view: View, head: Head, now: Instant) -> bool:
@@ -185,14 +217,28 @@ def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> 
 
     Quarantined ones need a worker that asks for such executions, so they have another code.
     """
-    reasons: dict[tuple[str, str | None, str, int, bool], c.Reason | None] = {}
     for namespace, queue in view.queues(QUEUES_MAX, wanted):
-        for head in view.list_unclaimed(namespace, queue, now, LOOKED_MAX):
-            key = (namespace, queue, head.workflow_key, head.replay, head.quarantined_at is not None)
-            if key not in reasons:
-                reasons[key] = _why_without_worker(view, head, now)
-            if reason := reasons[key]:
-                yield head, replace(reason, since=head.status_at)
+        yield from view.once(_list_unpolled, namespace, queue, now)
+
+
+def _list_unpolled(view: View, namespace: Namespace, queue: str, now: Instant) -> list[Needing]:
+    lists = view.once(_sort_waiters, namespace, queue, now)
+    heads = view.heads_of(alike[0].incarnation for alike in lists) if lists else {}
+    reasons = {incarnation: _why_without_worker(view, head, now) for incarnation, head in heads.items()}
+    return [
+        Needing(each.row_id, each, each.status_at, heads[alike[0].incarnation], reason)
+        for alike in lists
+        if (reason := reasons[alike[0].incarnation])
+        for each in alike
+    ]
+
+
+def _sort_waiters(view: View, namespace: Namespace, queue: str, now: Instant) -> list[list[Waiter]]:
+    """Return the front of a queue, sorted into lists of executions that the same workers can run."""
+    lists: defaultdict[object, list[Waiter]] = defaultdict(list)
+    for each in view.list_unclaimed(namespace, queue, now, LOOKED_MAX):
+        lists[each.workflow, each.code_version, each.replay, each.quarantined_at is None].append(each)
+    return list(lists.values())
 
 
 def _why_without_worker(view: View, head: Head, now: Instant) -> c.Reason | None:

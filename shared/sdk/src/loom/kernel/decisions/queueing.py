@@ -1,4 +1,4 @@
-"""List the queues and the executions that wait in them for a worker. It reads a limited number of heads."""
+"""List the queues and the executions that wait in them for a worker. It reads a limited number of rows."""
 
 from __future__ import annotations
 
@@ -8,8 +8,7 @@ from dataclasses import replace
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.decisions.explaining import explain_alone
-from loom.kernel.heads import Head
-from loom.kernel.lanes import Place
+from loom.kernel.lanes import Place, Waiter
 from loom.kernel.limits import Limits
 from loom.kernel.view import View
 from loom.kernel.why import claimable_since
@@ -24,11 +23,20 @@ def list_queues(view: View, call: c.ListQueues, limits: Limits) -> c.Queues:
     now = view.now()
     paused = {Place(state.namespace, state.queue): state for state in view.paused_queues(QUEUES_MAX)}
     places = sorted({*map(Place._make, view.queues(QUEUES_MAX)), *paused})
-    backlogs = (_backlog(view, place, paused.get(place), now, limits) for place in places)
+    backlogs = (view.once(_backlog, place, paused.get(place), now, limits) for place in places)
     return c.Queues(now=now, items=tuple(backlogs), hint_since=view.oldest_hint())
 
 
 def _backlog(view: View, place: Place, pause: c.QueueState | None, now: Instant, limits: Limits) -> c.Backlog:
+    backlog, first = view.once(_count, place, pause, now)
+    if first is None or (oldest := view.head_of(first.incarnation)) is None:
+        return backlog
+    text = explain_alone(view, oldest, limits).text
+    return replace(backlog, oldest=oldest.ref, since=claimable_since(oldest), text=text)
+
+
+def _count(view: View, place: Place, pause: c.QueueState | None, now: Instant) -> tuple[c.Backlog, Waiter | None]:
+    """Return the numbers of a queue, and the execution that has waited longest for a worker."""
     waiting, limited = view.list_unclaimed(*place, now, COUNTED_MAX), view.list_limited(place, now, COUNTED_MAX)
     backlog = c.Backlog(
         namespace=place.namespace,
@@ -41,15 +49,11 @@ def _backlog(view: View, place: Place, pause: c.QueueState | None, now: Instant,
         paused_at=pause.paused_at if pause else None,
         paused_by=pause.paused_by if pause else None,
     )
-    if not waiting:
-        return backlog
-    oldest = min(waiting, key=claimable_since)
-    text = explain_alone(view, oldest, limits).text
-    return replace(backlog, oldest=oldest.ref, since=claimable_since(oldest), text=text)
+    return backlog, min(waiting, key=claimable_since, default=None)
 
 
-def _count_held(view: View, place: Place, limited: tuple[Head, ...]) -> tuple[c.HeldGroup, ...]:
-    counts = Counter(sorted(head.group for head in limited if head.group)).most_common(HELD_MAX)
+def _count_held(view: View, place: Place, limited: tuple[Waiter, ...]) -> tuple[c.HeldGroup, ...]:
+    counts = Counter(sorted(each.group for each in limited if each.group)).most_common(HELD_MAX)
     rooms = view.rooms(place, tuple(group for group, _ in counts)) if counts else {}
     return tuple(
         c.HeldGroup(group=group, count=count, running=rooms[group].running, open=rooms[group].open)
