@@ -28,8 +28,10 @@ RATIO_MAX = 2.0
 FILTERS = (
     *("", "scope=all", "status=failed", "status=blocked", "status=cancelled", "status=runnable", "workflow=shipment"),
     *("group=tenant-7", "group=nobody", "tag=express", "tag=nothing", "prefix=order", "prefix=order-ab12"),
-    *("since=24h", "since=3d&until=2d", "status=failed&since=24h", "workflow=refund&group=tenant-7"),
+    *("since=24h", "since=3d&until=2d", "status=failed&since=24h"),
+    *("workflow=order&group=tenant-7", "workflow=export_catalog&group=tenant-7"),
 )
+"""Each has matches in both stores or in neither. Otherwise a full page would be compared with an empty one."""
 
 Pages = dict[str, str]
 """Addresses, by the name of their line in the report."""

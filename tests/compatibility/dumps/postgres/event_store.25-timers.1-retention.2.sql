@@ -3306,252 +3306,250 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 19, 'conformance', 'dump-1e6572af4297', 6920994271767704481, 6920994271767704481, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798286330631, NULL, NULL, NULL, NULL, NULL);
+	(1, 19, 'conformance', 'dump-b6e8a1708ad2', 5213827286021006265, 5213827286021006265, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798286851492, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 8905512693166914912, true, 1, '9d567030fa3bad60ea95c00a52716a6e38be2d6d73ef57333b8a9e5ff7850241', '{"port_version":11,"fold":{"last_seq":1},"digest":"9d567030fa3bad60ea95c00a52716a6e38be2d6d73ef57333b8a9e5ff7850241","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 4247773111290338328, true, 1, '19eec64a409a1d26a49f9e3a02132eacf8b450b1d40b0f3515486d211bafc032', '{"port_version":11,"fold":{"last_seq":1},"digest":"19eec64a409a1d26a49f9e3a02132eacf8b450b1d40b0f3515486d211bafc032","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(20, 1, 6569747015780897200, true, 2, '26ca781b4a551b4aafb323f76190bb6da2991488473e626077a534fc75bfb64c', '{"port_version":11,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"26ca781b4a551b4aafb323f76190bb6da2991488473e626077a534fc75bfb64c","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798286330625,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 6713863045563343163, true, 1, 'd19e4412f65c8842554fbbdef948c542b6304e4e16984b5d8a3c55df4c633716', '{"port_version":11,"fold":{"last_seq":1},"digest":"d19e4412f65c8842554fbbdef948c542b6304e4e16984b5d8a3c55df4c633716","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 3276673167316233453, true, 1, '70dfc2041efbfcecd8d89a893295f2846dc23cff536d7e9d0ee89e5da0defbea', '{"port_version":11,"fold":{"last_seq":1},"digest":"70dfc2041efbfcecd8d89a893295f2846dc23cff536d7e9d0ee89e5da0defbea","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(20, 1, 1937370046104980528, true, 2, '90b41ef2f6de4e46f7e173e431f8205c550b66c8ba2db547dfc1389d19a0a216', '{"port_version":11,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"90b41ef2f6de4e46f7e173e431f8205c550b66c8ba2db547dfc1389d19a0a216","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798286851488,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 7856217923342752887, 'open', 'conformance', 'dump-c5b56ce9600b~cdu4kyoon6nyjtcc4r3ls3gsrmd', 4589982033588207421, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 7856217923342752887, 'done', 'conformance', 'dump-c5b56ce9600b~c6ks5fkfw6tk3xg2bwbie767xdt', 7709562856646802876, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 17, 2224787440127128427, 'kept', 'conformance', 'dump-71addb31c492~c6nymov6bznisvglcvopamjg4ai', 5789651799249840300, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 8840776798669080864, 'open', 'conformance', 'dump-3acb33d683c4~cwmnbgjbtb4qxp2nrindxpt7jxy', 3873094579479895314, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 8840776798669080864, 'done', 'conformance', 'dump-3acb33d683c4~cxn5mp7azo5456whrzkrme2lm6e', 8877634158458262388, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 17, 9170912258370430477, 'kept', 'conformance', 'dump-159612b08be1~ccxqiksqotnm7f77xath4vviy75', 5333089941858960297, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-518399f2d17e', '25afecff4b80ed22b1186e6227563266bdbe908ff078a8115e1721d147bd3165', NULL, 1798286312576, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b33f1af73933', '1ea921835e241b0e7c01853ace558f13adbbd27bbbca0e9dbf01b9c38346a982', NULL, 1798286313762, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4dbfab9eab69","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0c1dca32e928', '4925844afc4fb8bdf21d7bb2ff39b9406387394561efe35cd731bbf896f72c2b', NULL, 1798286314972, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4dbfab9eab69","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c31fedc3119c', '0097345397f886a6d86a5dc1dc52b8c38d24c78b1639f0135b6fa3cc4993748c', NULL, 1798286316391, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ac1c1637eb77', '9b16556ae3ca9eede252d246c9b8757d4a2f97752c69354deaff00043b389b5b', NULL, 1798286317553, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-f49cfe027e1d', '813c19ca1a14dd616949b0fc439d3dfc38d2e0f2cb5b141cdfdf889eea9aca6a', NULL, 1798286318909, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c5b56ce9600b","incarnation":"7856217923342752887","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286318968, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-c5b56ce9600b~c6ks5fkfw6tk3xg2bwbie767xdt","incarnation":"7709562856646802876"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-04c603c5a2ef', '68b3105421bd85da6a933be36fe12742774d4938e1acf2ceac2796ce3518e455', NULL, 1798286318968, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c5b56ce9600b","incarnation":"7856217923342752887","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286319025, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-c5b56ce9600b~cdu4kyoon6nyjtcc4r3ls3gsrmd","incarnation":"4589982033588207421"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a3d4f218c9b6', '1a3bad8437b9f21c2a3766da97882fd74c99f4b8bfa0c484ff170bf70a9484fe', NULL, 1798286319025, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-4afe6f953f04', '1b1bcf719d4baf393708d2ff4a78571b46b5adfe3b7db99183a78a09febb88ad', NULL, 1798286319234, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f1ea5285e2eb', 'ab8ea4cc4dd9b9589e0ae3b401f400c92f8ab665789129da5ec782dad789b10f', NULL, 1798286319323, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-cbb3de110e62', 'ddccffbff492016fab27fc1c4a1a1265b54c8d4da91ed297cce4b56ca51b75fa', NULL, 1798286319503, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a6d31e2f8f73', 'c6caad96c4e18ebacb8b5bd3b4ba9fb3f867e44071715d6bcf6b3af26316a081', NULL, 1798286320691, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-6ae9c84f3248","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798286320728, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798286320728, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7d953cca5038', '0a2ec2ee9cfbcde4908af1e849e6293d5d37b875bfb3f7673a02d2ed3e840b7b', NULL, 1798286320769, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798289921756,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-dfaa41c2bade', '863cc73dd821db01d75215e1442dbd1e30766104057df2e1f828be204f23cd08', NULL, 1798286321756, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798286321759, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798286321759, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8544eab1562b', 'a1f4352538704145f0dc8a977f28b74e398554da3ae92cf060b8cb0ced2389d3', NULL, 1798286321797, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-81ae8f907355', 'e780c2a90086015cf2b05a38a5fd735d1002c5e3f36ea412e7083ce92e43d9d4', NULL, 1798286322873, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b6c91620283a', '7b09effacfc61cde97f704eaee9044a8605e64a5f05855dd5f02deb6db52254f', NULL, 1798286322918, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-73e8fc06ccab', '4e844218acffb68e4b62bfff3071d7ae2b395edcd83049bf21d4214e4211faec', NULL, 1798286323957, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a6f754792940', 'baecb67514a604bab496d143ee59c822d2f1de793797d26f762c07247f5c8b7d', NULL, 1798286323990, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798286324889, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-15f3c206233a', '698f5ab779acde5ad5f846a98d701af5ec82c49202250fa10f18eb1c0ca6a95c', NULL, 1798286324891, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-36399003df42', '1a3d323ffabd8f03792a0052af3929805df9ae6bc572dedb1c0e84400f7e45fc', NULL, 1798286324917, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-cf9d91195902', 'e7f929c1280a7a7d2f554c30a497e8e755f3645ef691185a4097212bf216b058', NULL, 1798286325806, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-56d2ca754df4', 'faf6ac6dc454595f93757ba1f3be134ea0bb1af455e279af34e476830958d967', NULL, 1798286326961, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-71addb31c492","incarnation":"6627189570871486525","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286327699, NULL),
-	(15, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-71addb31c492~c6nymov6bznisvglcvopamjg4ai","incarnation":"5789651799249840300"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-169e9bd3bca5', '5d1b965cada4f3d2bc5d653d34ad318a6dca850610be0d86cf8a7ff61de458b9', NULL, 1798286327699, NULL),
-	(15, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-71addb31c492","incarnation":"2224787440127128427"}}', NULL, 4294967297, true, NULL, NULL, 'key-322318915c56', 'a877610cc5dc90725e956910f3f4c351207a2c34615bc34d6c538c6ef8989ad0', NULL, 1798286327743, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798286327743, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a60a865b0247', '674730bf76764675c3e50a7b2a81794870432e2a8cb788d54a2dae22dc344065', NULL, 1798286327783, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-88f515577935', '84953939323d4a66a54e9242c5afc2e2a0951fe2af9ae11530d73681256876dd', NULL, 1798286328798, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-bed401fee2cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-81eb1992bb37', '102e101a177004716177f5e8d9fb10c90b16ee47c950dac113feaed21a6e7a2a', NULL, 1798286329569, NULL),
-	(20, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798286330625,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-9b71e4c17b26', '5ddfd6845c1ea7f8af279c8995a8d9a6e2fcbdc4d8e40bb501e104fae863c8da', NULL, 1798286330625, NULL),
-	(19, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-48b5c52fe244', 'ec2c7b2fe9ab6fde9bf304ffefc44ff8cf518b085fef1a6ad5ebbcd953affc81', NULL, 1798286330631, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798286330000,"offset_s":3600}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286330711, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-dd846be49641', '65fd95a50e0daaaa015c6630ca6f30174dec4d2ce6acab4bf41608bcd229aeb0', NULL, 1798286829422, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2740920c96b9', '441e521527f6285534722cfce8420b629e715624e77fb05bfd48583a87b80f95', NULL, 1798286831267, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-85dc033bcc15","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f82dafd1e6aa', '2d09024f985d84ec22c66f05ddbd1a8331b6b0662496614980fddd04fa0951e3', NULL, 1798286832391, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-85dc033bcc15","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-261181ce3287', '9e897132cce22c310de56ed8910894350c51425810aa5ac1a630e2104f2b03ce', NULL, 1798286833574, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e0ce9f529ba0', 'db242f5aa70f71b504c29123198e38e90d8a24a67e3254ed102123d401e9cf3a', NULL, 1798286834686, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-e04eee364adb', '5f348b7662901b2942e070e005e9d6a3df3798f58ba05f89c4b6c6d1f9aaa195', NULL, 1798286835920, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3acb33d683c4","incarnation":"8840776798669080864","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286835939, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-3acb33d683c4~cxn5mp7azo5456whrzkrme2lm6e","incarnation":"8877634158458262388"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-d1bef96a810d', 'e67733935be2b078ca2b5255fd8cd709e6cf441efba1c019cf65c54e8b0c6e7c', NULL, 1798286835939, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3acb33d683c4","incarnation":"8840776798669080864","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286835950, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-3acb33d683c4~cwmnbgjbtb4qxp2nrindxpt7jxy","incarnation":"3873094579479895314"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-cb501a95c8a3', 'dc2c0f8f08322cbc1f0cafb85697830d8255d2065fb7713bf385a04de2eafbfb', NULL, 1798286835950, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-82375a0fad07', 'ef976a4da962bd4cdce3b0be324b38e5530e8c71e86d69c27868b2c43c944d08', NULL, 1798286836041, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2eebfef11caa', '74744558a7507d5a8061cd76690bccff8f00b01046c8acb650830711bf230a4d', NULL, 1798286836111, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-24cccfb0293d', '6e25ff7cf5d449d7d07d98f33706a9576d0d51f7a81233c5d8cd0656fd2a3411', NULL, 1798286836230, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-288750823514', 'b4c95b3af3b8630574df84e64777e00833da8ed7794356f7d08042cf164e558e', NULL, 1798286837537, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-d3fa8874af99","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798286837579, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798286837579, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0a0a1e643b5e', 'a7bb90c6f2519fbd3c63c08b94571c9c5e71cdb66043a0a4a65bc62f8a882ebc', NULL, 1798286837633, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798290439024,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-60b6ebf0f65b', '85a786ed4379c67920b046fa4adf1b1a48f01625662269123a8f5530a6d08207', NULL, 1798286839024, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798286839029, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798286839029, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-027c955a2959', 'ee1eb4e5d5bc566697ec7b1e355824d7f271fbb846a7907b2caf254025b1f0f6', NULL, 1798286839066, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-957cd06f0a1a', '6f9ceee5f1749264d8e83780f693a21366dfd54ba7372b671685c1f1c054d2c9', NULL, 1798286840112, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1e96d66e536c', 'a22860b69a1c73d75b148f258e7b4087db7e099b374228fd797825ec0d111101', NULL, 1798286840162, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-bacd849ebc7d', '14e20d0480057af9433aa7c9a2393b0bb24c395d651b8f1fcd2ee026d8aef827', NULL, 1798286841177, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fc8a10e1f3a1', '0e0d4e0cf8f4d26c4c21eb054b1df6bfa58a7ae132571a07c48bcb7553dee82f', NULL, 1798286841218, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798286842117, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-157296efb899', 'ce5b8240bb6da776608f62bc87ef6bc34c2913d405f8a95d600efabdcfcd655a', NULL, 1798286842123, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8fba854f4fe0', '091b230a6569eed4a185b464e82309895f24e87720b6a987e6569655bd66c8f2', NULL, 1798286842195, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-1a34fa8b570d', '9bf34fdbe83efd701486106ca0f5e521bea139bff2c66e20e64b7b86f12b90fe', NULL, 1798286843691, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c05d88965963', '7ac488d1c83d2bf8fa73b130c02640dd6204b5cbee8c536281ea43f15a9942d6', NULL, 1798286845318, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":{"namespace":"conformance","execution_id":"dump-159612b08be1","incarnation":"8368466160739594212","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286847043, NULL),
+	(15, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-159612b08be1~ccxqiksqotnm7f77xath4vviy75","incarnation":"5333089941858960297"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-61b5ed1dbb5a', '73ee69a20702605c010befbaa18cc729f2c88e092b751b52eb9c648a18e9c138', NULL, 1798286847043, NULL),
+	(15, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-159612b08be1","incarnation":"9170912258370430477"}}', NULL, 4294967297, true, NULL, NULL, 'key-d51ef6626bc1', 'c67f016caf7410055b6846e22fd7a052a544a3e66190fb7ac77ab280ddbdb5af', NULL, 1798286847129, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798286847129, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ea94aaffc067', '95f02db4c7eda3a7f47a69bd35b8631ed44a02fb2cfdad890d8997906f21445f', NULL, 1798286847190, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bed848bed666', '6616926ecc4c3201deae7d673dd1c0f0996cc064a567a668db246b89bc32118f', NULL, 1798286848573, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6ee429d91fb9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8fdb3c4cfc0e', '44c4e1e181192ab944281febe085750e5c790de5090b15f076fd4a8b88b684bd', NULL, 1798286850057, NULL),
+	(20, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798286851488,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-0a718d253b42', '840763de2aa1da90b3e2f16a58b413da47f2a64bfa5b8953f0f211a91da19246', NULL, 1798286851488, NULL),
+	(19, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-da451eaa7bc0', '2e84a8faaf4eebe5bd750a269b3208ef6b62f982f1a55c718d87fc7e239534f9', NULL, 1798286851492, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798286851000,"offset_s":3600}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798286851649, NULL);
 INSERT INTO event_store.firings VALUES
-	(8451587098332065148, 1, 1798286330000, NULL, 1798286330711, 'run', 'started', 'nightly~run-d510435bde61', NULL);
+	(3667878538871907712, 1, 1798286851000, NULL, 1798286851649, 'run', 'started', 'nightly~run-27ca0f6ab94e', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-04b079084793', 1798286318865),
-	(6, 4294967297, 'claim', 'owner-d1aab365b56d', 1798286319127),
-	(8, 4294967297, 'claim', 'owner-38d4fb954ebf', 1798286320655),
-	(9, 4294967297, 'claim', 'owner-8180abda7e10', 1798286321724),
-	(10, 4294967297, 'claim', 'owner-eb05ad4c8345', 1798286322826),
-	(11, 4294967297, 'claim', 'owner-8d36faf077a2', 1798286323926),
-	(12, 4294967297, 'claim', 'owner-d9f0911def41', 1798286324887),
-	(13, 4294967297, 'claim', 'owner-f62465c29e51', 1798286325756),
-	(15, 4294967297, 'claim', 'owner-344be7089046', 1798286327693),
-	(18, 4294967297, 'claim', 'owner-05b8b80da208', 1798286328601),
-	(18, 4294967298, 'claim', 'owner-27bba59cdd69', 1798286328671),
-	(19, 4294967297, 'claim', 'owner-de955423e015', 1798286329538),
-	(20, 4294967297, 'claim', 'owner-c7f149b0ed0d', 1798286330558);
+	(5, 4294967297, 'claim', 'owner-f3ed2db8d6d6', 1798286835905),
+	(6, 4294967297, 'claim', 'owner-9c143b6509d3', 1798286835993),
+	(8, 4294967297, 'claim', 'owner-2742e038ab99', 1798286837486),
+	(9, 4294967297, 'claim', 'owner-d9f080f21ce4', 1798286838975),
+	(10, 4294967297, 'claim', 'owner-7299a67e800e', 1798286840066),
+	(11, 4294967297, 'claim', 'owner-d28472345d61', 1798286841141),
+	(12, 4294967297, 'claim', 'owner-b98f744963a9', 1798286842107),
+	(13, 4294967297, 'claim', 'owner-87bc6e8c9602', 1798286843617),
+	(15, 4294967297, 'claim', 'owner-9f03755c0b2f', 1798286847034),
+	(18, 4294967297, 'claim', 'owner-a16d3b297e41', 1798286848336),
+	(18, 4294967298, 'claim', 'owner-ea050d999db4', 1798286848424),
+	(19, 4294967297, 'claim', 'owner-6d02e53aa3dc', 1798286849977),
+	(20, 4294967297, 'claim', 'owner-772c37099356', 1798286851427);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-797fb214b930', 8905512693166914912, 8905512693166914912, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 8905512693166914912, NULL, NULL, NULL, 0, NULL, 116, 1798286312576, 1798286312576, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-898aceb0630b', 4247773111290338328, 4247773111290338328, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798289913762, NULL, NULL, NULL, 4247773111290338328, NULL, NULL, NULL, 0, NULL, 100, 1798286313762, 1798286313762, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-ff6c00921feb', 7561945031002991790, 7561945031002991790, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4dbfab9eab69', NULL, NULL, NULL, NULL, NULL, 7561945031002991790, NULL, NULL, NULL, 0, NULL, 116, 1798286314972, 1798286314972, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL),
-	(4, 'conformance', 'lanes-a869c4ba0abb', 7029921893145798059, 7029921893145798059, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4dbfab9eab69', NULL, NULL, NULL, NULL, NULL, 7029921893145798059, NULL, NULL, NULL, 0, NULL, 116, 1798286316391, 1798286316391, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL),
-	(7, 'conformance', 'dump-c5b56ce9600b~cdu4kyoon6nyjtcc4r3ls3gsrmd', 4589982033588207421, 4589982033588207421, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, 5, 7856217923342752887, 'open', 7856217923342752887, NULL, NULL, NULL, 0, NULL, 223, 1798286319025, 1798286319025, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-c5b56ce9600b~c6ks5fkfw6tk3xg2bwbie767xdt', 7709562856646802876, 7709562856646802876, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, 5, 7856217923342752887, 'done', 7856217923342752887, NULL, NULL, NULL, 0, NULL, 233, 1798286318968, 1798286319234, 1798286319234, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-c5b56ce9600b', 7856217923342752887, 7856217923342752887, 1, false, 4294967297, '683041fad8a1f60ab310e2a85e3963e107d5453d88d47cc1b42f357c22c84a69', NULL, 1798286378865, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 7856217923342752887, NULL, NULL, NULL, 0, NULL, 710, 1798286317553, 1798286319323, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-684bc656706d', 4425598661219304356, 4425598661219304356, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 4425598661219304356, NULL, NULL, NULL, 0, NULL, 347, 1798286319503, 1798286320728, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-eb4a1f1fe45d', 6818371268365286748, 6818371268365286748, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 6818371268365286748, 1798286321759, 3, 1798286921759, 0, NULL, 284, 1798286320769, 1798286321759, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-88dd20f6b43d', 7689364940242442690, 7689364940242442690, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 7689364940242442690, NULL, NULL, NULL, 0, NULL, 120, 1798286321797, 1798286322873, 1798286322873, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-b91260a4a2a2', 7932328427721458225, 7932328427721458225, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 7932328427721458225, NULL, NULL, NULL, 0, NULL, 120, 1798286322918, 1798286323957, 1798286323957, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-c09dadbfa52f', 812725806902960907, 812725806902960907, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 812725806902960907, 1798286324889, 2, NULL, 0, NULL, 190, 1798286323990, 1798286324891, 1798286324891, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-2f8b39bae10d', 7387979689424397390, 7387979689424397390, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 7387979689424397390, NULL, NULL, NULL, 0, NULL, 120, 1798286324917, 1798286325806, 1798286325806, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-a0fa6b239de6', 9123867706716251606, 9123867706716251606, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 9123867706716251606, NULL, NULL, NULL, 0, NULL, 0, 1798286325859, 1798286326917, 1798286326915, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'dump-71addb31c492~c6nymov6bznisvglcvopamjg4ai', 5789651799249840300, 5789651799249840300, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, 15, 6627189570871486525, 'kept', 6627189570871486525, NULL, NULL, NULL, 0, NULL, 223, 1798286327699, 1798286327699, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'dump-71addb31c492~6627189570871486525', 6627189570871486525, 6627189570871486525, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 6627189570871486525, NULL, NULL, NULL, 0, NULL, 414, 1798286326961, 1798286327743, 1798286327743, 'continued', 'da9f5a9305272251831c42e0c2b417d8138248b0757787c43cd8fc6953107717', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-71addb31c492', 2224787440127128427, 6627189570871486525, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 6627189570871486525, NULL, NULL, NULL, 0, NULL, 116, 1798286327743, 1798286327743, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-9b5964d24782', 5871174895781609086, 5871174895781609086, 1, false, 4294967298, '306e88477ff08bc6f9e1d0e0333238a7a9b2fee9fa8571613b067c5b4a74ced6', 'owner-27bba59cdd69', 1798286388671, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 5871174895781609086, NULL, NULL, NULL, 1, NULL, 116, 1798286327783, 1798286328601, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-1e6572af4297', 6920994271767704481, 6920994271767704481, 1, false, 4294967297, 'd8b09587e94902be5b1e1ec4b6e070b7e30d51e2a53b99fc6a0188ca14afdf1d', 'owner-de955423e015', 1798286389538, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 6920994271767704481, NULL, NULL, NULL, 0, NULL, 132, 1798286328798, 1798286329538, NULL, NULL, NULL, NULL, 5, NULL, 0, NULL, NULL, 60000, NULL, 4, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'dumped', 'nightly~run-d510435bde61', 3317544249772085297, 3317544249772085297, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3317544249772085297, NULL, NULL, NULL, 0, NULL, 166, 1798286330711, 1798286330711, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-8ff590ad8536', 6569747015780897200, 6569747015780897200, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798286330625, "delay_ms": null}}]', 1798286330625, false, 'conformance', '0', 'queue-bed401fee2cc', NULL, NULL, NULL, NULL, NULL, 6569747015780897200, NULL, NULL, NULL, 0, NULL, 215, 1798286329569, 1798286330625, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-2d0795fe5a63', 6713863045563343163, 6713863045563343163, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 6713863045563343163, NULL, NULL, NULL, 0, NULL, 116, 1798286829422, 1798286829422, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-a3201ea82493', 3276673167316233453, 3276673167316233453, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798290431267, NULL, NULL, NULL, 3276673167316233453, NULL, NULL, NULL, 0, NULL, 100, 1798286831267, 1798286831267, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-16ca637825ad', 4786079494000229391, 4786079494000229391, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-85dc033bcc15', NULL, NULL, NULL, NULL, NULL, 4786079494000229391, NULL, NULL, NULL, 0, NULL, 116, 1798286832391, 1798286832391, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL),
+	(4, 'conformance', 'lanes-9505750c7ebe', 182214089229543801, 182214089229543801, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-85dc033bcc15', NULL, NULL, NULL, NULL, NULL, 182214089229543801, NULL, NULL, NULL, 0, NULL, 116, 1798286833574, 1798286833574, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL),
+	(7, 'conformance', 'dump-3acb33d683c4~cwmnbgjbtb4qxp2nrindxpt7jxy', 3873094579479895314, 3873094579479895314, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, 5, 8840776798669080864, 'open', 8840776798669080864, NULL, NULL, NULL, 0, NULL, 223, 1798286835950, 1798286835950, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-3acb33d683c4~cxn5mp7azo5456whrzkrme2lm6e', 8877634158458262388, 8877634158458262388, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, 5, 8840776798669080864, 'done', 8840776798669080864, NULL, NULL, NULL, 0, NULL, 233, 1798286835939, 1798286836041, 1798286836041, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-3acb33d683c4', 8840776798669080864, 8840776798669080864, 1, false, 4294967297, '2b2b59a9881c395060f2bdcdd9dd3757484d31804cf7f52c429674708dabd596', NULL, 1798286895905, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 8840776798669080864, NULL, NULL, NULL, 0, NULL, 710, 1798286834686, 1798286836111, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-a09d16058965', 7202787878343853782, 7202787878343853782, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 7202787878343853782, NULL, NULL, NULL, 0, NULL, 347, 1798286836230, 1798286837579, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-6d5a2a592a2a', 8368651957717209964, 8368651957717209964, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 8368651957717209964, 1798286839029, 3, 1798287439029, 0, NULL, 284, 1798286837633, 1798286839029, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-e7687a6c5f99', 1547404384600797064, 1547404384600797064, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 1547404384600797064, NULL, NULL, NULL, 0, NULL, 120, 1798286839066, 1798286840112, 1798286840112, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-6110c43bb03c', 7648518365627324571, 7648518365627324571, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 7648518365627324571, NULL, NULL, NULL, 0, NULL, 120, 1798286840162, 1798286841177, 1798286841177, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-27ebd4f49d64', 4447066687899399151, 4447066687899399151, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 4447066687899399151, 1798286842117, 2, NULL, 0, NULL, 190, 1798286841218, 1798286842123, 1798286842123, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-f4aa0e1b5aea', 3025123925599911394, 3025123925599911394, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 3025123925599911394, NULL, NULL, NULL, 0, NULL, 120, 1798286842195, 1798286843691, 1798286843691, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-7ed744648720', 4127015788879321951, 4127015788879321951, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 4127015788879321951, NULL, NULL, NULL, 0, NULL, 0, 1798286843753, 1798286845258, 1798286845247, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'dump-159612b08be1~ccxqiksqotnm7f77xath4vviy75', 5333089941858960297, 5333089941858960297, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, 15, 8368466160739594212, 'kept', 8368466160739594212, NULL, NULL, NULL, 0, NULL, 223, 1798286847043, 1798286847043, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'dump-159612b08be1~8368466160739594212', 8368466160739594212, 8368466160739594212, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 8368466160739594212, NULL, NULL, NULL, 0, NULL, 414, 1798286845318, 1798286847129, 1798286847129, 'continued', '9b6017a408713f0e5e02d6987a139b288f7fe2c887eb1e3e7aa3ee52aebdffb8', NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-159612b08be1', 9170912258370430477, 8368466160739594212, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 8368466160739594212, NULL, NULL, NULL, 0, NULL, 116, 1798286847129, 1798286847129, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-5593c3bb511e', 3773632867483529347, 3773632867483529347, 1, false, 4294967298, '0f9a1c0681bfeff32e2c7607b577937a7cb63f2a2bf78191277aed4356e39557', 'owner-ea050d999db4', 1798286908424, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 3773632867483529347, NULL, NULL, NULL, 1, NULL, 116, 1798286847190, 1798286848336, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-b6e8a1708ad2', 5213827286021006265, 5213827286021006265, 1, false, 4294967297, '7ac2b3c73d205300c3d09e876cfef8e857fcc977b7c07b68b5ccf7ace55e81bc', 'owner-6d02e53aa3dc', 1798286909977, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 5213827286021006265, NULL, NULL, NULL, 0, NULL, 132, 1798286848573, 1798286849977, NULL, NULL, NULL, NULL, 5, NULL, 0, NULL, NULL, 60000, NULL, 4, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'dumped', 'nightly~run-27ca0f6ab94e', 6270900998853490585, 6270900998853490585, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 6270900998853490585, NULL, NULL, NULL, 0, NULL, 166, 1798286851649, 1798286851649, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-5a8c4876b6c2', 1937370046104980528, 1937370046104980528, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798286851488, "delay_ms": null}}]', 1798286851488, false, 'conformance', '0', 'queue-6ee429d91fb9', NULL, NULL, NULL, NULL, NULL, 1937370046104980528, NULL, NULL, NULL, 0, NULL, 215, 1798286850057, 1798286851488, NULL, NULL, NULL, NULL, 4, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-83ab02309027', 1, 'mail', 'other', '{"x":1}', NULL, 1798286319405, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL),
-	(8, 'message-6ae9c84f3248', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798286320728, true, 3, 1798286320728, NULL, NULL, NULL, NULL),
-	(17, 'message-8b2bd36d99ec', 1, 'mail', NULL, 'null', NULL, 1798286327731, false, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-de3413298a85', 1, 'mail', 'other', '{"x":1}', NULL, 1798286836192, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL),
+	(8, 'message-d3fa8874af99', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798286837579, true, 3, 1798286837579, NULL, NULL, NULL, NULL),
+	(17, 'message-c1564f0389d6', 1, 'mail', NULL, 'null', NULL, 1798286847111, false, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-4dbfab9eab69', 'globex', 0, NULL);
+	(2, 'conformance/queue-85dc033bcc15', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-4dbfab9eab69', 'acme', 3849431107046895735, 'conformance@0', 4, false, 1, true, NULL, 1, 0);
+	('conformance/queue-85dc033bcc15', 'acme', 3849431107046895735, 'conformance@0', 4, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798286331782, NULL, 1000);
+	('dumped', 'somebody', 1, 1798286852878, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-4dbfab9eab69', '*', NULL, 0, NULL, NULL, NULL, 1798286314914);
+	(1, 'conformance', 'queue-85dc033bcc15', '*', NULL, 0, NULL, NULL, NULL, 1798286832332);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798286330784);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798286851884);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-797fb214b930', '{"namespace" : "conformance", "execution" : "dump-797fb214b930", "incarnation" : "8905512693166914912", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286312576, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-ff6c00921feb', '{"namespace" : "conformance", "execution" : "lanes-ff6c00921feb", "incarnation" : "7561945031002991790", "queue" : "queue-4dbfab9eab69", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286314972, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-a869c4ba0abb', '{"namespace" : "conformance", "execution" : "lanes-a869c4ba0abb", "incarnation" : "7029921893145798059", "queue" : "queue-4dbfab9eab69", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286316391, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-c5b56ce9600b', '{"namespace" : "conformance", "execution" : "dump-c5b56ce9600b", "incarnation" : "7856217923342752887", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286317553, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-c5b56ce9600b~c6ks5fkfw6tk3xg2bwbie767xdt', '{"namespace":"conformance","execution":"dump-c5b56ce9600b~c6ks5fkfw6tk3xg2bwbie767xdt","incarnation":"7709562856646802876","queue":"queue-bed401fee2cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286318968, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-c5b56ce9600b~cdu4kyoon6nyjtcc4r3ls3gsrmd', '{"namespace":"conformance","execution":"dump-c5b56ce9600b~cdu4kyoon6nyjtcc4r3ls3gsrmd","incarnation":"4589982033588207421","queue":"queue-bed401fee2cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286319025, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-c5b56ce9600b', '{"namespace" : "conformance", "parent" : "dump-c5b56ce9600b", "parent_incarnation" : "7856217923342752887", "child_key" : "done", "child" : "dump-c5b56ce9600b~c6ks5fkfw6tk3xg2bwbie767xdt", "child_incarnation" : "7709562856646802876", "status" : "completed", "sequence" : 2}', NULL, 1798286319234, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-c5b56ce9600b', '{"namespace" : "conformance", "execution" : "dump-c5b56ce9600b", "incarnation" : "7856217923342752887", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798286319323, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-684bc656706d', '{"namespace" : "conformance", "execution" : "dump-684bc656706d", "incarnation" : "4425598661219304356", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286319503, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-684bc656706d', '{"namespace" : "conformance", "execution" : "dump-684bc656706d", "incarnation" : "4425598661219304356", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798286320691, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-684bc656706d', '{"namespace" : "conformance", "execution" : "dump-684bc656706d", "incarnation" : "4425598661219304356", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798286320728, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-eb4a1f1fe45d', '{"namespace" : "conformance", "execution" : "dump-eb4a1f1fe45d", "incarnation" : "6818371268365286748", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286320769, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-eb4a1f1fe45d', '{"namespace" : "conformance", "execution" : "dump-eb4a1f1fe45d", "incarnation" : "6818371268365286748", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798286321756, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-eb4a1f1fe45d', '{"namespace":"conformance","execution":"dump-eb4a1f1fe45d","incarnation":"6818371268365286748","park_seq":2,"wait_kinds":[]}', NULL, 1798286321759, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-eb4a1f1fe45d', '{"namespace":"conformance","execution":"dump-eb4a1f1fe45d","incarnation":"6818371268365286748","queue":"queue-bed401fee2cc","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798286321759, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-88dd20f6b43d', '{"namespace" : "conformance", "execution" : "dump-88dd20f6b43d", "incarnation" : "7689364940242442690", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286321797, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-b91260a4a2a2', '{"namespace" : "conformance", "execution" : "dump-b91260a4a2a2", "incarnation" : "7932328427721458225", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286322918, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-c09dadbfa52f', '{"namespace" : "conformance", "execution" : "dump-c09dadbfa52f", "incarnation" : "812725806902960907", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286323990, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-c09dadbfa52f', '{"namespace":"conformance","execution":"dump-c09dadbfa52f","incarnation":"812725806902960907","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798286324889, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-2f8b39bae10d', '{"namespace" : "conformance", "execution" : "dump-2f8b39bae10d", "incarnation" : "7387979689424397390", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286324917, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-a0fa6b239de6', '{"namespace" : "conformance", "execution" : "dump-a0fa6b239de6", "incarnation" : "9123867706716251606", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286325859, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/dump-71addb31c492', '{"namespace" : "conformance", "execution" : "dump-71addb31c492", "incarnation" : "6627189570871486525", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286326961, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/dump-71addb31c492~c6nymov6bznisvglcvopamjg4ai', '{"namespace":"conformance","execution":"dump-71addb31c492~c6nymov6bznisvglcvopamjg4ai","incarnation":"5789651799249840300","queue":"queue-bed401fee2cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286327699, 0, NULL),
-	(24, 15, 'loom.notify-resume.v1', 'conformance/dump-71addb31c492', '{"namespace" : "conformance", "execution" : "dump-71addb31c492", "incarnation" : "6627189570871486525", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798286327731, 0, NULL),
-	(25, 17, 'loom.notify-resume.v1', 'conformance/dump-71addb31c492', '{"namespace":"conformance","execution":"dump-71addb31c492","incarnation":"2224787440127128427","queue":"queue-bed401fee2cc","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798286327743, 0, NULL),
-	(26, 18, 'loom.notify-resume.v1', 'conformance/dump-9b5964d24782', '{"namespace" : "conformance", "execution" : "dump-9b5964d24782", "incarnation" : "5871174895781609086", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286327783, 0, NULL),
-	(27, 18, 'loom.notify-resume.v1', 'conformance/dump-9b5964d24782', '{"namespace" : "conformance", "execution" : "dump-9b5964d24782", "incarnation" : "5871174895781609086", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798286328641, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-1e6572af4297', '{"namespace" : "conformance", "execution" : "dump-1e6572af4297", "incarnation" : "6920994271767704481", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286328798, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-8ff590ad8536', '{"namespace" : "conformance", "execution" : "dump-8ff590ad8536", "incarnation" : "6569747015780897200", "queue" : "queue-bed401fee2cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286329569, 0, NULL),
-	(30, 20, 'loom.execution-parked.v1', 'conformance/dump-8ff590ad8536', '{"namespace" : "conformance", "execution" : "dump-8ff590ad8536", "incarnation" : "6569747015780897200", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798286330625, 0, NULL),
-	(31, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798286330705, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'dumped/nightly~run-d510435bde61', '{"namespace":"dumped","execution":"nightly~run-d510435bde61","incarnation":"3317544249772085297","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286330711, 0, NULL),
-	(33, 20, 'loom.execution-parked.v1', 'conformance/dump-8ff590ad8536', '{"namespace":"conformance","execution":"dump-8ff590ad8536","incarnation":"6569747015780897200","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798286330762, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-2d0795fe5a63', '{"namespace" : "conformance", "execution" : "dump-2d0795fe5a63", "incarnation" : "6713863045563343163", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286829422, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-16ca637825ad', '{"namespace" : "conformance", "execution" : "lanes-16ca637825ad", "incarnation" : "4786079494000229391", "queue" : "queue-85dc033bcc15", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286832391, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-9505750c7ebe', '{"namespace" : "conformance", "execution" : "lanes-9505750c7ebe", "incarnation" : "182214089229543801", "queue" : "queue-85dc033bcc15", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286833574, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-3acb33d683c4', '{"namespace" : "conformance", "execution" : "dump-3acb33d683c4", "incarnation" : "8840776798669080864", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286834686, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-3acb33d683c4~cxn5mp7azo5456whrzkrme2lm6e', '{"namespace":"conformance","execution":"dump-3acb33d683c4~cxn5mp7azo5456whrzkrme2lm6e","incarnation":"8877634158458262388","queue":"queue-6ee429d91fb9","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286835939, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-3acb33d683c4~cwmnbgjbtb4qxp2nrindxpt7jxy', '{"namespace":"conformance","execution":"dump-3acb33d683c4~cwmnbgjbtb4qxp2nrindxpt7jxy","incarnation":"3873094579479895314","queue":"queue-6ee429d91fb9","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286835950, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-3acb33d683c4', '{"namespace" : "conformance", "parent" : "dump-3acb33d683c4", "parent_incarnation" : "8840776798669080864", "child_key" : "done", "child" : "dump-3acb33d683c4~cxn5mp7azo5456whrzkrme2lm6e", "child_incarnation" : "8877634158458262388", "status" : "completed", "sequence" : 2}', NULL, 1798286836041, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-3acb33d683c4', '{"namespace" : "conformance", "execution" : "dump-3acb33d683c4", "incarnation" : "8840776798669080864", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798286836111, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-a09d16058965', '{"namespace" : "conformance", "execution" : "dump-a09d16058965", "incarnation" : "7202787878343853782", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286836230, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-a09d16058965', '{"namespace" : "conformance", "execution" : "dump-a09d16058965", "incarnation" : "7202787878343853782", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798286837537, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-a09d16058965', '{"namespace" : "conformance", "execution" : "dump-a09d16058965", "incarnation" : "7202787878343853782", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798286837579, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-6d5a2a592a2a', '{"namespace" : "conformance", "execution" : "dump-6d5a2a592a2a", "incarnation" : "8368651957717209964", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286837633, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-6d5a2a592a2a', '{"namespace" : "conformance", "execution" : "dump-6d5a2a592a2a", "incarnation" : "8368651957717209964", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798286839024, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-6d5a2a592a2a', '{"namespace":"conformance","execution":"dump-6d5a2a592a2a","incarnation":"8368651957717209964","park_seq":2,"wait_kinds":[]}', NULL, 1798286839029, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-6d5a2a592a2a', '{"namespace":"conformance","execution":"dump-6d5a2a592a2a","incarnation":"8368651957717209964","queue":"queue-6ee429d91fb9","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798286839029, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-e7687a6c5f99', '{"namespace" : "conformance", "execution" : "dump-e7687a6c5f99", "incarnation" : "1547404384600797064", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286839066, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-6110c43bb03c', '{"namespace" : "conformance", "execution" : "dump-6110c43bb03c", "incarnation" : "7648518365627324571", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286840162, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-27ebd4f49d64', '{"namespace" : "conformance", "execution" : "dump-27ebd4f49d64", "incarnation" : "4447066687899399151", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286841218, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-27ebd4f49d64', '{"namespace":"conformance","execution":"dump-27ebd4f49d64","incarnation":"4447066687899399151","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798286842117, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-f4aa0e1b5aea', '{"namespace" : "conformance", "execution" : "dump-f4aa0e1b5aea", "incarnation" : "3025123925599911394", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286842195, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-7ed744648720', '{"namespace" : "conformance", "execution" : "dump-7ed744648720", "incarnation" : "4127015788879321951", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286843753, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/dump-159612b08be1', '{"namespace" : "conformance", "execution" : "dump-159612b08be1", "incarnation" : "8368466160739594212", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286845318, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/dump-159612b08be1~ccxqiksqotnm7f77xath4vviy75', '{"namespace":"conformance","execution":"dump-159612b08be1~ccxqiksqotnm7f77xath4vviy75","incarnation":"5333089941858960297","queue":"queue-6ee429d91fb9","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286847043, 0, NULL),
+	(24, 15, 'loom.notify-resume.v1', 'conformance/dump-159612b08be1', '{"namespace" : "conformance", "execution" : "dump-159612b08be1", "incarnation" : "8368466160739594212", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798286847111, 0, NULL),
+	(25, 17, 'loom.notify-resume.v1', 'conformance/dump-159612b08be1', '{"namespace":"conformance","execution":"dump-159612b08be1","incarnation":"9170912258370430477","queue":"queue-6ee429d91fb9","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798286847129, 0, NULL),
+	(26, 18, 'loom.notify-resume.v1', 'conformance/dump-5593c3bb511e', '{"namespace" : "conformance", "execution" : "dump-5593c3bb511e", "incarnation" : "3773632867483529347", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286847190, 0, NULL),
+	(27, 18, 'loom.notify-resume.v1', 'conformance/dump-5593c3bb511e', '{"namespace" : "conformance", "execution" : "dump-5593c3bb511e", "incarnation" : "3773632867483529347", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798286848382, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-b6e8a1708ad2', '{"namespace" : "conformance", "execution" : "dump-b6e8a1708ad2", "incarnation" : "5213827286021006265", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286848573, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-5a8c4876b6c2', '{"namespace" : "conformance", "execution" : "dump-5a8c4876b6c2", "incarnation" : "1937370046104980528", "queue" : "queue-6ee429d91fb9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798286850057, 0, NULL),
+	(30, 20, 'loom.execution-parked.v1', 'conformance/dump-5a8c4876b6c2', '{"namespace" : "conformance", "execution" : "dump-5a8c4876b6c2", "incarnation" : "1937370046104980528", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798286851488, 0, NULL),
+	(31, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798286851632, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'dumped/nightly~run-27ca0f6ab94e', '{"namespace":"dumped","execution":"nightly~run-27ca0f6ab94e","incarnation":"6270900998853490585","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798286851649, 0, NULL),
+	(33, 20, 'loom.execution-parked.v1', 'conformance/dump-5a8c4876b6c2', '{"namespace":"conformance","execution":"dump-5a8c4876b6c2","incarnation":"1937370046104980528","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798286851786, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-4dbfab9eab69', 'conformance@0', 'owner-1c32d1c6cc6b', 1798286316330, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798286328748, NULL, NULL);
+	('conformance', 'queue-85dc033bcc15', 'conformance@0', 'owner-1b952a8275dd', 1798286833531, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798286848526, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-4dbfab9eab69', true, 1798286317488, NULL, 0);
+	('conformance', 'queue-85dc033bcc15', true, 1798286834644, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-a2f21fd69ee2', '', 1798286330695000, 1000000000000000, 0, 1798286330695, 2798286360000);
+	('conformance', 'rate-f43f797fa9b5', '', 1798286851614000, 1000000000000000, 0, 1798286851614, 2798286900000);
 INSERT INTO event_store.refusals VALUES
-	(1, 18, 4294967297, 'events', 'stale', 4294967298, 1, 1798286328708, 1798286328708);
+	(1, 18, 4294967297, 'events', 'stale', 4294967298, 1, 1798286848474, 1798286848474);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 20, 1798286330762, NULL, '["head-behind: wake_at is 1 in the head, but 1798286330625 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 20, 1798286851786, NULL, '["head-behind: wake_at is 1 in the head, but 1798286851488 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
 	(1, 5, 'answer', 0, '["The","cat"]', 4294967297);
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798286330851);
+	(2, 'dumped', 'postgres', 1798286852006);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 8451587098332065148, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798286330705, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798286330718, NULL, 1, 'nightly~run-d510435bde61', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL);
+	('dumped', 'nightly', 3667878538871907712, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798286851632, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798286851667, NULL, 1, 'nightly~run-27ca0f6ab94e', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{redrives,replay-2,replay-3,replay-4,replay-5,replay-6,workflow-policies,flow-control,schedules}', 7723580893857558649, 1, '2026-12-26 11:58:31.867529+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,schedules,workflow-policies}', 7723583110800536621, 1, '2026-12-26 12:07:08.551905+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798286280000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', '', 1798286280000, 'cancelled', 0, 1, 0),
-	(60000, '', '', 1798286280000, 'cancelled', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798284600000, 'cancelled', 0, 1, 0),
-	(1800000, 'conformance', '', 1798284600000, 'cancelled', 0, 1, 0),
-	(1800000, '', '', 1798284600000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798286280000, 'completed', 1000, 2, 2132),
-	(60000, 'conformance', '', 1798286280000, 'completed', 0, 4, 3287),
-	(60000, '', '', 1798286280000, 'completed', 0, 4, 3287),
-	(1800000, 'conformance', 'conformance', 1798284600000, 'completed', 1000, 2, 2132),
-	(1800000, 'conformance', '', 1798284600000, 'completed', 0, 4, 3287),
-	(1800000, '', '', 1798284600000, 'completed', 0, 4, 3287),
-	(60000, 'conformance', 'conformance', 1798286280000, 'completed', 200, 1, 266),
-	(1800000, 'conformance', 'conformance', 1798284600000, 'completed', 200, 1, 266),
-	(60000, 'conformance', 'conformance', 1798286280000, 'completed', 800, 1, 889),
-	(1800000, 'conformance', 'conformance', 1798284600000, 'completed', 800, 1, 889),
-	(60000, 'conformance', 'conformance', 1798286280000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798286280000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798286280000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798284600000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798284600000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798284600000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798286280000, 'started', 0, 19, 0),
-	(60000, 'conformance', '', 1798286280000, 'started', 0, 19, 0),
-	(60000, '', '', 1798286280000, 'started', 0, 20, 0),
-	(1800000, 'conformance', 'conformance', 1798284600000, 'started', 0, 19, 0),
-	(1800000, 'conformance', '', 1798284600000, 'started', 0, 19, 0),
-	(1800000, '', '', 1798284600000, 'started', 0, 20, 0),
-	(60000, 'dumped', 'conformance', 1798286280000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798286280000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798284600000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798284600000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798286280000, 'waiting', 0, 8, 0),
-	(60000, 'dumped', '', 1798286280000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798286280000, 'waiting', 0, 9, 0),
-	(1800000, 'conformance', '', 1798284600000, 'waiting', 0, 8, 0),
-	(1800000, 'dumped', '', 1798284600000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798284600000, 'waiting', 0, 9, 0);
+	(60000, 'conformance', 'conformance', 1798286820000, 'cancelled', 0, 1, 0),
+	(60000, 'conformance', '', 1798286820000, 'cancelled', 0, 1, 0),
+	(60000, '', '', 1798286820000, 'cancelled', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798286400000, 'cancelled', 0, 1, 0),
+	(1800000, 'conformance', '', 1798286400000, 'cancelled', 0, 1, 0),
+	(1800000, '', '', 1798286400000, 'cancelled', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798286820000, 'completed', 100, 1, 102),
+	(60000, 'conformance', '', 1798286820000, 'completed', 0, 4, 4138),
+	(60000, '', '', 1798286820000, 'completed', 0, 4, 4138),
+	(1800000, 'conformance', 'conformance', 1798286400000, 'completed', 100, 1, 102),
+	(1800000, 'conformance', '', 1798286400000, 'completed', 0, 4, 4138),
+	(1800000, '', '', 1798286400000, 'completed', 0, 4, 4138),
+	(60000, 'conformance', 'conformance', 1798286820000, 'completed', 1000, 3, 4036),
+	(1800000, 'conformance', 'conformance', 1798286400000, 'completed', 1000, 3, 4036),
+	(60000, 'conformance', 'conformance', 1798286820000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798286820000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798286820000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798286400000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798286400000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798286400000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798286820000, 'started', 0, 19, 0),
+	(60000, 'conformance', '', 1798286820000, 'started', 0, 19, 0),
+	(60000, '', '', 1798286820000, 'started', 0, 20, 0),
+	(1800000, 'conformance', 'conformance', 1798286400000, 'started', 0, 19, 0),
+	(1800000, 'conformance', '', 1798286400000, 'started', 0, 19, 0),
+	(1800000, '', '', 1798286400000, 'started', 0, 20, 0),
+	(60000, 'dumped', 'conformance', 1798286820000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798286820000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798286400000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798286400000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798286820000, 'waiting', 0, 8, 0),
+	(60000, 'dumped', '', 1798286820000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798286820000, 'waiting', 0, 9, 0),
+	(1800000, 'conformance', '', 1798286400000, 'waiting', 0, 8, 0),
+	(1800000, 'dumped', '', 1798286400000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798286400000, 'waiting', 0, 9, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798286330776, '{"conformance": 8, "dumped": 1, "": 9}', 'b2e062e7d3755470');
+	(true, 1798286851860, '{"conformance": 8, "dumped": 1, "": 9}', '27d92ca7c074968b');
 INSERT INTO event_store.troubles VALUES
-	(11, 7932328427721458225, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798286323957, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 7648518365627324571, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798286841177, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-4dbfab9eab69', 'conformance', '0', 1798286316332),
-	('dumped', 'q', 'conformance', '0', 1798286328749);
+	('conformance', 'queue-85dc033bcc15', 'conformance', '0', 1798286833532),
+	('dumped', 'q', 'conformance', '0', 1798286848526);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-26 11:58:32.09567+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-26 11:58:32.112932+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-26 11:58:32.116229+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-26 11:58:32.118544+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-26 11:58:32.124315+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-26 11:58:32.126476+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-26 11:58:32.127389+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-26 11:58:32.128099+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-26 11:58:32.12958+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-26 11:58:32.133799+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-26 11:58:32.134812+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-26 11:58:32.136118+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-26 11:58:32.140976+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-26 11:58:32.143242+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-26 11:58:32.152592+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-26 11:58:32.157379+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-26 11:58:32.158727+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-26 11:58:32.161275+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-26 11:58:32.192941+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-26 11:58:32.199014+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-26 11:58:32.207076+00'),
-	('event_store', 22, '0022_lists', '38efe3c9f89fcdca8ab096318e2b0838349e9300408605c3427f4f713527bebf', '2026-12-26 11:58:32.215399+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-26 11:58:32.220574+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-26 11:58:32.226843+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-26 11:58:32.240281+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-26 11:58:32.243264+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-26 11:58:32.247007+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-26 11:58:32.250427+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-26 12:07:08.8498+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-26 12:07:08.870522+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-26 12:07:08.881947+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-26 12:07:08.890424+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-26 12:07:08.899511+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-26 12:07:08.90568+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-26 12:07:08.908713+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-26 12:07:08.909953+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-26 12:07:08.914347+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-26 12:07:08.920483+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-26 12:07:08.923193+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-26 12:07:08.926115+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-26 12:07:08.931284+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-26 12:07:08.936296+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-26 12:07:08.946416+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-26 12:07:08.952368+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-26 12:07:08.953552+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-26 12:07:08.956344+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-26 12:07:08.974948+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-26 12:07:08.979555+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-26 12:07:08.987977+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-26 12:07:08.995952+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-26 12:07:09.00033+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-26 12:07:09.007024+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-26 12:07:09.022008+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-26 12:07:09.024578+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-26 12:07:09.028442+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-26 12:07:09.032334+00');
 INSERT INTO retention.archives VALUES
 	(7, 'n', 'e', 3, 2, '{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst","offset":0,"more_frames":[],"log_digest":null,"location":null}', 'n/batch');
 INSERT INTO retention.new_batches VALUES
@@ -3561,8 +3559,8 @@ INSERT INTO retention.policies VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}');
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798286330818, 0, NULL, 0, NULL, 1798286330818),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798286330817, 0, 'claim', 1798286331820, NULL, 1798286330817);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798286851955, 0, NULL, 0, NULL, 1798286851955),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798286851950, 0, 'claim', 1798286852958, NULL, 1798286851950);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 22, true);
@@ -3678,7 +3676,7 @@ CREATE UNIQUE INDEX events_end_once ON event_store.events USING btree (head) WHE
 CREATE INDEX heads_awaiting_children ON event_store.heads USING btree (head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]?(exists (@."child") || exists (@."group"))'::jsonpath));
 CREATE INDEX heads_blocked ON event_store.heads USING btree (status_at, head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]."operator"'::jsonpath));
 CREATE INDEX heads_by_blocked ON event_store.heads USING btree (namespace, ((- head))) WHERE ((status = 'parked'::text) AND (waits @? '$[*]."operator"'::jsonpath));
-CREATE INDEX heads_by_group ON event_store.heads USING btree (namespace, "group", status, ((- head))) WHERE ((head > 0) AND ("group" IS NOT NULL));
+CREATE INDEX heads_by_group ON event_store.heads USING btree (namespace, "group", status, ((- head)), workflow) WHERE ((head > 0) AND ("group" IS NOT NULL));
 CREATE INDEX heads_by_parent ON event_store.heads USING btree (namespace, COALESCE(parent_incarnation, (0)::bigint), status, ((- head))) WHERE (head > 0);
 CREATE INDEX heads_by_rerun ON event_store.heads USING btree (namespace, rerun_of, head) WHERE (rerun_of IS NOT NULL);
 CREATE INDEX heads_by_status ON event_store.heads USING btree (namespace, status, ((- head)), execution_id) WHERE (head > 0);
