@@ -263,7 +263,7 @@ async def test_gauges_leave_out_limited_executions_until_a_slot_stays_free(tmp_p
 
 
 async def test_gauges_of_postgres_count_limited_executions(opened):
-    """Those of a paused queue, too."""
+    """The executions of a paused queue count, too."""
     scene = Scene(*opened)
     before = (await scene.store.count_live()).get("limited", 0)
     await scene.start()

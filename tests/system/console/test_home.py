@@ -71,7 +71,7 @@ async def test_home_lists_the_failed_and_not_the_healthy(shop):
 
 
 def test_home_reads_a_limited_number_of_executions(harness):
-    """Those beyond the limit don't count as healthy."""
+    """Executions beyond the limit don't count as healthy."""
     for _ in range(LOOKED_MAX + 1):
         harness.start()
 

@@ -289,7 +289,7 @@ async def the_worker_that_started_last_declares(harness: Harness) -> None:
 
 @SUITE.case
 async def a_declaration_ends_after_its_workers(harness: Harness) -> None:
-    """Those that still run replace it, and drop the limits of workflows that are gone."""
+    """Workers that still run replace it, and drop the limits of workflows that are gone."""
     await _declare(harness, {"running": 1}, is_first=True, workflow="gone")
     await _declare(harness, {"running": 2}, is_first=True)
     await harness.pass_days(1)

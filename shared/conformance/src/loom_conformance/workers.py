@@ -27,7 +27,7 @@ async def _list(harness: Harness, **members: Any) -> tuple[list[tuple[str, int]]
 
 @SUITE.case
 async def workers_are_listed_by_name_with_their_workflows(harness: Harness) -> None:
-    """Those of other queues are left out."""
+    """Workers of other queues are left out."""
     await _poll(harness, "b", "order@1", "order@2")
     await _poll(harness, "a", "order@1")
     await _poll(harness, "c", "order@1", queue=f"{harness.queue}-2")

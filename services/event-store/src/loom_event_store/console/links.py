@@ -6,13 +6,12 @@ import re
 import shlex
 from urllib.parse import urlencode
 
-from htpy import Element, Node, a, details, summary, time
+from htpy import Element, a, details, summary
 
-from loom.ids import ExecutionRef, Instant
+from loom.ids import ExecutionRef
 from loom.kernel.digests import chain_id
 from loom.kernel.heads import Head
 from loom.kernel.prose.commands import Commands
-from loom.kernel.prose.times import show_duration, show_instant
 from loom_servicekit.pages.parts import show_command
 from loom_servicekit.pages.parts import show_status as show_status
 
@@ -89,13 +88,6 @@ def name_child(key: str) -> str:
 def listing_of(namespace: str, **filters: str | None) -> str:
     """Return the address of the namespace's list with these filters."""
     return section_of(EXECUTIONS, namespace, **filters)
-
-
-def show_age(at: Instant | None, now: Instant) -> Node:
-    """Return how long ago `at` was, with the timestamp as a tooltip."""
-    if at is None:
-        return "-"
-    return time(title=show_instant(at))[show_duration(max(0, now - at))]
 
 
 def show_lines(name: str, *lines: str) -> Element:
