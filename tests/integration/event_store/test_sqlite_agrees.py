@@ -4,7 +4,6 @@ the same rows.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from pathlib import Path
@@ -38,9 +37,7 @@ from loom.kernel.parks import (
 from loom.kernel.raw_json import RawJson, encode
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import requested
-from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.store import SqliteEventStore
-from loom_servicekit.database.tables import Statement
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tests.fixtures.traces import in_span
 
@@ -482,7 +479,7 @@ async def _ownership(store: Store, place: dict[str, Any]) -> Any:
     return met
 
 
-async def _why_differs(seed: int, path: Path) -> str | None:
+async def why_differs(seed: int, path: Path) -> str | None:
     """Run the script on both stores. Return the first difference and the calls that led to it, or None."""
     clock = ManualClock()
     memory = MemoryEventStore(clock, limits=LIMITS, rng=Random(seed))
@@ -509,46 +506,7 @@ async def _why_differs(seed: int, path: Path) -> str | None:
 @pytest.mark.parametrize("seed", range(SCRIPTS))
 async def test_sqlite_store_behaves_like_the_memory_store(seed: int, tmp_path: Path):
     """The store in memory is the oracle for random scripts of calls."""
-    assert await _why_differs(seed, tmp_path / "a.db") is None
-
-
-def _to_positional(text: str, statement: Statement) -> str:
-    """Replace the named placeholders by positional ones."""
-    return re.sub(r":(\w+)", lambda match: f"?{statement.names.index(match[1]) + 1}", text)
-
-
-@pytest.mark.parametrize(
-    ("query", "right", "wrong"),
-    [
-        ("oldest_message", "ORDER BY inbox_seq", "ORDER BY inbox_seq DESC"),
-        ("has_outcomes", "edges.status <> 'open'", "1"),
-        ("runnable", "ORDER BY ifnull(not_before, created_at)", "ORDER BY status_at"),
-        ("runnable", "(quarantined_at IS NOT NULL) = :quarantined", ":quarantined = :quarantined"),
-        ("lost", "lease_until <= :now", "lease_until <= 0"),
-        ("event_of_batch", "batch_id = :batch_id", "batch_id = :batch_id || 'x'"),
-        ("move_edge", "incarnation = :to", "incarnation = :parent_incarnation"),
-        ("move_messages", "consumed_at IS NULL OR ", ""),
-        ("orphan_edges", "close <> 'abandon'", "close = 'cancel'"),
-        ("terminal_event", "SELECT *", "SELECT 'null' AS payload, *"),
-        ("write_event", ":traceparent", "NULL"),
-        ("write_hint", ":traceparent", "NULL"),
-        ("write_head", "traceparent = excluded.traceparent", "traceparent = heads.traceparent"),
-        ("edges_of_child", "edges.child_id = :execution_id", "edges.child_id < :execution_id"),
-    ],
-)
-async def test_random_scripts_detect_each_broken_sqlite_query(
-    query: str, right: str, wrong: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-):
-    """Negative control: with each of these faults, some script gets different responses from SQLite."""
-    statement = STATEMENTS[query]
-    right, wrong = _to_positional(right, statement), _to_positional(wrong, statement)
-    assert right in statement.text
-    monkeypatch.setitem(STATEMENTS, query, replace(statement, text=statement.text.replace(right, wrong)))
-
-    for seed in range(16 * SCRIPTS):
-        if await _why_differs(seed, tmp_path / f"{seed}.db"):
-            return
-    pytest.fail(f"no script noticed the fault in {query}")
+    assert await why_differs(seed, tmp_path / "a.db") is None
 
 
 async def test_random_scripts_reach_every_status_and_every_call(tmp_path: Path):
