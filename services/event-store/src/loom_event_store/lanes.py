@@ -8,7 +8,7 @@ from dataclasses import fields
 from operator import itemgetter
 from typing import Any, Literal, TypeVar
 
-from loom.ids import Instant, Namespace
+from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.heads import Head
 from loom.kernel.lanes import Place, Room, Slot, Waiter
@@ -17,7 +17,7 @@ from loom_event_store.rows import Parameters, Row
 
 T = TypeVar("T")
 
-_WAITER = itemgetter("head", *Waiter._fields[1:])
+_REST_OF_WAITER = itemgetter(*Waiter._fields[3:])
 
 
 class SqlFlowView:
@@ -108,7 +108,7 @@ def state_from(row: Row) -> c.QueueState:
 
 
 def _waiter_from(row: Row) -> Waiter:
-    return Waiter._make(_WAITER(row))
+    return Waiter(row["head"], row["execution_id"], Incarnation(row["incarnation"]), *_REST_OF_WAITER(row))
 
 
 def _unclaimed_from(row: Row) -> tuple[Waiter, Instant]:
