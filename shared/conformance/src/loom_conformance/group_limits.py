@@ -224,19 +224,19 @@ async def a_changed_limit_applies_to_waiting_executions(harness: Harness) -> Non
 async def a_freed_slot_wakes_the_polls(harness: Harness) -> None:
     """So does a raised limit."""
 
-    async def count_hints() -> int:
+    async def read_hints() -> set[NotifyResume]:  # a hint may be published twice
         hints = (envelope.hint for envelope in await harness.published_hints())
-        return sum(isinstance(hint, NotifyResume) and hint.queue == harness.queue for hint in hints)
+        return {hint for hint in hints if isinstance(hint, NotifyResume) and hint.queue == harness.queue}
 
     await _limit(harness, running=1)
     first, _ = await _start(harness, 2)
     await first.claim()
-    before = await count_hints()
+    before = await read_hints()
 
     await first.end()
     await _limit(harness, running=2)
 
-    check_equal(await count_hints() - before, 2, "the new hints for the queue")
+    check_equal(len(await read_hints() - before), 2, "the new hints for the queue")
 
 
 @SUITE.case
