@@ -70,7 +70,8 @@ async def test_old_database_is_upgraded_and_keeps_its_rows(postgres: Postgres, n
     store = await PostgresEventStore.open(postgres.database_url(name, APPLICATION), size=1)
     listed = await store.ask(c.ListExecutions(namespace=Namespace("conformance"), limit=500))
     await store.close()
-    assert [(len(listed.items),)] == await fetch(url, "SELECT count(*) FROM event_store.heads")
+    stored = await fetch(url, "SELECT count(*) FROM event_store.heads WHERE namespace = 'conformance'")
+    assert [(len(listed.items),)] == stored != [(0,)]
 
 
 async def test_older_programs_can_call_upgraded_functions(postgres: Postgres, name: str) -> None:

@@ -5,8 +5,9 @@ import asyncio
 import json
 import os
 import runpy
+from collections import Counter
 from collections.abc import Iterator
-from datetime import UTC, datetime, time
+from datetime import UTC, date, datetime, time
 from itertools import cycle
 from pathlib import Path
 from typing import Any
@@ -21,6 +22,7 @@ from loom.errors import Shredded
 from loom.testing import Loom, run_virtually
 from loom.worker.registry import Workflow
 from tests.fixtures.paths import ROOT
+from tests.fixtures.sdk.virtually import virtually
 
 EXAMPLES = ROOT / "examples"
 
@@ -158,7 +160,15 @@ def test_web_example_answers_within_its_timeout():
     assert "parked: waiting for your payment" in page
 
 
-PUBLIC = {"loom", "loom.agents.pydantic_ai", "loom.errors", "loom.subjects", "loom.testing", "loom.worker.approvals"}
+PUBLIC = {
+    "loom",
+    "loom.agents.pydantic_ai",
+    "loom.errors",
+    "loom.flow",
+    "loom.subjects",
+    "loom.testing",
+    "loom.worker.approvals",
+}
 
 
 def list_private(source: str) -> Iterator[str]:
@@ -255,6 +265,34 @@ def test_chat_example_goes_on_if_nobody_approves_a_booking():
     (second_run,) = run_virtually(scenario)
 
     assert [line["text"] for line in second_run["input"][0]][2] == "nothing was booked"
+
+
+@virtually
+async def test_billing_example_bills_every_month_with_two_calls_for_each_tenant(env):
+    """Three months pass, with two workers."""
+    names = load("billing", env)
+    charge, running, peaks, months = names["charge"].plain, Counter(), Counter(), Counter()
+
+    async def watch(tenant: str, customer: str, month: str) -> int:
+        running[tenant] += 1
+        peaks[tenant], months[month] = max(peaks[tenant], running[tenant]), months[month] + 1
+        try:
+            return await charge(tenant, customer, month)
+        finally:
+            running[tenant] -= 1
+
+    names["charge"].__wrapped__ = watch
+    env.work(names["billing"], names["invoice"]), env.work(names["billing"], names["invoice"])
+
+    await asyncio.sleep(93 * 86_400)
+
+    firsts = [date.fromisoformat(f"{month}-01") for month in months]
+    assert [(each.year - firsts[0].year) * 12 + each.month - firsts[0].month for each in firsts] == [0, 1, 2]
+    assert peaks == {"acme": 2, "globex": 2, "initech": 2}
+    ended = [head for head in env.memory.rows.heads.values() if head.workflow == "billing"]
+    results = [await env.client.result(head.execution_id) for head in ended]
+    assert results == [f"{month}: 20 of 20 invoices paid, 38000 cents" for month in months]
+    assert set(months.values()) == {20}
 
 
 def test_every_example_is_tested_and_listed_in_the_readme():

@@ -102,7 +102,7 @@ def test_a_step_that_fails_after_the_workflow_has_returned_is_recorded_as_failed
 
     kinds = [kind for kind, _ in play(forget, look=read_log)]
 
-    assert kinds[-2:] == ["STEP_FAILED", "EXECUTION_COMPLETED"]
+    assert kinds[1:] == ["STEP_STARTED", "STEP_FAILED", "EXECUTION_COMPLETED"]
 
 
 def test_execution_parks_during_a_long_pause_between_attempts():

@@ -84,6 +84,11 @@ INEXPRESSIBLE_RULES = (
         r"|the start of a schedule|the times of the schedule|.* is not a date or time|\S+ has no past time)",
     ),
     InexpressibleRule(
+        "a declared limit of a workflow that isn't among `workflows`",
+        "JSON Schema can't compare two lists",
+        r"a limit is of the workflow",
+    ),
+    InexpressibleRule(
         "an archive that is longer than the event log",
         "the document can't know what is stored",
         r"the log of \S+ ends at",

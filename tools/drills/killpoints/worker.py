@@ -13,7 +13,7 @@ import loom
 from loom.client.event_store import HttpEventStore
 from loom.kernel import calls as c
 
-OWNERSHIP = (c.ClaimRunnable, c.Renew, c.RenewBatch, c.Release, c.Query)
+OWNERSHIP = (c.ClaimRunnable, c.Renew, c.RenewBatch, c.Release, c.Query, c.DescribeWorkflows, c.DeclareLimits)
 """Calls that write nothing of the workflow."""
 
 PAID = Path(os.environ.get("PAID", os.devnull))
