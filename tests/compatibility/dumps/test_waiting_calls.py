@@ -1,12 +1,14 @@
 """A call of an event store of e5541ca that waits while `loom migrate` adds columns to the table that it returns."""
 
 import asyncio
+from types import SimpleNamespace
 
 import asyncpg
 import pytest
 
 from loom_cli.database import SCHEMAS
 from loom_servicekit.background.retries import poll
+from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import migrate
 from tests.compatibility.dumps.keeping import POSTGRES, restored_database
 
@@ -33,8 +35,9 @@ async def call_as_released(connection, query):
 
 
 @pytest.mark.parametrize(("table", "query"), CALLS, ids=["claim", "head", "log"])
-async def test_a_call_that_waits_for_a_new_column_succeeds(postgres, table, query):
+async def test_a_call_that_waits_for_a_new_column_succeeds(postgres, table, query, monkeypatch):
     """It ends with an error that the release repeats. Afterwards no function is left in its temporary form."""
+    monkeypatch.setattr(migrations, "REPEAT_S", 0.2)
     async with restored_database(postgres, RELEASED) as name:
         url = postgres.database_url(name)
         holder, service = await asyncpg.connect(url), await asyncpg.connect(url)
@@ -55,3 +58,19 @@ async def test_a_call_that_waits_for_a_new_column_succeeds(postgres, table, quer
         assert not await holder.fetch("SELECT FROM pg_proc WHERE prosrc LIKE '%RAISE invalid_sql_statement_name%'")
         await holder.close()
         await service.close()
+
+
+async def test_a_repeated_call_ends_before_the_next_new_column(postgres, monkeypatch):
+    """The release repeats a call only once, so `loom migrate` pauses after each such migration."""
+    paused_after = []
+
+    async def pause(seconds):
+        paused_after.append(await service.fetchval("SELECT max(number) FROM loom.migrations"))
+
+    monkeypatch.setattr(migrations, "asyncio", SimpleNamespace(sleep=pause))
+    async with restored_database(postgres, RELEASED) as name:
+        service = await asyncpg.connect(postgres.database_url(name))
+        await migrate(postgres.database_url(name), SCHEMAS)
+        await service.close()
+
+    assert {11, 12, 19} <= set(paused_after)

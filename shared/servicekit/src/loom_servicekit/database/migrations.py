@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
 import re
 from collections.abc import Mapping, Sequence
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
 
 WAIT_S = 60.0
 POLL_S = 0.1
+REPEAT_S = 1.0  # between migrations that add columns, if services are running
 LOCK_TIMEOUT = "5s"
 APPLICATION = "loom_app"
 SQL = read_statements(__package__, "loom")
@@ -241,6 +243,8 @@ async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new:
             await _build_indexes(connection, schema, migration)
             if migration is not migrations[-1]:
                 await _apply(connection, schema, migration, migration.text)
+                if schema not in new and "ADD COLUMN" in migration.text:
+                    await _let_calls_repeat(connection)
     async with connection.transaction():
         for schema, migrations in missing.items():
             for migration in migrations[-1:]:
@@ -253,6 +257,12 @@ async def _make_calls_repeat(connection: Connection, schema: Schema) -> None:
     """Let services of e5541ca repeat a call that a new column interrupts. `_finish` replaces these functions again."""
     for row in await connection.fetch(SQL["repeating_functions"].text, schema.name):
         await connection.execute(row["definition"])
+
+
+async def _let_calls_repeat(connection: Connection) -> None:
+    """Pause if services are connected. They repeat a call only once, so the next new column must not meet it, too."""
+    if not connection.is_in_transaction() and await connection.fetchval(SQL["has_other_sessions"].text):
+        await asyncio.sleep(REPEAT_S)
 
 
 async def _build_indexes(connection: Connection, schema: Schema, migration: Migration) -> None:

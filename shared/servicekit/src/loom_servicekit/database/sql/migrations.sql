@@ -45,3 +45,6 @@ SELECT regexp_replace(
   JOIN pg_language ON pg_language.oid = prolang
   JOIN pg_class AS returned ON returned.reltype = prorettype AND returned.relkind = 'r'
  WHERE nspname = :schema AND lanname = 'plpgsql' AND prosrc NOT LIKE '%WHEN datatype_mismatch%';
+
+-- name: has_other_sessions
+SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid());
