@@ -2,6 +2,7 @@
 
 import asyncio
 from types import SimpleNamespace
+from uuid import uuid4
 
 import asyncpg
 import pytest
@@ -23,6 +24,10 @@ CALLS = [
     ("event_store.heads", "SELECT * FROM event_store.heads_named_v1('{n}', '{e}')"),
     ("event_store.events", "SELECT * FROM event_store.logs_v1('{1}', '{1}')"),
 ]
+PENDING = """SELECT namespace, queue, workflow || '@' || code_version FROM event_store.heads
+              WHERE status = 'pending' AND queue IS NOT NULL AND not_before IS NULL"""
+CLAIM = "SELECT * FROM event_store.claims_v1('{}', '{}', ARRAY['{}'], 1, '{}', 'owner', 1000)"
+FREE = "UPDATE event_store.heads SET grant_hash = NULL, owner = NULL, lease_until = NULL WHERE head = ANY ($1)"
 
 
 async def call_as_released(connection, query):
@@ -60,17 +65,25 @@ async def test_a_call_that_waits_for_a_new_column_succeeds(postgres, table, quer
         await service.close()
 
 
-async def test_a_repeated_call_ends_before_the_next_new_column(postgres, monkeypatch):
-    """The release repeats a call only once, so `loom migrate` pauses after each such migration."""
-    paused_after = []
+async def test_claims_succeed_between_the_migrations(postgres, monkeypatch):
+    """Building the indexes of a large store takes minutes, and the functions are only replaced after that.
 
-    async def pause(seconds):
-        paused_after.append(await service.fetchval("SELECT max(number) FROM loom.migrations"))
+    The release repeats a call only once, so `loom migrate` pauses after each migration that adds columns.
+    """
+    claimed = {}
 
-    monkeypatch.setattr(migrations, "asyncio", SimpleNamespace(sleep=pause))
+    async def claim(seconds=0):
+        found = await call_as_released(service, CLAIM.format(*waiting, uuid4()))
+        claimed[await service.fetchval("SELECT max(number) FROM loom.migrations")] = len(found)
+        await service.execute(FREE, [head["head"] for head in found])
+
+    monkeypatch.setattr(migrations, "asyncio", SimpleNamespace(sleep=claim))
     async with restored_database(postgres, RELEASED) as name:
         service = await asyncpg.connect(postgres.database_url(name))
+        waiting = await service.fetchrow(PENDING)
+        await claim()
+
         await migrate(postgres.database_url(name), SCHEMAS)
         await service.close()
 
-    assert {11, 12, 19} <= set(paused_after)
+    assert [claimed[number] for number in (9, 11, 12, 19)] == [1] * 4

@@ -108,6 +108,10 @@ class Migration:
     def checksum(self) -> str:
         return hashlib.sha256(self.text.encode()).hexdigest()
 
+    @property
+    def adds_columns(self) -> bool:
+        return "ADD COLUMN" in self.text
+
 
 @cache
 def migrations_of(schema: Schema) -> tuple[Migration, ...]:
@@ -243,7 +247,7 @@ async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new:
             await _build_indexes(connection, schema, migration)
             if migration is not migrations[-1]:
                 await _apply(connection, schema, migration, migration.text)
-                if schema not in new and "ADD COLUMN" in migration.text:
+                if schema not in new and migration.adds_columns:
                     await _let_calls_repeat(connection)
     async with connection.transaction():
         for schema, migrations in missing.items():
@@ -288,6 +292,8 @@ async def _apply(connection: Connection, schema: Schema, migration: Migration, s
         await connection.execute(f"CREATE SCHEMA IF NOT EXISTS {schema.name}")
         await connection.execute("SELECT set_config('search_path', $1, true)", schema.name)
         await connection.execute(script)
+        if migration.adds_columns and (touches := await connection.fetchval(SQL["touches"].text, schema.name)):
+            await connection.execute(touches)
         record = (schema.name, migration.number, migration.name, migration.checksum)
         await connection.execute(SQL["write_record"].text, *record)
 

@@ -48,3 +48,10 @@ SELECT regexp_replace(
 
 -- name: has_other_sessions
 SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid());
+
+-- name: touches
+-- Return a script that makes every session compile the schema's functions again. Otherwise a plan inside them keeps the
+-- old columns of a row type, as in `SELECT * FROM unnest(rows)`, and fails until the last migration replaces them.
+SELECT string_agg(format('ALTER FUNCTION %s COST %s', function.oid::regprocedure, procost), '; ')
+  FROM pg_proc AS function JOIN pg_namespace ON pg_namespace.oid = pronamespace
+ WHERE nspname = :schema AND prokind = 'f' AND pg_has_role(proowner, 'USAGE');
