@@ -14,7 +14,7 @@ from pydantic import AliasChoices, BaseModel, Field
 import loom
 from loom.errors import AlreadyDecided, Forbidden, Invalid, NotFound
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REPLAY_5
+from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5
 from loom.worker.approvals import Decided
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.scenes import read_payloads, scene
@@ -320,7 +320,7 @@ async def test_why_and_needs_show_every_wait_beside_a_running_step(env):
 @scene
 async def test_an_open_log_blocks_until_the_gate_is_on_and_keeps_its_rules(env, gates):
     """I56: the reason names the command, and a resume goes on from there."""
-    env.memory.rows.features_on = FEATURES[:gates]
+    env.memory.rows.features_on = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4)[:gates]
     execution, _ = await start(env, refund)
 
     assert f"loom features on {REPLAY_5}" in (await env.client.why("w")).sentence

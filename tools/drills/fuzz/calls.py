@@ -9,7 +9,7 @@ from typing import Any
 from loom.client import timers as t
 from loom.ids import Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES
+from loom.kernel.features import FEATURES, REDRIVES
 from loom.kernel.firing_plans import plan_firing
 from loom.kernel.raw_json import RawJson
 from loom.retention import archives, policies, sweeps
@@ -374,7 +374,7 @@ async def _heartbeat(harness: Harness) -> c.Heartbeat:
 
 @makes(c.SwitchFeature)
 async def _switch_feature(harness: Harness) -> c.SwitchFeature:
-    return c.SwitchFeature(name=FEATURES[0], on=False)
+    return c.SwitchFeature(name=REDRIVES, on=False)
 
 
 # --- reading ----------------------------------------------------------------------------------------------------------

@@ -9,7 +9,7 @@ from typing import Any
 from loom.ids import Credential, ExecutionId, Sequence
 from loom.kernel import calls as c
 from loom.kernel.digests import digest_of_text
-from loom.kernel.features import FEATURES
+from loom.kernel.features import FEATURES, REDRIVES
 from loom.kernel.firing_plans import plan_firing
 from loom.kernel.heads import ENDED, Status
 from loom.kernel.parks import children_of
@@ -522,7 +522,7 @@ def list_failed(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def switch_feature(scenario: Scenario) -> Iterator[Any]:
     """Switch a feature on that is on already: switching one off would affect every other scenario."""
-    yield c.SwitchFeature(name=FEATURES[0], on=True)
+    yield c.SwitchFeature(name=REDRIVES, on=True)
 
 
 @_offer
