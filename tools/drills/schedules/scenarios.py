@@ -196,10 +196,13 @@ def open_approval_and_requests(scenario: Scenario) -> None:
 
 def parked_on_approval(scenario: Scenario) -> None:
     """Park an execution with an unread message on an approval, and on a timer that is due."""
-    it = _start_owned(scenario)
+    scenario.put(it=_park_on_approval(_start_owned(scenario)))
+
+
+def _park_on_approval(it: ExecutionDriver) -> ExecutionDriver:
     it.send(message_id="unread")
     it.append(requested())
-    scenario.put(it=it.park(timer(), FOR_DECISION))
+    return it.park(timer(), FOR_DECISION)
 
 
 def unfenced_execution(scenario: Scenario) -> None:
@@ -416,11 +419,27 @@ FLOWING = (last_slot, full_group, paused_queue)
 """Scenarios with a limit or a pause. They come first for the calls that change these, and last for all others."""
 
 
+def schedule_of_parked_execution(scenario: Scenario) -> None:
+    """Let a due schedule cancel its last execution, which has an unread message and is parked on an approval."""
+    cancelling_schedule(scenario)
+    _park_on_approval(scenario.it)
+
+
+def schedule_beside_another(scenario: Scenario) -> None:
+    """Let a due schedule cancel its last execution, which could adopt another one."""
+    cancelling_schedule(scenario)
+    scenario.put(other=_start_owned(scenario, "b"))
+
+
+SCHEDULED = (schedule_of_parked_execution, schedule_beside_another)
+"""Scenarios in which the calls of a schedule meet those that need more than a running execution."""
+
+
 def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
     """Return the scenarios in which the calls with these names race."""
     is_of_queue = any(name.endswith(("_limit", "_limits", "_queue")) for name in calls)
     usual = (*FLOWING, *SCENARIOS) if is_of_queue else (*SCENARIOS, *FLOWING)
-    return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *usual)
+    return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *usual, *SCHEDULED)
 
 
 def build_scenario(setting: Callable[[Scenario], None], name: str) -> Scenario:
