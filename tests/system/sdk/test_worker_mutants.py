@@ -23,6 +23,7 @@ from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
 from loom.worker.runner import Worker
 from loom.worker.running.owned_log import OwnedLog
 from loom.worker.running.run import Run
+from loom.worker.running.step_ends import StepEnds
 from loom.worker.step_calls.places import Seat
 from tests.fixtures.sdk.programs import Op, play
 from tests.integration.sdk import test_worker_watchdog as watchdog
@@ -126,7 +127,7 @@ def record_a_bug_that_ends_the_workflow(patch: pytest.MonkeyPatch) -> None:
 
 
 def record_failures_beside_a_bug(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(Run, "_is_left_open", lambda run, running, error: running.view.ending == "detached")
+    patch.setattr(StepEnds, "_is_left_open", lambda ends, running, error: running.view.ending == "detached")
 
 
 def fail_without_asking(patch: pytest.MonkeyPatch) -> None:
@@ -142,15 +143,15 @@ def count_deliberate_exceptions_as_bugs(patch: pytest.MonkeyPatch) -> None:
 
 
 def block_even_if_a_parent_must_react(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(Run, "_locate_bug", lambda run, error: bugs.locate_bug(error))
+    patch.setattr(StepEnds, "locate_bug", lambda ends, error: bugs.locate_bug(error))
 
 
 def fail_with_bugs(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(Run, "_locate_bug", lambda run, error: None)
+    patch.setattr(StepEnds, "locate_bug", lambda ends, error: None)
 
 
 def retry_unneeded_steps(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(Run, "_is_needed", lambda run, command: True)
+    patch.setattr(StepEnds, "_is_needed", lambda ends, command: True)
 
 
 def retry_polls_with_a_new_grant_secret(patch: pytest.MonkeyPatch) -> None:

@@ -19,6 +19,7 @@ from loom.testing import Loom, run_virtually
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.commands import Commands
 from loom.worker.running import run as runs
+from loom.worker.running.other_executions import OtherExecutions
 from loom.worker.running.run import Run
 
 
@@ -547,12 +548,12 @@ def request_cancel_before_the_workflow_begins(patch: pytest.MonkeyPatch) -> None
 
 
 def forget_start_of_inherited_child(patch: pytest.MonkeyPatch) -> None:
-    async def begin(run: Run, command: Any, request: Any) -> None:
-        started = await run._log.ask(request.call(run._own, run._effect_key(command)))
+    async def begin(others: OtherExecutions, command: Any, request: Any) -> None:
+        started = await others._log.ask(request.call(others._own, others._effect_key(command)))
         payload = encode({"key": request.key, "child": started.child, "workflow": request.workflow})
-        await run._log.apply_recorded(EventKind.CHILD_STARTED, payload, started.seq or run._log.last_seq)
+        await others._log.apply_recorded(EventKind.CHILD_STARTED, payload, started.seq or others._log.last_seq)
 
-    patch.setattr(Run, "_begin_child", begin)
+    patch.setattr(OtherExecutions, "begin_child", begin)
 
 
 def keep_unneeded_group_members(patch: pytest.MonkeyPatch) -> None:

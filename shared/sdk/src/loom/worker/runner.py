@@ -37,7 +37,8 @@ from loom.worker.publishing import publish_workflows
 from loom.worker.registry import Workflow, register
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 from loom.worker.running.gates import Gates
-from loom.worker.running.run import Run, RunResult, WorkerRuntime
+from loom.worker.running.run import Run, RunResult
+from loom.worker.running.runtime import WorkerRuntime
 from loom.worker.running.warm_cache import WarmCache
 from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, Seat

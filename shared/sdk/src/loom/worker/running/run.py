@@ -7,27 +7,22 @@ import logging
 import math
 import secrets
 from collections.abc import Iterable
-from concurrent.futures import Executor
 from contextlib import nullcontext
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from enum import StrEnum
 from functools import partial
 from itertools import chain, groupby
-from random import Random
 from typing import Any
 
 from loom import metrics
 from loom.client.failures import RAISED_BY_USERS, outline_exception
 from loom.client.payloads.converter import Packed
-from loom.client.values import Codec
 from loom.errors import (
     Continuation,
     IllegalTransition,
-    Invalid,
     NonDeterminism,
     NotReplaySafe,
     OwnershipLost,
-    Refused,
     Shredded,
     StepFailed,
     TooLarge,
@@ -36,16 +31,13 @@ from loom.errors import (
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
-from loom.kernel.limits import Limits
 from loom.kernel.parks import Operator, OperatorWait, Wait
 from loom.kernel.prose.events import format_block
-from loom.kernel.raw_json import RawJson, encode
-from loom.stores.event_store import EventStore
+from loom.kernel.raw_json import RawJson
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.deadlines import Deadlines
 from loom.worker.driving.pauses import Pauses
-from loom.worker.driving.permits import Delayed, Permits, Unanswered
+from loom.worker.driving.permits import Permits
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (
@@ -55,7 +47,6 @@ from loom.worker.effects.commands import (
     AwaitGroup,
     AwaitMessage,
     BeginChild,
-    ChildRequest,
     Command,
     Emit,
     LoggedRequest,
@@ -63,22 +54,24 @@ from loom.worker.effects.commands import (
     SendMessage,
     Sleep,
 )
-from loom.worker.effects.outcomes import check_size, continuation_in, decide_terminal, failed_event
-from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.effects.outcomes import continuation_in, decide_terminal, failed_event
 from loom.worker.registry import Workflow
-from loom.worker.retry import Retry, choose_retry
+from loom.worker.retry import choose_retry
 from loom.worker.running import event_factory
 from loom.worker.running.announcing import Announcer, put_approvals_first
-from loom.worker.running.batches import split_children, split_into_batches
+from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.ended_children import EndedChildren
-from loom.worker.running.gates import Gates
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.open_waits import OpenWaits
+from loom.worker.running.other_executions import OtherExecutions
 from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
 from loom.worker.running.run_trace import RunTrace
+from loom.worker.running.runtime import WorkerRuntime
 from loom.worker.running.segments import TraceLog
-from loom.worker.running.warm_cache import WarmCache, WarmExecution
+from loom.worker.running.step_ends import StepEnds
+from loom.worker.running.store_clock import StoreClock
+from loom.worker.running.warm_cache import WarmExecution
 from loom.worker.step_calls.places import Seat
 from loom.worker.this_step import Ending
 
@@ -108,24 +101,6 @@ class RunResult(StrEnum):
     SUSPECT = "suspect"  # the execution may have killed workers; run it in its own process, under the same grant
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class WorkerRuntime:
-    """The store, limits and settings that all runs of a worker share."""
-
-    store: EventStore
-    renewals: LeaseRenewer
-    limits: Limits
-    gates: Gates
-    cache: WarmCache
-    threads: Executor
-    rng: Random
-    ttl_ms: int
-    drain_ms: int
-    codec: Codec | None
-    retry: Retry
-    tries_alone: bool  # the worker can run a suspicious execution in a separate process
-
-
 class Run:
     """The work on one claimed execution, from the claim until it parks, ends or is released.
 
@@ -138,8 +113,7 @@ class Run:
         self._runtime = runtime
         self._seat = seat
         self._own = claimed.credential
-        self._blocks_on_bug = workflow.on_bug == "block"
-        self._queue = claimed.head.queue
+        self._now = StoreClock(claimed).now
         self._head = claimed.head
         self._workflow = workflow
         warm = runtime.cache.take(workflow, claimed.head)
@@ -163,6 +137,8 @@ class Run:
         retry = choose_retry(workflow.retry, runtime.retry)
         permits = Permits(self._own, self._log.request_permit, seat, self._now)
         self._attempts = Attempts(self._own, runtime.threads, self._log.wake, seat, self._log, retry, permits)
+        self._ends = StepEnds(self._log, self._instance, runtime, self._now, blocks_on_bug=workflow.on_bug == "block")
+        self._others = OtherExecutions(self._log, self._ends, runtime.limits, self._now, claimed.head.queue)
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
         self._blocked = self._instance.blocked_steps
@@ -170,8 +146,6 @@ class Run:
         self._announcer = Announcer(self._log, runtime.gates, claimed.head.replay)
         self._children = self._instance.child_waits
         self._ended_children = EndedChildren(self._log, self._children)
-        # Derived from the claim. Deadlines of sleeps in the log are on the store's clock, which may differ from ours.
-        self._clock_offset_ms = claimed.lease_until - claimed.ttl_ms - _loop_ms()
         self._waits: dict[str, Command] = {}  # open waits, oldest first, without those for children
         self._has_begun = False  # the run has started the commands that the replay left open
         self._sleeps = Deadlines()
@@ -328,14 +302,15 @@ class Run:
         for command in new_commands:
             self._remember_wait(command)
         groups = list(self._make_start_events(new_commands))
-        if not await self._begin_with_events(new_commands, groups):
+        acts = [command for command in new_commands if not isinstance(command.request, _WAITS)]
+        if self._stopping or self._children_to_ignore or not await self._others.begin_with_events(acts, groups):
             for events in split_into_batches(groups, self._runtime.limits):
                 await self._append(*events)
         in_order = put_approvals_first(new_commands)
         for starts_child, group in groupby(in_order, lambda command: isinstance(command.request, BeginChild)):
             commands = list(group)
             if starts_child and len(commands) > 1 and not self._stopping:
-                await self._begin_together([command for command in commands if command.open])
+                await self._others.begin_together([command for command in commands if command.open])
             for command in commands:
                 if command.open and not self._stopping:
                     await self._begin(command)
@@ -378,102 +353,11 @@ class Run:
                 await self._catch_up()
                 self._attempts.launch(command)
             case SendMessage():
-                await self._send(command, command.request)
+                await self._others.send(command, command.request)
             case Announce():
                 await self._announcer.announce(command, command.request, self._now())
             case BeginChild() | AttachChild():
-                await self._begin_child(command, command.request)
-
-    async def _send(self, command: Command, request: SendMessage) -> None:
-        try:
-            if (start := request.start) is not None:
-                start = await self._log.values.write_start(replace(start, queue=start.queue or self._queue))
-            values = await self._log.values.for_receiver(request.execution_id, start.subject if start else None)
-            request = replace(request, payload=await values.write_packed(request.payload), start=start)
-            await self._log.ask(request.call(self._own, self._effect_key(command)))
-        except (Refused, Invalid, Shredded) as error:
-            self._raise_if_shredded(error)
-            await self._record_end(command, event_factory.step_failed(command, error, self._now()))
-        else:
-            await self._log.record(event_factory.step_completed(command, self._now()))
-            if request.execution_id == self._own.execution_id:
-                await self._log.flush()  # its response reports the message, so that no park is needed
-
-    async def _begin_child(self, command: Command, request: ChildRequest) -> None:
-        """Start or attach a child. If the key already has one, for example from the previous run, use that."""
-        try:
-            if isinstance(request, BeginChild):
-                request = replace(request, input=await self._log.values.write_packed(request.input))
-            started = await self._log.ask(request.call(self._own, self._effect_key(command)))
-        except (Refused, Invalid) as error:
-            await self._record_end(command, event_factory.step_failed(command, error, self._now()))
-            return
-        await self._record_child(command, request, started)
-
-    async def _record_child(self, command: Command, request: ChildRequest, started: c.ChildStarted) -> None:
-        if started.seq is None:
-            await self._log.record(event_factory.step_completed(command, self._now(), Packed(encode(started.child))))
-        else:
-            payload = {"key": request.key, "child": started.child, "workflow": request.workflow}
-            await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
-
-    async def _begin_with_events(self, new_commands: list[Command], groups: list[tuple[NewEvent, ...]]) -> bool:
-        """If the commands only start new children and wait, do that in the call that writes their events.
-
-        Return False if nothing was written. A child's key for retries can be random, because a later owner finds
-        both its events or neither.
-        """
-        commands = [command for command in new_commands if not isinstance(command.request, _WAITS)]
-        are_new = all(isinstance(each.request, BeginChild) and each.started_seq is None for each in commands)
-        if not are_new or not 0 < len(commands) <= self._runtime.limits.append_events:
-            return False
-        if self._stopping or self._children_to_ignore or not self._log.can_carry:
-            return False
-        children = [child for each in commands if (child := await self._make_child(each, secrets.token_hex(16)))]
-        events = [event for group in groups for event in group]
-        started = await self._log.start_children(events, children) if len(children) == len(commands) else []
-        for command, item in zip(commands, started, strict=False):
-            assert isinstance(command.request, BeginChild)
-            await self._record_child(command, command.request, item)
-        return bool(started)
-
-    async def _begin_together(self, commands: list[Command]) -> None:
-        """Start the children of these commands with as few calls as possible.
-
-        Leave those that the store refuses to `_begin`, which gets the reason. An older store refuses all.
-        """
-        wanted = [(each, child) for each in commands if (child := await self._make_child(each, self._effect_key(each)))]
-        for some in split_children(wanted, self._runtime.limits):
-            call = c.StartChildren(
-                namespace=self._own.namespace,
-                execution_id=self._own.execution_id,
-                credential=self._own,
-                children=tuple(child for _, child in some),
-            )
-            try:
-                answer = await self._log.ask(call)
-            except (Refused, Invalid) as error:
-                logger.debug("%s: starting each child alone: %s", self._own, error)
-                return
-            started = [(command, item) for (command, _), item in zip(some, answer.items, strict=True) if item]
-            for command, item in sorted(started, key=lambda each: each[1].seq or math.inf):  # in the order of the log
-                assert isinstance(command.request, BeginChild)
-                await self._record_child(command, command.request, item)
-
-    async def _make_child(self, command: Command, batch_id: str) -> c.NewChild | None:
-        """Return the child that the command asks for, None if its input is too large."""
-        assert isinstance(command.request, BeginChild)
-        try:
-            input = await self._log.values.write_packed(command.request.input)
-        except (Refused, Invalid):
-            return None
-        return replace(command.request, input=input).make_child(batch_id)
-
-    def _effect_key(self, command: Command) -> str:
-        """Return an idempotency key: the same for every attempt at this command, and different for all others."""
-        if command.key is not None:
-            return command.key.partition("@")[2]
-        return f"{int(self._own.incarnation)}/{command.started_seq}"
+                await self._others.begin_child(command, command.request)
 
     async def _append(self, *events: NewEvent) -> None:
         ignore_outcomes, self._children_to_ignore = tuple(sorted(self._children_to_ignore)), set()
@@ -482,107 +366,11 @@ class Run:
     # Record results.
 
     async def _record(self, running: RunningAttempt) -> None:
-        await running.view.finish_reports()
-        ran_ms = running.count_ms()
-        event = await self._event_for(running)
-        if event is not None and running.has_begun:
-            event = event_factory.add_duration(event, ran_ms)
-        if event is None or not await self._record_end(running.command, event):
-            return
-        if running.command.ended and self._has_traces(running):
-            self._log.forget_step(running.command.id, running.view.checkpoint.ref)
-        if running.command.open and running.command not in self._blocked:
-            assert running.command.retry_at is not None, "only a step with another attempt is still open"
-            self._pauses.add(running.command.retry_at, running.command)
-            self._open_waits.mark_changed()
-
-    async def _record_end(self, command: Command, event: NewEvent) -> bool:
-        """Record the end of a command or attempt, and return True.
-
-        Return False if the command failed with a bug that at once ended the workflow function. The log then doesn't get
-        the failure (loop rule 13).
-        """
-        await self._log.record(event)
-        if command.failure is None or self._locate_bug(command.failure) is None or not self._instance.done:
-            return True
-        if self._locate_bug(self._instance.outcome) is None or not self._log.withdraw():
-            return True
-        command.failure = None
-        return False
-
-    def _locate_bug(self, error: object) -> BaseException | None:
-        """Return the bug that blocks the execution if the workflow function ends with `error`, or None."""
-        return locate_bug(error) if self._blocks_on_bug else None
-
-    def _has_traces(self, running: RunningAttempt) -> bool:
-        """Return whether any attempt at the step, perhaps of another worker, may have left reports or a checkpoint."""
         command = running.command
-        has_run_before = command.attempts > 0 or command.lost_owners > 0 or command.tried_by != self._own.token
-        return running.view.has_traces or has_run_before
-
-    async def _event_for(self, running: RunningAttempt) -> NewEvent | None:
-        """Return the event that records the end of an attempt.
-
-        Return None if the next owner must run the step again.
-        """
-        command, now = running.command, self._now()
-        error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
-        if error is None:
-            return await self._result_of(running, now)
-        if isinstance(error, Delayed):
-            return event_factory.step_delayed(command, error.rate, now, error.until)
-        if isinstance(error, Unanswered):
-            if self._instance.loop.is_detached:
-                return None
-            raise error.error
-        self._raise_if_shredded(error)
-        if self._is_left_open(running, error):
-            return None
-        if running.task.cancelled():
-            return event_factory.step_cancelled(command, running.view.ending or "by itself", now)
-        number = running.view.attempt
-        if self._is_needed(command) and running.blocks(error, now):
-            logger.warning("%s: step %s waits for a resume after %s", self._own, command.id, outline_error(error))
-            return event_factory.step_blocked(command, number, error, now)
-        if not self._is_needed(command) or running.is_last(error, now):
-            return event_factory.step_failed(command, error, now)
-        retry_at = running.plan_next(error, now, self._runtime.rng)
-        return event_factory.step_retried(command, number, error, now, retry_at)
-
-    def _is_left_open(self, running: RunningAttempt, error: BaseException) -> bool:
-        """Return whether the log must not get this failure, because the workflow function was stopped (loop rule 13).
-
-        With fixed code, or in another worker, it may still need the step.
-        """
-        if running.task.cancelled() and running.view.ending == "detached":
-            return True
-        if not self._instance.loop.is_detached:
-            return False
-        blocks = running.blocks(error, self._now())
-        return blocks or self._instance.done or self._locate_bug(error) is not None
-
-    def _is_needed(self, command: Command) -> bool:
-        """Return whether the workflow function still needs the result."""
-        return not command.future.done() and not self._instance.done
-
-    async def _result_of(self, running: RunningAttempt, now: Instant) -> NewEvent | None:
-        """Return the event with the step's result. Raises UnsupportedValue, which the workflow function must not catch.
-
-        The step has had its effect, so the function would be wrong to react as it does to a failure.
-        """
-        request = running.request
-        try:
-            subject = f"the result of step {request.step.name}"
-            packed = self._instance.converter.pack(running.task.result(), subject, request.result_type)
-            packed = await self._log.values.write_packed(check_size(packed, self._runtime.limits.value_bytes))
-            return event_factory.step_completed(running.command, now, packed)
-        except RAISED_BY_USERS as error:  # encoding may call user code
-            self._raise_if_shredded(error)
-            if self._is_left_open(running, error):
-                return None
-            if isinstance(error, UnsupportedValue) and self._blocks_on_bug and self._is_needed(running.command):
-                raise
-            return event_factory.step_failed(running.command, error, now)
+        if await self._ends.record_attempt(running) and command.open and command not in self._blocked:
+            assert command.retry_at is not None, "only a step with another attempt is still open"
+            self._pauses.add(command.retry_at, command)
+            self._open_waits.mark_changed()
 
     async def _consume(self) -> bool:
         """Pass a message, or the outcomes of children, to the waits that need them. Return whether there were any.
@@ -674,9 +462,6 @@ class Run:
         if alarm is not None:
             alarm.cancel()
 
-    def _now(self) -> Instant:
-        return Instant(_loop_ms() + self._clock_offset_ms)
-
     # End the run.
 
     async def _park(self) -> RunResult:
@@ -763,7 +548,7 @@ class Run:
         before it returned still start; those that its cancelled tasks make do not. A bug blocks the execution instead.
         """
         terminal = self._terminal()
-        if (bug := self._locate_bug(terminal)) is not None:
+        if (bug := self._ends.locate_bug(terminal)) is not None:
             return await self._block_for(bug)
         await self._runtime.cache.check_before_end(self._own.incarnation)
         continuation, new_commands = continuation_in(self._instance.outcome), self._instance.take_new_commands()
@@ -812,13 +597,8 @@ class Run:
 
     async def _fail(self, error: BaseException) -> RunResult:
         """Fail the execution, or block it if the error is a bug."""
-        bug = self._locate_bug(error)
+        bug = self._ends.locate_bug(error)
         return await (self._end(error) if bug is None else self._block_for(bug))
-
-    def _raise_if_shredded(self, error: BaseException) -> None:
-        """Raise the error if this execution's own key is gone. The workflow function must not catch that."""
-        if isinstance(error, Shredded) and error.subject == self._log.values.subject:
-            raise error
 
     async def _fail_shredded(self, error: Shredded) -> RunResult:
         """Fail the execution with one event that needs no key. Blocked, it would pin others for ever."""
@@ -866,7 +646,3 @@ class Run:
 def _sanitize(text: str) -> str:
     """Shorten a text for the event log. Remove NUL and escape lone surrogates, which the store would reject."""
     return text[:REASON_CHARS_MAX].replace("\x00", "").encode("utf-8", "backslashreplace").decode() or "?"
-
-
-def _loop_ms() -> int:
-    return round(asyncio.get_running_loop().time() * 1000)

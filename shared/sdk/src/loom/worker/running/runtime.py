@@ -1,0 +1,33 @@
+"""The parts of a worker that its runs use."""
+
+from __future__ import annotations
+
+from concurrent.futures import Executor
+from dataclasses import dataclass
+from random import Random
+
+from loom.client.values import Codec
+from loom.kernel.limits import Limits
+from loom.stores.event_store import EventStore
+from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.retry import Retry
+from loom.worker.running.gates import Gates
+from loom.worker.running.warm_cache import WarmCache
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WorkerRuntime:
+    """The store, limits and settings that all runs of a worker share."""
+
+    store: EventStore
+    renewals: LeaseRenewer
+    limits: Limits
+    gates: Gates
+    cache: WarmCache
+    threads: Executor
+    rng: Random
+    ttl_ms: int
+    drain_ms: int
+    codec: Codec | None
+    retry: Retry
+    tries_alone: bool  # the worker can run a suspicious execution in a separate process

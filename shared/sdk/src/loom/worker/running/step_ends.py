@@ -1,0 +1,154 @@
+"""The choice of the event for the end of a step: a result, a failure, another attempt, or none."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable
+
+from loom.client.failures import RAISED_BY_USERS
+from loom.errors import Shredded, UnsupportedValue
+from loom.ids import Instant
+from loom.kernel.events import NewEvent
+from loom.worker.driving.attempts import RunningAttempt
+from loom.worker.driving.permits import Delayed, Unanswered
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.effects import bugs
+from loom.worker.effects.bugs import outline_error
+from loom.worker.effects.commands import Command
+from loom.worker.effects.outcomes import check_size
+from loom.worker.running import event_factory
+from loom.worker.running.owned_log import OwnedLog
+from loom.worker.running.runtime import WorkerRuntime
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class StepEnds:
+    """Records for one run how its commands and their attempts have ended."""
+
+    def __init__(
+        self,
+        log: OwnedLog,
+        instance: WorkflowInstance,
+        runtime: WorkerRuntime,
+        now: Callable[[], Instant],
+        *,
+        blocks_on_bug: bool,
+    ) -> None:
+        self._log = log
+        self._own = log.credential
+        self._instance = instance
+        self._runtime = runtime
+        self._now = now
+        self._blocks_on_bug = blocks_on_bug
+
+    async def record_attempt(self, running: RunningAttempt) -> bool:
+        """Record the end of an attempt. Return False if the next owner must run it again instead."""
+        await running.view.finish_reports()
+        ran_ms = running.count_ms()
+        event = await self._event_for(running)
+        if event is not None and running.has_begun:
+            event = event_factory.add_duration(event, ran_ms)
+        if event is None or not await self._record_end(running.command, event):
+            return False
+        if running.command.ended and self._has_traces(running):
+            self._log.forget_step(running.command.id, running.view.checkpoint.ref)
+        return True
+
+    async def record_failure(self, command: Command, error: BaseException) -> None:
+        """Record that a command which has no attempts has failed."""
+        await self._record_end(command, event_factory.step_failed(command, error, self._now()))
+
+    def locate_bug(self, error: object) -> BaseException | None:
+        """Return the bug that blocks the execution if the workflow function ends with `error`, or None."""
+        return bugs.locate_bug(error) if self._blocks_on_bug else None
+
+    def raise_if_shredded(self, error: BaseException) -> None:
+        """Raise the error if this execution's own key is gone. The workflow function must not catch that."""
+        if isinstance(error, Shredded) and error.subject == self._log.values.subject:
+            raise error
+
+    async def _record_end(self, command: Command, event: NewEvent) -> bool:
+        """Record the end of a command or attempt, and return True.
+
+        Return False if the command failed with a bug that at once ended the workflow function. The log then doesn't get
+        the failure (loop rule 13).
+        """
+        await self._log.record(event)
+        if command.failure is None or self.locate_bug(command.failure) is None or not self._instance.done:
+            return True
+        if self.locate_bug(self._instance.outcome) is None or not self._log.withdraw():
+            return True
+        command.failure = None
+        return False
+
+    def _has_traces(self, running: RunningAttempt) -> bool:
+        """Return whether any attempt at the step, perhaps of another worker, may have left reports or a checkpoint."""
+        command = running.command
+        has_run_before = command.attempts > 0 or command.lost_owners > 0 or command.tried_by != self._own.token
+        return running.view.has_traces or has_run_before
+
+    async def _event_for(self, running: RunningAttempt) -> NewEvent | None:
+        """Return the event that records the end of an attempt.
+
+        Return None if the next owner must run the step again.
+        """
+        command, now = running.command, self._now()
+        error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
+        if error is None:
+            return await self._result_of(running, now)
+        if isinstance(error, Delayed):
+            return event_factory.step_delayed(command, error.rate, now, error.until)
+        if isinstance(error, Unanswered):
+            if self._instance.loop.is_detached:
+                return None
+            raise error.error
+        self.raise_if_shredded(error)
+        if self._is_left_open(running, error):
+            return None
+        if running.task.cancelled():
+            return event_factory.step_cancelled(command, running.view.ending or "by itself", now)
+        number = running.view.attempt
+        if self._is_needed(command) and running.blocks(error, now):
+            logger.warning("%s: step %s waits for a resume after %s", self._own, command.id, outline_error(error))
+            return event_factory.step_blocked(command, number, error, now)
+        if not self._is_needed(command) or running.is_last(error, now):
+            return event_factory.step_failed(command, error, now)
+        retry_at = running.plan_next(error, now, self._runtime.rng)
+        return event_factory.step_retried(command, number, error, now, retry_at)
+
+    def _is_left_open(self, running: RunningAttempt, error: BaseException) -> bool:
+        """Return whether the log must not get this failure, because the workflow function was stopped (loop rule 13).
+
+        With fixed code, or in another worker, it may still need the step.
+        """
+        if running.task.cancelled() and running.view.ending == "detached":
+            return True
+        if not self._instance.loop.is_detached:
+            return False
+        blocks = running.blocks(error, self._now())
+        return blocks or self._instance.done or self.locate_bug(error) is not None
+
+    def _is_needed(self, command: Command) -> bool:
+        """Return whether the workflow function still needs the result."""
+        return not command.future.done() and not self._instance.done
+
+    async def _result_of(self, running: RunningAttempt, now: Instant) -> NewEvent | None:
+        """Return the event with the step's result. Raises UnsupportedValue, which the workflow function must not catch.
+
+        The step has had its effect, so the function would be wrong to react as it does to a failure.
+        """
+        request = running.request
+        try:
+            subject = f"the result of step {request.step.name}"
+            packed = self._instance.converter.pack(running.task.result(), subject, request.result_type)
+            packed = await self._log.values.write_packed(check_size(packed, self._runtime.limits.value_bytes))
+            return event_factory.step_completed(running.command, now, packed)
+        except RAISED_BY_USERS as error:  # encoding may call user code
+            self.raise_if_shredded(error)
+            if self._is_left_open(running, error):
+                return None
+            if isinstance(error, UnsupportedValue) and self._blocks_on_bug and self._is_needed(running.command):
+                raise
+            return event_factory.step_failed(running.command, error, now)

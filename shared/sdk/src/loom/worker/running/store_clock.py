@@ -1,0 +1,23 @@
+"""The time of the event store, as the owner of an execution estimates it."""
+
+from __future__ import annotations
+
+import asyncio
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+
+
+class StoreClock:
+    """Counts on from the time of a claim. Deadlines in the log are on the store's clock, which may differ from ours."""
+
+    def __init__(self, claimed: c.Claimed) -> None:
+        self._loop = asyncio.get_running_loop()
+        self._offset_ms = claimed.lease_until - claimed.ttl_ms - self._read_loop_ms()
+
+    def now(self) -> Instant:
+        """Return the time. It never goes back, even if this machine's clock is set."""
+        return Instant(self._read_loop_ms() + self._offset_ms)
+
+    def _read_loop_ms(self) -> int:
+        return round(self._loop.time() * 1000)
