@@ -49,7 +49,8 @@ UNCOMPARED = {
     "list_due_schedules": "covers every namespace",
     "list_needs": "covers every namespace",
     "list_namespace_needs": "depends on polls, which are recorded beside the calls",
-    "list_failures": "lacks the causes that another query is storing at that moment",
+    "list_workers": "depends on polls, which are recorded beside the calls",
+    "list_failures": "sorts new failures in a transaction of its own, and is partial if a rival leaves one unsorted",
     "list_queues": "covers every namespace",
     "audit_next": "covers every namespace",
 }

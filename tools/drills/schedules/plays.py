@@ -47,6 +47,13 @@ CREATE OR REPLACE FUNCTION event_store.instant() RETURNS bigint LANGUAGE sql VOL
     SELECT now FROM event_store.test_clock
 $$;
 """
+_NOTE_TROUBLES = """
+INSERT INTO event_store.troubles
+SELECT head, incarnation, coalesce(park_seq, 0), namespace FROM event_store.heads
+ WHERE namespace = ANY($1)
+   AND (status = 'failed' AND rerun_as IS NULL OR status = 'parked' AND waits @? '$[*].operator')
+"""
+"""The triggers only see a head that fails or blocks later, and scenarios are inserted as they are."""
 _NO_LOCK_TIMEOUT = ("'lock_timeout', '100ms'", "'lock_timeout', '0'")  # of shared statements: marks are locks, too
 _SET_CLOCK = f"UPDATE event_store.test_clock SET now = {NOW}"
 _MOVE_CLOCK = "UPDATE event_store.test_clock SET now = now + $1"
@@ -93,6 +100,7 @@ class Server:
             scenarios.append(scenario)
             writes += writes_of(from_memory(scenario.store.rows), number * 1_000)
         await self.owner.execute(STATEMENTS["apply_change"].text, encode_writes(writes), NOW)
+        await self.owner.execute(_NOTE_TROUBLES, [scenario.namespace for scenario in scenarios])
         return scenarios
 
 

@@ -197,7 +197,7 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     return _INSTANT.sub("when", text) if timeless else text
 
 
-_OF_OTHERS = (c.StoreInfo, c.Namespaces, c.DueList, c.Needs, c.Queues, c.AuditRound, c.DueSchedules)
+_OF_OTHERS = (c.StoreInfo, c.Namespaces, c.DueList, c.Needs, c.Queues, c.AuditRound, c.DueSchedules, c.Failures)
 
 
 def _format_answer(answer: Any) -> str:
