@@ -45,10 +45,11 @@ class Dispatcher:
 
     def __init__(self, routes: Iterable[Route], gate: Gate | None) -> None:
         self._gate = gate
-        self._routes: dict[str, list[tuple[re.Pattern[str], Route]]] = {}  # by method
+        self._routes: dict[str, list[tuple[str, re.Pattern[str], Route]]] = {}  # by method
         for route in routes:
             assert route.template.startswith(PREFIX), f"no request would reach {route.template}"
-            self._routes.setdefault(route.method, []).append((_compile(route.template), route))
+            ending = route.template.rpartition("}")[2]  # compared first, so that further routes slow no call down
+            self._routes.setdefault(route.method, []).append((ending, _compile(route.template), route))
 
     async def dispatch(self, request: Request, measurement: Measurement) -> Response:
         """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error.
@@ -76,8 +77,8 @@ class Dispatcher:
 
     def _find_route(self, method: str, path: str) -> tuple[Route | None, dict[str, str]]:
         """Return the route, if there is one, and the values in the path."""
-        for pattern, route in self._routes.get(method, ()):
-            if found := pattern.fullmatch(path):
+        for ending, pattern, route in self._routes.get(method, ()):
+            if path.endswith(ending) and (found := pattern.fullmatch(path)):
                 return route, found.groupdict()
         return None, {}
 

@@ -58,7 +58,7 @@ def read_annotation(owner: Any, name: str) -> Any:
 
 def _locate_definition(owner: Any) -> Any:
     """Return the class or plain function that has the annotations, or None if the function isn't written in Python."""
-    if isinstance(owner, type):
+    if isinstance(owner, type) or (inspect.isfunction(owner) and not hasattr(owner, "__wrapped__")):
         return owner
     owner = inspect.unwrap(owner)
     if not inspect.isroutine(owner):
