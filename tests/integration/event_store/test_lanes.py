@@ -35,6 +35,9 @@ STEPS = 150
 FUNCTIONS = SCHEMA.read("functions/lanes_v1.sql")
 CLAIM = f"SELECT execution_id FROM event_store.claims_v1($1, $2, '{{{WORKFLOW}@0}}', 1, $3, 'rival', 60000)"
 WAITS = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
+ADMITTED = """
+SELECT count(*) FROM event_store.outbox WHERE body::jsonb ->> 'namespace' = $1 AND body::jsonb ->> 'reason' = 'admitted'
+"""
 
 
 class Scene(Harness):
@@ -143,6 +146,17 @@ async def lowered_limit_is_counted_although_the_lane_is_ready(scene):
     assert await scene.claim_ids() == []
 
 
+async def claim_that_stops_reading_changes_wakes_the_next_poll(scene):
+    """More full groups than a claim reads have a higher priority than the only execution that may run."""
+    await scene.limit(running=0)
+    await asyncio.gather(*(scene.start(group=f"g{number}", priority=1) for number in range(lanes.READS_MAX + 1)))
+    plain = await scene.start()
+
+    assert await scene.claim_ids() == []
+    assert await scene.owner.fetchval(ADMITTED, scene.namespace) == 1
+    assert await scene.claim_ids() == [plain.ref.execution_id]
+
+
 NO_LOCK = ("pg_advisory_xact_lock(1, hashtext(p_place))", "pg_sleep(0)")
 MUTANTS = {
     poll_waits_for_the_claim_before_it: NO_LOCK,
@@ -150,6 +164,7 @@ MUTANTS = {
     write_that_commits_after_a_claim_is_found: ("LIMIT 1 FOR KEY SHARE SKIP LOCKED", "LIMIT 1"),
     group_keeps_its_order_behind_a_locked_head: (' AND "group" <> ALL (locked_groups)', ""),
     lowered_limit_is_counted_although_the_lane_is_ready: ("AND room.may_run AND (room.may_open OR NOT l.is_new)", ""),
+    claim_that_stops_reading_changes_wakes_the_next_poll: ("IF reads >= 500 THEN", "IF false THEN"),
 }
 
 

@@ -211,6 +211,16 @@ async def test_a_keyed_codec_needs_the_subject_of_a_receiver(shop):
     assert subjects == ["ada", "ada"]
 
 
+async def test_a_start_keeps_its_group_and_priority(shop):
+    """They wait in the table with the rest of the call."""
+    async with shop.pool.acquire() as connection:
+        await shop.outbox.start(connection, ship.options(id="order", group="acme", priority=7), 1)
+    await shop.drain(shop.relay())
+
+    head = await shop.client.get("order")
+    assert (head.group, head.priority) == ("acme", 7)
+
+
 async def test_mistakes_are_raised_in_the_transaction(shop):
     """A pool or an engine would commit the row on its own."""
     for wrong in (shop.pool, make_engine(shop), make_engine(shop, create_async_engine)):
