@@ -312,6 +312,39 @@ def test_losing_the_grant_ends_the_workflow_without_compensation(caplog):
     assert token.display in line
 
 
+def test_a_cancelled_worker_leaves_no_step_running():
+    """Nothing renews its leases, so the step would soon run in two workers at once."""
+    running = []
+
+    @loom.step
+    async def work() -> int:
+        running.append(None)
+        try:
+            await asyncio.sleep(3600)
+            return len(running)
+        finally:
+            running.pop()
+
+    @loom.workflow
+    async def order(ctx: loom.Context) -> int:
+        return await work()
+
+    async def scenario():
+        async with Loom() as env:
+            first = asyncio.create_task(loom.Worker(env.client, [order]).run())
+            started = await env.client.start(order)
+            await asyncio.sleep(10)
+            before = len(running)
+            first.cancel()
+            await asyncio.wait([first])
+            await asyncio.sleep(1)
+            after = len(running)
+            env.work(order)
+            return before, after, await started.result()
+
+    assert run_virtually(scenario) == (1, 0, 1)
+
+
 def test_draining_worker_records_running_steps_and_the_next_one_continues():
     """A deploy must not cause compensation. Leases are renewed until the last step is recorded."""
     ran: list[str] = []

@@ -154,6 +154,8 @@ class Worker:
     async def run(self, *, owns_process: bool = False) -> None:
         """Claim and run executions until `stop`. If the store becomes unavailable, the worker keeps retrying.
 
+        If you cancel this call, running steps are cancelled too. They run again when their leases have expired.
+
         Set `owns_process` in the main thread of a process that does nothing else. Then:
 
         - SIGINT and SIGTERM call `stop`. A second signal ends the process at once.
@@ -192,6 +194,7 @@ class Worker:
                 await (self._take_over(trial, runtime) if trial else self._work(runtime))
         finally:
             self._why_unready = "stopped"
+            await self._cancel_runs()
             await self.cache.close()
             await renewals.stop()
             threads.shutdown()
@@ -251,6 +254,12 @@ class Worker:
     async def _finish(self) -> None:
         if self._runs:
             await asyncio.wait(self._runs)
+
+    async def _cancel_runs(self) -> None:
+        """End the runs that are left if the worker was cancelled. Nothing would renew their leases any more."""
+        for task in self._runs:
+            task.cancel()
+        await self._finish()
 
     # Start.
 
