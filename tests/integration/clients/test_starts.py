@@ -130,6 +130,26 @@ async def test_a_delayed_start_says_when_it_runs(http):
     assert "can be claimed in" in (await http.post(SAME, params={"delay": "1h", "wait": "0s"})).json()["why"]
 
 
+async def test_a_start_has_the_group_and_priority_of_its_query():
+    """The limit of its group then holds it."""
+    limit = {"queue": "default", "group": "acme", "running": 0}
+    async with open_door(same) as http:
+        (await http.put("/limits", json=limit, headers={"Content-Type": "application/json"})).raise_for_status()
+        response = await http.post(SAME, params={"id": "a", "group": "acme", "priority": "-3", "wait": "0s"})
+        head = (await http.get("/executions/a")).json()
+
+    assert (head["group"], head["priority"]) == ("acme", -3)
+    assert "acme" in response.json()["why"]
+
+
+async def test_the_sdk_derives_an_id_from_a_name_that_ids_cannot_contain(http):
+    """The route and the SDK have one rule."""
+    async with loom.Client(url_of(http)) as client:
+        started = await client.start(same, 7)
+
+        assert (started.id.rpartition("-")[0], await started.result()) == ("gr_e_b", 7)
+
+
 async def test_a_start_stops_waiting_for_a_blocked_execution(http):
     """Nothing happens to it without an operator."""
     response = await http.post("/workflows/count_down?wait=5m", json=["three"])
@@ -191,6 +211,9 @@ async def test_a_coded_result_stays_coded(length):
     [
         ("?wait=30", "", "wait: must be a duration with its unit"),
         ("?id=a/b", "", "id: must be 1 to 200 of the characters"),
+        ("?priority=101", "", "priority: must be"),
+        ("?priority=high", "", "priority: must be"),
+        ("?group=*", "", "group: must be"),
         ("?id=a&id=b", "", "the query has id several times"),
         ("?wiat=1s", "", "'wiat' is not a query parameter of this call: use wait, id, queue"),
         ("@", "", "name: must be a workflow's name"),

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import re
 import secrets
 from contextlib import suppress
 from dataclasses import replace
 
 from starlette.responses import Response
 
-from loom.client.payloads.former import digest_value
+from loom.client.outgoing import derive_id
 from loom.errors import Contended
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
@@ -30,7 +29,6 @@ from loom_event_store.clients.waiting import Wait
 FIRST_POLL_MS = 1_000  # each further one takes twice as long; a blocked execution is noticed when one ends
 
 _WORKFLOW_KEY = TextForm(rule="must be a workflow's name, or name@version", pattern=r"[^\x00@]+(@[^\x00]+)?")
-_NOT_IN_IDS = re.compile(r"[^A-Za-z0-9._-]+")
 
 NAME = text("name", "The workflow's name, or `name@version`. By default it gets the newest.", _WORKFLOW_KEY, "path")
 ID = text("id", "The execution's id. By default it derives from the Idempotency-Key, or is random.", NEW_ID)
@@ -83,12 +81,6 @@ def _read_start(request: ClientRequest) -> c.Start:
         group=request.get(GROUP),
         priority=request.get(PRIORITY),
     )
-
-
-def derive_id(workflow: str, key: str) -> str:
-    """Return the id that `Client.start` derives. If ids can't contain the name, the digest tells workflows apart."""
-    prefix = _NOT_IN_IDS.sub("_", workflow)[: NEW_ID.longest - 17]
-    return f"{prefix}-{digest_value(key if prefix == workflow else [workflow, key])[:16]}"
 
 
 async def _await_result(backend: Backend, request: ClientRequest, started: c.Started, wait: Wait) -> Response:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 from dataclasses import replace
 from typing import Any
@@ -13,8 +14,17 @@ from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import ms_of
 from loom.ids import ANY, ExecutionId, Namespace, SeenChain
 from loom.kernel import calls as c
+from loom.kernel.forms import NEW_ID
 
 DEFAULT_QUEUE = "default"
+
+_NOT_IN_IDS = re.compile(r"[^A-Za-z0-9._-]+")
+
+
+def derive_id(workflow: str, key: str) -> str:
+    """Return the id of a start that names none. If ids can't contain the name, the digest tells workflows apart."""
+    prefix = _NOT_IN_IDS.sub("_", workflow)[: NEW_ID.longest - 17]
+    return f"{prefix}-{digest_value(key if prefix == workflow else [workflow, key])[:16]}"
 
 
 class Outgoing:
@@ -35,7 +45,7 @@ class Outgoing:
         input = await self._values.for_subject(options.get("subject")).write_packed(packed)
         return c.Start(
             namespace=self._namespace,
-            execution_id=ExecutionId(options.get("id") or f"{workflow.name}-{digest_value(key)[:16]}"),
+            execution_id=ExecutionId(options.get("id") or derive_id(workflow.name, key)),
             batch_id=key,
             workflow=workflow.name,
             code_version=workflow.version,

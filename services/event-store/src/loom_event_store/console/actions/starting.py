@@ -7,6 +7,7 @@ from dataclasses import replace
 from htpy import Node, a, div, span
 from starlette.responses import Response
 
+from loom.client.outgoing import derive_id
 from loom.client.start_checks import locate_doubt
 from loom.client.values import Values
 from loom.errors import NotFound
@@ -14,7 +15,6 @@ from loom.ids import ExecutionId, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.arguments import POSITIONAL_ONLY, REST, format_parameters
 from loom.kernel.raw_json import NULL
-from loom_event_store.clients.starting import derive_id
 from loom_event_store.console.actions.press import SEEN, Press
 from loom_event_store.console.actions.questions import READABLE, Action, Choice, Question, pin
 from loom_event_store.console.buttons import START
