@@ -29,7 +29,7 @@ from loom.kernel.change import (
 )
 from loom.kernel.events import Event
 from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Pin
-from loom.kernel.hints import Envelope
+from loom.kernel.hints import Envelope, NotifyResume
 from loom.kernel.lanes import Place, WriteLimits, WriteQueue
 from loom.kernel.parks import Edge
 from loom.kernel.schedules import WriteSchedule
@@ -185,8 +185,9 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
         for rows_of in (tables.events, tables.inbox, tables.pins, tables.grants):
             lines += map(repr, sorted(rows_of[head.row_id], key=_order))
         lines += (_SURROGATE.sub(r"\1=", repr(approval)) for approval in tables.approvals[head.row_id])
-        hints = (f"{each.hint!r} {each.traceparent}" for each in tables.hints[head.row_id])
+        hints = (f"{each.hint!r} {each.traceparent}" for each in tables.hints[head.row_id] if not _queue_of(each))
         lines += sorted(hints, key=lambda hint: _LABELLED.sub("", hint))
+    lines += sorted(f"wakes {queue}" for some in tables.hints.values() for each in some if (queue := _queue_of(each)))
     places = {head.incarnation: _place(head) for head in tables.heads.values()}
     edges = sorted(tables.edges, key=lambda edge: (places[edge.parent.incarnation], edge.child_key))
     lines += [repr(replace(edge, judged=False)) for edge in edges]  # a sweep's mark, which depends on other executions
@@ -198,6 +199,12 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
 
 
 _OF_OTHERS = (c.StoreInfo, c.Namespaces, c.DueList, c.Needs, c.Queues, c.AuditRound, c.DueSchedules, c.Failures)
+
+
+def _queue_of(envelope: Envelope) -> str | None:
+    """Return the queue whose polls a free slot wakes. Such a hint may name any of its executions, and locks none."""
+    hint = envelope.hint
+    return hint.queue if isinstance(hint, NotifyResume) and hint.reason == "admitted" else None
 
 
 def _format_answer(answer: Any) -> str:
