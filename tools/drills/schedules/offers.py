@@ -558,7 +558,7 @@ def audit(scenario: Scenario) -> Iterator[Any]:
 
 @_offer
 def audit_next(scenario: Scenario) -> Iterator[Any]:
-    if not scenario.is_damaged:  # it would pin the copies of the scenario that other schedules use
+    if scenario.executions:
         yield c.AuditNext(lane="all", limit=10)
 
 

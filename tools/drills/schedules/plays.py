@@ -54,6 +54,11 @@ SELECT head, incarnation, coalesce(park_seq, 0), namespace FROM event_store.head
    AND (status = 'failed' AND rerun_as IS NULL OR status = 'parked' AND waits @? '$[*].operator')
 """
 """The triggers only see a head that fails or blocks later, and scenarios are inserted as they are."""
+_AIM_AUDIT = """
+INSERT INTO event_store.audit_cursors SELECT 'all', min(head) - 1 FROM event_store.heads WHERE namespace = $1
+ON CONFLICT (lane) DO UPDATE SET head = excluded.head
+"""
+"""Without this, the continuous audit would visit an execution of some other scenario."""
 _NO_LOCK_TIMEOUT = ("'lock_timeout', '100ms'", "'lock_timeout', '0'")  # of shared statements: marks are locks, too
 _SET_CLOCK = f"UPDATE event_store.test_clock SET now = {NOW}"
 _MOVE_CLOCK = "UPDATE event_store.test_clock SET now = now + $1"
@@ -173,6 +178,8 @@ async def play(
     calls = meeting.calls(scenario)
     if meeting.ticks:
         await server.owner.execute(_SET_CLOCK)
+    if any(move.method == "audit_next" for move in meeting.moves):
+        await server.owner.execute(_AIM_AUDIT, scenario.namespace)
     sessions = [{number: calls[number] for number in numbers} for numbers in meeting.sessions]
     await server.stepper.begin([_on(server, session, scenario, own) for session, own in enumerate(sessions)])
     choices: list[int] = []

@@ -32,7 +32,6 @@ class Scenario(StoreHarness):
         self.store = MemoryEventStore(self.clock, limits=LIMITS, rng=Numbers(name))
         self.namespace = Namespace(name)
         self.executions: dict[str, ExecutionDriver] = {}
-        self.is_damaged = False
         self.do(c.AcquireLeadership(name=name, owner="me", term=0, ttl_ms=2_000_000))
 
     def grant_secret(self) -> GrantSecret:
@@ -49,7 +48,6 @@ class Scenario(StoreHarness):
     def damage(self, execution: ExecutionDriver, edges: dict[str, Any] | None = None, **head: Any) -> None:
         """Set fields of the execution's head and of the edges to its parents, as manual SQL would."""
         self.store.commit(overwrite(self.store.rows, execution.ref, head, edges or {}))
-        self.is_damaged = True
 
     @property
     def it(self) -> ExecutionDriver:
