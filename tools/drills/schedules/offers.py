@@ -41,18 +41,17 @@ class Tick:
     ms: int
 
 
+STORE_WIDE = ("list_namespaces", "list_due", "list_due_schedules", "list_needs", "list_queues")
+"""Reads of every namespace. The number of their statements depends on the other scenarios in the database."""
+
 UNCOMPARED = {
+    **dict.fromkeys(STORE_WIDE, "covers every namespace"),
+    "audit_next": "says whether other scenarios are left",
     "read_store": "describes the store, which no call changes",
-    "list_namespaces": "covers every namespace",
-    "list_due": "covers every namespace",
     "list_workflows": "has the times of polls, which are recorded beside the calls",
-    "list_due_schedules": "covers every namespace",
-    "list_needs": "covers every namespace",
     "list_namespace_needs": "depends on polls, which are recorded beside the calls",
     "list_workers": "depends on polls, which are recorded beside the calls",
     "list_failures": "sorts new failures in a transaction of its own, and is partial if a rival leaves one unsorted",
-    "list_queues": "covers every namespace",
-    "audit_next": "covers every namespace",
 }
 """Reads that cover more than one scenario. Their responses are not compared, those of the other call are."""
 

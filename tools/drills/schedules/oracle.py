@@ -13,7 +13,7 @@ from loom.kernel import calls as c
 from tests.fixtures.kernel.drivers import attempt
 from tests.fixtures.traces import in_span
 from tools.drills.schedules import scenarios
-from tools.drills.schedules.offers import NOT_RECOGNISED, Tick, calls_of_port, list_offers
+from tools.drills.schedules.offers import NOT_RECOGNISED, STORE_WIDE, Tick, calls_of_port, list_offers
 from tools.drills.schedules.scenarios import Scenario, build_scenario, list_scenarios
 from tools.drills.schedules.tables import from_memory, to_canonical_text
 
@@ -52,6 +52,11 @@ class Meeting:
     def ticks(self) -> bool:
         """Does the clock move during the calls?"""
         return any(move.method == "tick" for move in self.moves)
+
+    @property
+    def is_repeatable(self) -> bool:
+        """Do the same choices lead to the same steps? Of two sessions that wait for a lock, either may get it."""
+        return len(self.sessions) <= 2 and not any(move.method in STORE_WIDE for move in self.moves)
 
     @property
     def name(self) -> str:

@@ -188,8 +188,8 @@ async def play(
     blocked = broken = 0
     while ready := server.stepper.list_ready():
         if prefix[len(choices) : len(choices) + 1] and (broken or prefix[len(choices)] not in ready):
-            assert broken or len(sessions) > 2, f"{meeting.name}: the same choices led to other steps: {steps}"
-            prefix = prefix[: len(choices)]  # two sessions waited for a lock, and the other one got it
+            assert broken or not meeting.is_repeatable, f"{meeting.name}: the same choices led to other steps: {steps}"
+            prefix = prefix[: len(choices)]
         turn = prefix[len(choices)] if len(choices) < len(prefix) else _next(choices, ready)
         steps.append(f"{chr(65 + turn)}:{server.sessions[turn].at}")
         enabled.append(ready)
