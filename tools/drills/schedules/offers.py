@@ -46,14 +46,14 @@ STORE_WIDE = ("list_namespaces", "list_due", "list_due_schedules", "list_needs",
 
 UNCOMPARED = {
     **dict.fromkeys(STORE_WIDE, "covers every namespace"),
-    "audit_next": "says whether other scenarios are left",
+    "audit_next": "reports whether other scenarios are left",
     "read_store": "describes the store, which no call changes",
     "list_workflows": "has the times of polls, which are recorded beside the calls",
     "list_namespace_needs": "depends on polls, which are recorded beside the calls",
     "list_workers": "depends on polls, which are recorded beside the calls",
     "list_failures": "sorts new failures in a transaction of its own, and is partial if a rival leaves one unsorted",
 }
-"""Reads that cover more than one scenario. Their responses are not compared, those of the other call are."""
+"""Reads that depend on more than a scenario's rows. Their responses aren't compared, those of the other call are."""
 
 NOT_RECOGNISED = {"request_permit": "takes another permit or turn, which is safe"}
 """Calls whose retry has a second effect."""

@@ -26,7 +26,7 @@ logger = logging.getLogger("loom.worker.run")
 
 
 class OtherExecutions:
-    """Makes the calls for these commands of one run, and records their ends. `queue`: that of its own execution."""
+    """Makes the calls for one run's messages and children, and records their ends. `queue`: that of the run."""
 
     def __init__(
         self, log: OwnedLog, ends: StepEnds, limits: Limits, now: Callable[[], Instant], queue: str | None
