@@ -11,7 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
 from loom.stores.event_store import EventStore
-from loom_cli.logs import read_slice
+from loom_cli.frame.logs import read_slice
 from tools.drills.storm.history import Operation
 
 NAMESPACE = Namespace("default")

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import dataclasses
+import inspect
 import json
 import os
 import sys
@@ -27,7 +28,6 @@ from loom.instruments import Metric
 from loom.kernel.kinds import EventKind
 from loom.metrics import CATALOGUE
 from loom_cli.__main__ import COMMANDS, parser_of
-from loom_cli.database import MigrationFault
 from loom_cli.exits import Exit
 from tests.compatibility.surface.facts import Facts, collect, write_surface
 from tests.compatibility.surface.python import plain, read_python
@@ -57,7 +57,8 @@ def read_commands() -> Facts:
     for name, parser in parsers.items():
         yield from read_parser(f"loom {name}", parser)
     yield from ((f"exit code {code.name}", {"is": code.value}) for code in Exit)
-    for fault in MigrationFault.__subclasses__():
+    migrate = next(command for command in COMMANDS if command.name == "migrate")  # its module differs between releases
+    for fault in inspect.getmodule(migrate.run).MigrationFault.__subclasses__():
         yield f"exit code {fault.__name__}", {"is": fault.exit_code}
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from loom_cli.checks.access import check_access
+from loom_cli.commands.doctor.checks.access import check_access
 from tests.fixtures.served_store import write_key
 from tools.drills.access.identity import jwks
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from loom_cli.__main__ import run
-from loom_cli.command import connect
+from loom_cli.frame.command import connect
 from tests.fixtures.postgres import Postgres
 
 

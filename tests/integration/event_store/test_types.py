@@ -12,7 +12,7 @@ import pytest
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.raw_json import RawJson
-from loom_cli.database import SCHEMAS
+from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, message
 from loom_event_store import rows

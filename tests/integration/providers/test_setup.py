@@ -10,9 +10,9 @@ from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES
-from loom_cli.checks.database import check_database
-from loom_cli.checks.settings import DoctorSettings
-from loom_cli.database import SCHEMAS
+from loom_cli.commands.doctor.checks.database import check_database
+from loom_cli.commands.doctor.checks.settings import DoctorSettings
+from loom_cli.commands.migrate import SCHEMAS
 from loom_event_store.postgres.epochs import finish_restore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import MigrationFailed, migrate

@@ -18,7 +18,7 @@ from loom.kernel.log_digests import digest_log
 from loom.kernel.raw_json import RawJson
 from loom.retention.archives import CheckArchive, ReadArchive
 from loom.retention.policies import DAY_MS, RetentionPolicy
-from loom_cli.checks.archive import check_archive
+from loom_cli.commands.doctor.checks.archive import check_archive
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value

@@ -22,7 +22,7 @@ from loom.kernel.raw_json import RawJson
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.subjects import KeyedCodec
 from loom_cli.__main__ import run
-from loom_cli.command import Server, connect
+from loom_cli.frame.command import Server, connect
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_retention.app import build_service
@@ -157,7 +157,7 @@ async def test_commands_print_the_same_from_the_archive(shell, times, codec):
 async def test_shredded_executions_are_audited_archived_and_deleted(shell, catalogue, monkeypatch):
     """No service needs the key. The commands encode for the subject, and say when its key is gone."""
     keys = Keys()
-    monkeypatch.setattr("loom_cli.targets.Targets.find_codec", lambda targets, name: keys)
+    monkeypatch.setattr("loom_cli.loading.targets.Targets.find_codec", lambda targets, name: keys)
     for id, delay in (("a", "0s"), ("late", "1h")):
         await shell("start", "chain", "0", "--id", id, "--subject", "ada", "--delay", delay, *CODEC)
     await shell("send", "late", "note", "1", *CODEC)

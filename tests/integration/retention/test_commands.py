@@ -11,7 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.features import POLICIES
 from loom.retention.paths import PATHS
 from loom.retention.policies import DAY_MS, RetentionPolicy
-from loom_cli.command import Server
+from loom_cli.frame.command import Server
 from loom_retention.app import build_service
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings

@@ -5,7 +5,7 @@ import asyncio
 import asyncpg
 import pytest
 
-from loom_cli.database import SCHEMAS
+from loom_cli.commands.migrate import SCHEMAS
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database.migrations import MigrationFault, migrate
 from tests.fixtures.event_stores import migrated_database

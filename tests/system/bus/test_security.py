@@ -11,7 +11,7 @@ import pytest
 
 from loom.errors import Invalid
 from loom.kernel.hints import ExecutionParked
-from loom_cli.checks.brokers import check_brokers
+from loom_cli.commands.doctor.checks.brokers import check_brokers
 from loom_servicekit.bus.kafka import watchdog
 from loom_servicekit.bus.kafka.topics import TopicsCheck, check_topics, create_topics
 from loom_servicekit.bus.port import PublishResult

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from loom_cli.dev import _announce, _listen
-from loom_cli.output import Output
+from loom_cli.commands.dev.command import _announce, _listen
+from loom_cli.frame.output import Output
 from tests.fixtures.cli.processes import PATIENCE_S, loom, loom_dev
 
 
@@ -169,7 +169,8 @@ def test_loom_dev_lists_all_invalid_settings(tmp_path: Path) -> None:
 
 def test_loom_dev_imports_neither_kafka_nor_the_tracing_kit(tmp_path: Path) -> None:
     """It starts in under 3 s and needs less than 150 MB because it loads only what it uses."""
-    probe = "import sys, loom_cli.cluster, loom_servicekit.process.app as a; print([m for m in sys.modules if m in %r])"
+    imports = "import sys, loom_cli.commands.dev.cluster, loom_servicekit.process.app"
+    probe = imports + "; print([m for m in sys.modules if m in %r])"
     heavy = ["aiokafka", "asyncpg", "opentelemetry.sdk", "requests"]
     loaded = subprocess.run([sys.executable, "-c", probe % heavy], capture_output=True, text=True, timeout=PATIENCE_S)
 

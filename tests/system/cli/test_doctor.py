@@ -16,9 +16,9 @@ from loom.ids import GrantSecret, Instant
 from loom.kernel import calls as c
 from loom.kernel.features import FEATURES
 from loom.stores.surfaces import SURFACES
-from loom_cli.checks.exporter import check_exporter
-from loom_cli.checks.settings import DoctorSettings
-from loom_cli.checks.store import intervals_of
+from loom_cli.commands.doctor.checks.exporter import check_exporter
+from loom_cli.commands.doctor.checks.settings import DoctorSettings
+from loom_cli.commands.doctor.checks.store import intervals_of
 from loom_servicekit.bus.kafka.topics import create_topics
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import ServiceName
@@ -415,7 +415,7 @@ async def test_doctor_finds_a_role_that_migrate_does_not_know(shell, postgres, d
 async def test_doctor_finds_an_old_postgres_and_an_old_sqlite(shell, database, monkeypatch):
     """The limits are raised above the versions here."""
     await run_all_services(shell)
-    monkeypatch.setattr("loom_cli.checks.database.OLDEST_POSTGRES", 99)
+    monkeypatch.setattr("loom_cli.commands.doctor.checks.database.OLDEST_POSTGRES", 99)
     monkeypatch.setattr("loom_servicekit.database.sqlite.OLDEST", (9, 0))
 
     assert "Postgres 99 or later" in (await faults(shell, "--db-url", database.application))["database"]["fix"]

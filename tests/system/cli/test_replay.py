@@ -12,9 +12,8 @@ import pytest
 import loom
 from loom.kernel import calls as c
 from loom.wire.paths import BY_CALL, READ
-from loom_cli import heads
-from loom_cli.command import Server
-from loom_cli.rehearsal.logs import list_open_heads
+from loom_cli.commands.replay.logs import list_open_heads
+from loom_cli.frame.command import Server
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.paths import ROOT
 
@@ -224,7 +223,7 @@ async def test_executions_that_go_on_during_the_rehearsal(desk):
 
 async def test_a_chain_that_continues_between_two_pages_is_listed(desk, monkeypatch):
     """Its old run is no longer open when its page is read, and its new run is on a page that was read before."""
-    monkeypatch.setattr(heads, "PAGE_MAX", 1)
+    monkeypatch.setattr("loom_cli.commands.list.PAGE_MAX", 1)
     await desk.start("chain")
     await desk.start("newer")
     own = (await desk.claim("chain")).credential

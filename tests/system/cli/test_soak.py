@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from loom.kernel.calls import PORT_VERSION, ReadStore
-from loom_cli.soak import open_store
+from loom_cli.commands.soak import open_store
 from loom_conformance.soak import Findings, Quorum
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.event_stores import migrated_database

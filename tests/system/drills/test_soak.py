@@ -13,7 +13,7 @@ from loom.kernel.heads import LIVE
 from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom.stores.surfaces import SURFACES, Surface
-from loom_cli.soak import open_store
+from loom_cli.commands.soak import open_store
 from loom_conformance.soak import SHORT, run_soak
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.cli.shell import Shell

@@ -9,7 +9,7 @@ import pytest
 import loom
 from loom.client.event_store import HttpEventStore
 from loom.errors import StoreUnavailable, TooLarge
-from loom_cli.checks import proxy
+from loom_cli.commands.doctor.checks import proxy
 from tests.fixtures.cli import processes
 from tests.fixtures.nginx import PLAIN, PREFIXED, read_documented, running_nginx
 from tests.fixtures.served_store import echo, repeat, run_worker, serve_store, wait_in_every_way, write_key

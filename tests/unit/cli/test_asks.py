@@ -3,7 +3,6 @@
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.subjects import KeyedCodec
-from loom_cli import asking
 from loom_conformance.approvals import requested
 from loom_conformance.harness import event
 
@@ -67,7 +66,7 @@ async def test_ask_codes_the_payload_for_the_subject_of_its_receiver(shell, monk
         def decode_for(self, subject, data):
             return data
 
-    monkeypatch.setattr(asking, "load_codec", lambda *_: Noting())
+    monkeypatch.setattr("loom_cli.commands.ask.load_codec", lambda *_: Noting())
     start = c.Start(namespace="default", execution_id="o-1", batch_id="k", workflow="w", queue="q", subject="ada")
     await shell.store.ask(start)
 

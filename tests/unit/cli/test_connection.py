@@ -1,4 +1,4 @@
-from loom_cli.command import timers_url
+from loom_cli.frame.command import timers_url
 
 
 def test_cli_uses_loom_timers_url_for_the_timers_service() -> None:

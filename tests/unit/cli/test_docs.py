@@ -4,8 +4,8 @@ from argparse import SUPPRESS, Action
 import pytest
 
 from loom_cli.__main__ import COMMANDS, parser_of
-from loom_cli.command import DEFAULT_URL, Command
 from loom_cli.exits import Exit
+from loom_cli.frame.command import DEFAULT_URL, Command
 from tests.fixtures.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "cli.md"

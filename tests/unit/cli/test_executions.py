@@ -12,7 +12,7 @@ from loom.kernel import parks as p
 from loom.kernel.events import NewEvent
 from loom.kernel.raw_json import RawJson
 from loom.stores.timer_store import REDRIVE, WAKE, Schedule, TimerKey
-from loom_cli.execution_commands import make_id
+from loom_cli.commands.start import make_id
 from tests.fixtures.cli.shell import NAMESPACE, Shell
 
 PAID = p.MessageWait(id="w1", message=p.Message(name="paid", key="7"))

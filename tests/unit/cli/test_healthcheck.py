@@ -1,6 +1,6 @@
 import pytest
 
-from loom_cli.services import PORTS, service_url
+from loom_cli.commands.services import PORTS, service_url
 from tests.fixtures.variables import SETTINGS, variables_of
 
 

@@ -16,7 +16,7 @@ from loom.kernel import calls as c
 from loom.kernel.parks import Message, MessageWait
 from loom.kernel.raw_json import RawJson, encode
 from loom.testing import Loom, run_virtually
-from loom_cli.output import Output
+from loom_cli.frame.output import Output
 from tests.fixtures.cli.projects import project as project
 from tests.fixtures.cli.shell import NAMESPACE
 

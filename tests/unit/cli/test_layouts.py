@@ -6,8 +6,8 @@ import sys
 import pytest
 
 from loom.testing import Loom, run_virtually
-from loom_cli.importing import NoTarget
-from loom_cli.targets import Targets
+from loom_cli.loading.modules import NoTarget
+from loom_cli.loading.targets import Targets
 from tests.fixtures.cli.projects import flow, write_files
 from tests.fixtures.cli.projects import project as project
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from loom.testing import Loom, run_virtually
-from loom_cli.targets import Targets
+from loom_cli.loading.targets import Targets
 from tests.fixtures.cli.projects import project as project
 from tests.fixtures.cli.shell import Shell
 

@@ -8,7 +8,7 @@ from loom.errors import ERRORS, NotFound, Stale, StoreUnavailable
 from loom.ids import Token
 from loom.wire.scopes import Scope
 from loom_cli.exits import advise
-from loom_cli.output import FieldsBlock, Output, TableBlock
+from loom_cli.frame.output import FieldsBlock, Output, TableBlock
 from loom_servicekit.access.judge import Allowance, Caller, judge
 
 

@@ -6,8 +6,8 @@ import pytest
 
 import loom
 from loom.testing.sweeps import sweep
-from loom_cli.output import Output
-from loom_cli.workflows import _suggest_start
+from loom_cli.commands.run import _suggest_start
+from loom_cli.frame.output import Output
 
 SET = ("schedule", "set", "nightly", "report", "17", "--cron", "0 3 * * *", "--zone", "Europe/Berlin")
 

@@ -1,5 +1,5 @@
 from loom.kernel.prose.events import shorten
-from loom_cli.output import FieldsBlock, TableBlock, lay_out, visible
+from loom_cli.frame.output import FieldsBlock, TableBlock, lay_out, visible
 
 
 def test_plain_tables_have_no_colours_and_no_cut_cells() -> None:

@@ -11,7 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel import parks as p
 from loom.kernel.prose.commands import Commands
 from loom_cli.__main__ import COMMANDS, run
-from loom_cli.parsing import parse_words
+from loom_cli.frame.parsing import parse_words
 from tests.fixtures.cli.projects import flow
 from tests.fixtures.cli.projects import project as project
 

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from loom_cli.importing import NoTarget
-from loom_cli.targets import Targets
-from loom_cli.workflows import list_parameters
+from loom_cli.commands.run import list_parameters
+from loom_cli.loading.modules import NoTarget
+from loom_cli.loading.targets import Targets
 from tests.fixtures.cli.shell import Shell
 
 find_workflows = Targets(pytest.fail).find_workflows

@@ -3,7 +3,7 @@ from loom.kernel.calls import Ownership, Writes
 from loom.kernel.heads import GrantRow, RefusalRow
 from loom.kernel.raw_json import encode
 from loom.kernel.token_records import list_token_records
-from loom_cli.ownership import format_ownership, token_table
+from loom_cli.commands.ownership import format_ownership, token_table
 from tests.fixtures.cli.nouns import BEGAN_AT, an_event
 
 

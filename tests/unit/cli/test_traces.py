@@ -2,7 +2,7 @@ from dataclasses import replace
 
 from loom.kernel.events import Event, NewEvent
 from loom.kernel.parks import Message, MessageWait
-from loom_cli.traces import TraceLink, list_traces, traces_table
+from loom_cli.commands.trace import TraceLink, list_traces, traces_table
 from tests.fixtures.cli.nouns import an_event
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.traces import in_span, trace_of_span

@@ -12,7 +12,7 @@ from typing import Any, Literal
 from loom.errors import LoomError, StoreUnavailable
 from loom.ids import Credential
 from loom.kernel import calls as c
-from loom_cli.database import SCHEMAS
+from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret

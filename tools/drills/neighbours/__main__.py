@@ -7,7 +7,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from loom_cli.output import Output, TableBlock
+from loom_cli.frame.output import Output, TableBlock
 from tools.drills.neighbours.course import CULPRITS, run
 from tools.drills.neighbours.verdict import Findings
 

@@ -12,7 +12,7 @@ from argparse import ArgumentParser
 from functools import partial
 from pathlib import Path
 
-from loom_cli.soak import open_store
+from loom_cli.commands.soak import open_store
 from loom_conformance.soak import LONG, SHORT, Quorum, run_soak
 from tests.fixtures.mutants import GUARDED_CALLS, make_unfenced
 from tools.drills.soak.stores import open_stores, serve_memory

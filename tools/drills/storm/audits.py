@@ -8,7 +8,7 @@ from contextlib import suppress
 from loom.client.audits import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom.errors import Contended
-from loom_cli.auditing import format_finding
+from loom_cli.commands.audit import format_finding
 from tools.drills.storm.waiting import is_set_within
 
 EVERY_S = 5.0

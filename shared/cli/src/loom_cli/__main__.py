@@ -21,80 +21,80 @@ from loom.errors import LoomError, Shredded
 from loom.kernel.prose.commands import Commands
 from loom.old_spellings import show_warnings
 from loom.worker.isolation.trial import is_trial
-from loom_cli import (
+from loom_cli.commands import (
     approvals,
     archive,
-    asking,
-    auditing,
+    ask,
+    audit,
     conformance,
-    database,
-    dev,
-    doctor,
-    execution_commands,
-    heads,
-    kafka,
-    keys,
-    known_workflows,
-    limits,
+    key,
+    limit,
+    migrate,
     needs,
     new,
     outbox,
     ownership,
-    pins,
-    policies,
+    pin,
+    policy,
     queues,
-    rerunning,
-    resuming,
-    schedules,
+    result,
+    resume,
+    schedule,
     services,
     soak,
-    traces,
-    waiting,
+    start,
+    topics,
+    trace,
     why,
     workflows,
 )
-from loom_cli.command import Command, Connect, Session, connect, point_at
-from loom_cli.env_files import load_env_files
+from loom_cli.commands import list as list_
+from loom_cli.commands import run as run_
+from loom_cli.commands.dev import command as dev
+from loom_cli.commands.doctor import command as doctor
+from loom_cli.commands.replay import command as replay
+from loom_cli.commands.rerun import command as rerun
 from loom_cli.exits import Exit, exit_of_error
-from loom_cli.output import Output, TextBlock
-from loom_cli.parsing import list_env_files, parse_words
-from loom_cli.parsing import parser_of as parser_of
-from loom_cli.rehearsal import command as rehearsal
+from loom_cli.frame.command import Command, Connect, Session, connect, point_at
+from loom_cli.frame.env_files import load_env_files
+from loom_cli.frame.output import Output, TextBlock
+from loom_cli.frame.parsing import list_env_files, parse_words
+from loom_cli.frame.parsing import parser_of as parser_of
 from loom_servicekit.observing.span_export import export_spans, is_wanted, tracing_settings
 from loom_servicekit.settings import SettingsError
 
 COMMANDS: tuple[Command, ...] = (
     dev.COMMAND,
     new.COMMAND,
-    workflows.COMMAND,
-    *execution_commands.COMMANDS,
-    schedules.COMMAND,
-    asking.COMMAND,
+    run_.COMMAND,
+    *start.COMMANDS,
+    schedule.COMMAND,
+    ask.COMMAND,
     *approvals.COMMANDS,
-    resuming.COMMAND,
-    rerunning.COMMAND,
-    rehearsal.COMMAND,
-    *heads.COMMANDS,
-    waiting.COMMAND,
+    resume.COMMAND,
+    rerun.COMMAND,
+    replay.COMMAND,
+    *list_.COMMANDS,
+    result.COMMAND,
     why.COMMAND,
     archive.COMMAND,
-    policies.COMMAND,
-    *pins.COMMANDS,
+    policy.COMMAND,
+    *pin.COMMANDS,
     queues.COMMAND,
-    limits.COMMAND,
-    known_workflows.COMMAND,
+    limit.COMMAND,
+    workflows.COMMAND,
     needs.COMMAND,
     outbox.COMMAND,
     ownership.COMMAND,
-    traces.COMMAND,
+    trace.COMMAND,
     conformance.COMMAND,
     soak.COMMAND,
-    *database.COMMANDS,
-    keys.COMMAND,
+    *migrate.COMMANDS,
+    key.COMMAND,
     services.FLEET,
     doctor.COMMAND,
-    auditing.COMMAND,
-    *kafka.COMMANDS,
+    audit.COMMAND,
+    *topics.COMMANDS,
     *services.COMMANDS,
 )
 

@@ -1,0 +1,1 @@
+"""The commands. `loom NAME` is in the module or folder `NAME`."""

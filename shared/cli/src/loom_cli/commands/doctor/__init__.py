@@ -1,0 +1,1 @@
+"""`loom doctor` checks a running installation."""

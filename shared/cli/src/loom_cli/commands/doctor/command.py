@@ -1,0 +1,87 @@
+"""`loom doctor`: checks a running installation and suggests a fix for each problem."""
+
+from __future__ import annotations
+
+import os
+import re
+from argparse import ArgumentParser, Namespace
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from loom.clock import SystemClock
+from loom.errors import StoreUnavailable
+from loom.kernel.prose.commands import Commands
+from loom.stores.event_store import EventStore
+from loom_cli.exits import CHECK_URL, Exit, is_server_absent
+from loom_cli.frame.command import Command, Session, declare_server
+from loom_cli.frame.output import TableBlock
+
+if TYPE_CHECKING:
+    from loom_cli.commands.doctor.checks.findings import Finding
+    from loom_cli.commands.doctor.checks.settings import DoctorSettings
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument("--db-url", metavar="URL", help="database URL of the services (default: LOOM_DB_URL)")
+    declare_server(parser)
+
+
+async def _doctor(args: Namespace, session: Session) -> Exit:
+    """Run all checks. If the event store can't be reached, continue: the other findings may explain why."""
+    from loom.client.event_store import HttpEventStore
+    from loom_cli.commands.doctor.checks.archive import check_archive
+    from loom_cli.commands.doctor.checks.findings import wrong
+    from loom_cli.commands.doctor.checks.proxy import check_proxy
+    from loom_cli.commands.doctor.checks.settings import DoctorSettings
+    from loom_servicekit.settings import read_settings
+
+    environ = {**os.environ, "LOOM_DB_URL": args.db_url} if args.db_url else os.environ
+    settings = read_settings(DoctorSettings, environ)
+    is_reached = True
+    try:
+        async with session.connect(args.url) as server:
+            findings = await _check_server(server.store, settings, session.output.commands)
+            if isinstance(server.store, HttpEventStore):
+                findings += [*await check_proxy(args.url), await check_archive(server.store)]
+    except StoreUnavailable as error:
+        is_reached = False
+        start = f"start it, or pass --url if it is not at {args.url}"
+        fix = start if is_server_absent(error) else f"correct the cause that was found, or {CHECK_URL}"
+        findings = [wrong("event store", error.detail, fix)]
+    findings += await _check_dependencies(settings)
+    session.output.result({"checks": findings}, findings_table(findings))
+    for command in dict.fromkeys(re.findall(r"\brun `([^`]+)`", "\n".join(finding.fix for finding in findings))):
+        session.output.hint(command)  # on a line of its own, because a terminal breaks it in the table
+    if not is_reached:
+        return Exit.UNREACHABLE
+    return Exit.FAILED if any(finding.verdict == "wrong" for finding in findings) else Exit.COMPLETED
+
+
+async def _check_server(store: EventStore, settings: DoctorSettings, commands: Commands) -> list[Finding]:
+    from loom_cli.commands.doctor.checks.audit import check_audit
+    from loom_cli.commands.doctor.checks.store import check_store
+    from loom_cli.commands.doctor.checks.workers import check_workers
+
+    findings = await check_store(store, settings, SystemClock(), commands)
+    return [*findings, *await check_workers(store, commands), await check_audit(store, commands)]
+
+
+async def _check_dependencies(settings: DoctorSettings) -> list[Finding]:
+    """Check the database, the brokers, the keys and the trace collector, which this command reaches directly."""
+    from loom_cli.commands.doctor.checks.access import check_access
+    from loom_cli.commands.doctor.checks.brokers import check_brokers
+    from loom_cli.commands.doctor.checks.database import check_database
+    from loom_cli.commands.doctor.checks.exporter import check_exporter
+    from loom_cli.commands.doctor.checks.retention import check_retention
+
+    findings = [*await check_database(settings), *await check_retention(settings), *await check_brokers(settings.kafka)]
+    return [*findings, *await check_access(os.environ), await check_exporter(os.environ)]
+
+
+def findings_table(findings: Sequence[Finding]) -> TableBlock:
+    """Return a table with a row for each check."""
+    rows = tuple((finding.check, finding.verdict, finding.found, finding.fix or "-") for finding in findings)
+    return TableBlock(("check", "result", "found", "fix"), rows)
+
+
+COMMAND = Command("doctor", "check a running installation and suggest fixes", _declare, _doctor)

@@ -1,0 +1,106 @@
+"""`loom migrate` and `loom restore`, which change the services' Postgres database as its owner."""
+
+from __future__ import annotations
+
+import os
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from collections.abc import Sequence
+from functools import partial
+
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, duration
+from loom_cli.frame.output import TableBlock
+from loom_event_store.postgres.schema import SCHEMA as EVENT_STORE
+from loom_retention.schema import SCHEMA as RETENTION
+from loom_servicekit.database.migrations import APPLICATION, WAIT_S, MigrationFault, migrate
+from loom_servicekit.database.urls import InvalidUrl, check_url
+from loom_servicekit.settings import Variables
+from loom_timers.schema import SCHEMA as TIMERS
+
+SCHEMAS = (EVENT_STORE, TIMERS, RETENTION)
+HIDDEN_HISTORY = (
+    "this server hides its WAL timeline or its identifier, so Loom treats each of its starts as a failover: "
+    "workers stay fenced, but steps that are running during a restart run again"
+)
+
+
+def _declare_database(parser: ArgumentParser) -> None:
+    declare_database(parser, "LOOM_DB_OWNER_URL", "URL of the database's owner", required=True)
+
+
+def declare_database(parser: ArgumentParser, variable: str, help: str, *, required: bool) -> None:
+    """Add --database. The default is in `variable`, or in the file that `<variable>_FILE` names."""
+    variables = Variables(os.environ)
+    url = variables.read(variable)
+    parser.add_argument(
+        "--database",
+        metavar="URL",
+        type=partial(_check_database, variables.faults),
+        default=url if url or variables.faults else None,  # argparse only checks a default that is a text
+        required=required and not (url or variables.faults),
+        help=f"{help} (default: {variable})",
+    )
+
+
+def _check_database(faults: Sequence[str], url: str) -> str:
+    """Check the flag or its default. `faults`: why the default is empty. For a ValueError, argparse prints the URL."""
+    if faults and not url:
+        raise ArgumentTypeError(faults[0])
+    try:
+        return check_url(url)
+    except InvalidUrl as error:
+        raise ArgumentTypeError(str(error)) from None
+
+
+def _declare_migrate(parser: ArgumentParser) -> None:
+    _declare_database(parser)
+    parser.add_argument(
+        "--application", metavar="ROLE", default=APPLICATION, help="database role of the services (default: loom_app)"
+    )
+    parser.add_argument(
+        "--wait",
+        type=duration,
+        metavar="DURATION",
+        default=int(WAIT_S * 1000),
+        help="time to wait for other migrations to finish (default: 60s)",
+    )
+
+
+async def _migrate(args: Namespace, session: Session) -> int:
+    from loom_event_store.postgres.epochs import is_history_hidden
+
+    try:
+        applied = await migrate(args.database, SCHEMAS, application=args.application, wait_s=args.wait / 1000)
+    except MigrationFault as fault:
+        session.output.note(f"loom: {fault}")
+        return fault.exit_code
+    if await is_history_hidden(args.database):
+        session.output.note(f"loom: {HIDDEN_HISTORY}")
+    document = {"applied": applied}
+    if applied:
+        session.output.result(document, TableBlock(("migration",), tuple((name,) for name in applied)))
+    else:
+        session.output.value(document, "the database is up to date")
+    return Exit.COMPLETED
+
+
+def _declare_restore(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "act", metavar="ACT", choices=("finish",), help="finish: lock out workers from before the restore"
+    )
+    parser.add_argument("--reason", required=True, metavar="TEXT", help="reason to record in the database")
+    _declare_database(parser)
+
+
+async def _restore(args: Namespace, session: Session) -> Exit:
+    from loom_event_store.postgres.epochs import finish_restore
+
+    epoch = await finish_restore(args.database, args.reason)
+    session.output.value({"epoch": epoch}, f"epoch is now {epoch}: workers from before the restore can no longer write")
+    return Exit.COMPLETED
+
+
+COMMANDS = (
+    Command("migrate", "create or upgrade Loom's tables in a Postgres database", _declare_migrate, _migrate),
+    Command("restore", "make a restored database safe to use", _declare_restore, _restore),
+)

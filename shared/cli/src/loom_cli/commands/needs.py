@@ -1,0 +1,46 @@
+"""`loom needs`: prints what needs attention, in the words of the console's first page."""
+
+from __future__ import annotations
+
+from argparse import ArgumentParser, Namespace
+from collections.abc import Iterator
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.prose.commands import Commands
+from loom.kernel.prose.needs import PARTIAL, format_headline
+from loom.kernel.prose.times import show_duration
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server
+from loom_cli.frame.output import Block, FieldsBlock, TextBlock
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument("--all-namespaces", action="store_true", help="cover every namespace")
+    declare_server(parser)
+
+
+async def _list(args: Namespace, session: Session) -> Exit:
+    call = c.ListNeeds() if args.all_namespaces else c.ListNamespaceNeeds(namespace=args.namespace)
+    async with session.connect(args.url) as server:
+        found = await server.store.ask(call)
+    blocks = (block for need in found.items for block in _show(need, found.now, session.output.commands))
+    session.output.result(found, TextBlock(f"{format_headline(found.items)}. {found.others}"), *blocks)
+    if found.is_partial:
+        session.output.note(PARTIAL)
+    return Exit.COMPLETED
+
+
+def _show(need: c.Need, now: Instant, commands: Commands) -> Iterator[Block]:
+    times = {"first": need.since, **({"last": need.failure.last_at} if need.failure and need.count > 1 else {})}
+    pairs = (
+        (need.code, need.text),
+        ("namespace", need.namespace),
+        *((name, f"{show_duration(max(0, now - at))} ago") for name, at in times.items()),
+        *([("oldest", ", ".join(each.execution_id for each in need.oldest))] if need.oldest else []),
+    )
+    yield FieldsBlock(pairs)
+    yield from (TextBlock(f"  {line}") for line in commands.list_for_need(need))
+
+
+COMMAND = Command("needs", "list what needs attention", _declare, _list)

@@ -1,0 +1,71 @@
+"""`loom new` creates a first workflow."""
+
+from __future__ import annotations
+
+import keyword
+import re
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from pathlib import Path
+
+from loom_cli.exits import Exit
+from loom_cli.frame.command import DEFAULT_URL, Command, Session, point_at
+
+_NAME = re.compile(r"[a-z][a-z0-9_]{0,59}")
+
+TEMPLATE = '''"""A first workflow. Run `loom dev NAME.py`, then `loom start NAME --wait` in another terminal."""
+
+import loom
+
+
+@loom.step
+async def STEP(name: str) -> str:
+    """Steps do the work with side effects. Loom records the result, so a completed step doesn't run again."""
+    return f"Hello, {name}!"
+
+
+# A step that raises is tried again for an hour (3600 seconds). Without `retry`, five attempts end within three seconds.
+@loom.workflow(retry=loom.Retry(duration=3600))
+async def NAME(ctx: loom.Context, name: str = "world") -> str:
+    """Kill the worker during the sleep and restart it: the workflow continues, and `STEP` doesn't run again."""
+    greeting = await STEP(name)
+    await ctx.sleep(1)
+    return greeting
+'''
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "name", metavar="NAME", type=_name, help="workflow name; the file is NAME.py in the current folder"
+    )
+
+
+async def _new(args: Namespace, session: Session) -> Exit:
+    path, output = Path(f"{args.name}.py"), session.output
+    step = "welcome" if args.name == "greet" else "greet"
+    if not _write(path, TEMPLATE.replace("STEP", step).replace("NAME", args.name)):
+        output.note(f"loom: {path} already exists; choose another name")
+        return Exit.USAGE
+    output.value({"path": str(path), "workflow": args.name}, str(path))
+    output.hint(output.commands.format_local("dev", str(path)), "starts Loom and a worker; leave them running")
+    start = point_at(output.commands, DEFAULT_URL).format("start", args.name, wait=True)
+    output.hint(start, "in a second terminal: runs the workflow and prints its result")
+    return Exit.COMPLETED
+
+
+def _write(path: Path, text: str) -> bool:
+    try:
+        with path.open("x", encoding="utf-8") as file:
+            file.write(text)
+    except FileExistsError:
+        return False
+    return True
+
+
+def _name(text: str) -> str:
+    name = text.replace("-", "_")
+    if not _NAME.fullmatch(name) or keyword.iskeyword(name) or name == "loom":
+        raise ArgumentTypeError(f"{text!r} is not a valid workflow name; use lowercase letters, digits and _")
+    return name
+
+
+COMMAND = Command("new", "create a file with a first workflow", _declare, _new)

@@ -1,0 +1,77 @@
+"""`loom outbox`: prints the table for `loom.Outbox`, relays its rows, and lists those that Loom has rejected."""
+
+from __future__ import annotations
+
+import asyncio
+import signal
+from argparse import ArgumentParser, Namespace
+from contextlib import suppress
+
+from loom.errors import Invalid
+from loom.outbox.relay import Relay, explain_failure
+from loom.outbox.table import CREATE
+from loom_cli.commands.migrate import declare_database
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server, start_logging
+from loom_cli.frame.output import TableBlock, TextBlock
+
+LISTED_MAX = 100
+
+_COUNT = """
+SELECT count(*) FILTER (WHERE error IS NULL) AS waiting, count(error) AS rejected FROM loom_outbox WHERE namespace = $1
+"""
+_REJECTED = """
+SELECT id, created_at::text, kind, execution_id, error FROM loom_outbox
+ WHERE namespace = $1 AND error IS NOT NULL ORDER BY id LIMIT $2
+"""
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "act",
+        metavar="ACT",
+        choices=("sql", "relay", "list"),
+        help="sql: print the table; relay: deliver its rows until SIGTERM; list: show the rejected ones",
+    )
+    declare_database(parser, "LOOM_OUTBOX_URL", "URL of your application's database", required=False)
+    declare_server(parser)
+
+
+async def _outbox(args: Namespace, session: Session) -> Exit:
+    if args.act == "sql":
+        session.output.result({"sql": CREATE}, TextBlock(CREATE.rstrip()))
+        return Exit.COMPLETED
+    if not args.database:
+        raise Invalid(f"`loom outbox {args.act}` needs your application's database: pass --database URL")
+    return await (_relay if args.act == "relay" else _list)(args, session)
+
+
+async def _relay(args: Namespace, session: Session) -> Exit:
+    from loom_servicekit.database.connecting import make_lone_pool
+
+    start_logging(None)
+    async with make_lone_pool(args.database) as pool, session.connect(args.url) as server:
+        session.output.note(f"loom: relaying the outbox of the namespace {args.namespace}")
+        relaying = asyncio.create_task(Relay(pool, server.store, args.namespace).run())
+        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, relaying.cancel)
+        with suppress(asyncio.CancelledError):
+            await relaying
+    return Exit.COMPLETED
+
+
+async def _list(args: Namespace, session: Session) -> Exit:
+    from loom_servicekit.database.connecting import FAULTS, make_lone_pool
+
+    try:
+        async with make_lone_pool(args.database) as pool:
+            ((waiting, rejected),) = await pool.fetch(_COUNT, args.namespace)
+            rows = await pool.fetch(_REJECTED, args.namespace, LISTED_MAX)
+    except FAULTS as error:
+        raise Invalid(explain_failure(error)) from None
+    table = TableBlock(("row", "written", "call", "execution", "error"), tuple(tuple(map(str, row)) for row in rows))
+    document = {"waiting": waiting, "rejected": rejected, "rows": [dict(row) for row in rows]}
+    session.output.result(document, *([table] if rows else []), TextBlock(f"{waiting} waiting, {rejected} rejected"))
+    return Exit.FAILED if rejected else Exit.COMPLETED
+
+
+COMMAND = Command("outbox", "start workflows from your own database's transactions", _declare, _outbox, "outbox")

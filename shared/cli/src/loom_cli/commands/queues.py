@@ -1,0 +1,95 @@
+"""`loom queues`: lists the queues with the executions that wait in each, and pauses or resumes one."""
+
+from __future__ import annotations
+
+from argparse import ArgumentParser, Namespace
+from contextlib import suppress
+
+from loom.errors import Invalid, LoomError
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.prose.queues import format_pause
+from loom.kernel.prose.times import show_duration
+from loom.stores.event_store import EventStore
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server, filled_text
+from loom_cli.frame.output import Output, TableBlock, TextBlock
+
+HINT_LATE_MS = 10_000
+
+
+def _declare(parser: ArgumentParser) -> None:
+    acts = ("list", "pause", "resume")
+    parser.add_argument(
+        "act", metavar="ACT", nargs="?", default="list", choices=acts, help="list (default), pause or resume"
+    )
+    parser.add_argument("queue", metavar="QUEUE", nargs="?", type=filled_text, help="queue to pause or resume")
+    declare_server(parser)
+
+
+async def _queues(args: Namespace, session: Session) -> Exit:
+    if args.act == "list" and args.queue is not None:
+        raise Invalid("`loom queues list` lists all queues: leave out the queue")
+    if args.act != "list" and args.queue is None:
+        raise Invalid(f"`loom queues {args.act}` needs a queue, such as: loom queues {args.act} default")
+    return await (_list if args.act == "list" else _switch)(args, session)
+
+
+async def _switch(args: Namespace, session: Session) -> Exit:
+    output, call = session.output, c.PauseQueue if args.act == "pause" else c.ResumeQueue
+    async with session.connect(args.url) as server:
+        state = await server.store.ask(call(namespace=args.namespace, queue=args.queue))
+        await warn_if_unknown(server.store, args, output)
+    if state.paused_at is None:
+        output.result(state, TextBlock(f"the queue {state.queue} isn't paused"))
+    else:
+        output.result(state, TextBlock(f"the queue {state.queue} is paused; executions that have a worker go on"))
+        output.hint(output.commands.format("queues", "resume", state.queue), "ends the pause")
+    return Exit.COMPLETED
+
+
+async def warn_if_unknown(store: EventStore, args: Namespace, output: Output) -> None:
+    """Warn if no worker has ever polled the queue. A mistyped name would otherwise seem to have worked."""
+    with suppress(LoomError):  # the key can't read
+        if not (await store.ask(c.ListWorkflows(namespace=args.namespace, queue=args.queue, limit=1))).items:
+            output.warn(f"no worker has polled the queue {args.queue} in {args.namespace}: check its name")
+
+
+async def _list(args: Namespace, session: Session) -> Exit:
+    async with session.connect(args.url) as server:
+        found = await server.store.ask(c.ListQueues())
+    session.output.result(found, queues_table(found))
+    if found.hint_since is not None and found.now - found.hint_since > HINT_LATE_MS:
+        late = show_duration(found.now - found.hint_since)
+        doctor = session.output.commands.format("doctor")
+        session.output.note(f"loom: hints have not been published for {late}; check the brokers with {doctor}")
+    return Exit.COMPLETED
+
+
+def queues_table(found: c.Queues) -> TableBlock:
+    """Return a table with a row for each queue."""
+    return TableBlock(
+        ("namespace", "queue", "waiting", "for", "limited", "the oldest"),
+        tuple(
+            (
+                backlog.namespace,
+                backlog.queue,
+                f"{backlog.waiting}{'+' if backlog.more else ''}",
+                _age(found.now, backlog.since),
+                f"{backlog.limited}{'+' if backlog.more_limited else ''}",
+                _describe(backlog, found.now),
+            )
+            for backlog in found.items
+        ),
+    )
+
+
+def _describe(backlog: c.Backlog, now: Instant) -> str:
+    return format_pause(backlog, now) or (f"{backlog.oldest.execution_id} {backlog.text}" if backlog.oldest else "-")
+
+
+def _age(now: Instant, since: Instant | None) -> str:
+    return "-" if since is None else show_duration(max(0, now - since))
+
+
+COMMAND = Command("queues", "list the queues and their waiting executions, or pause one", _declare, _queues)

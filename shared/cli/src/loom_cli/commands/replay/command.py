@@ -1,0 +1,145 @@
+"""The arguments and the course of `loom replay`."""
+
+from __future__ import annotations
+
+import os
+from argparse import ArgumentParser, Namespace
+from collections import Counter
+from collections.abc import Sequence
+
+from loom.client.values import Codec
+from loom.errors import Deleted, Invalid
+from loom.ids import WorkflowKey
+from loom.kernel import calls as c
+from loom.kernel.heads import Head, Status
+from loom.stores.event_store import EventStore
+from loom_cli.commands.replay.logs import list_open_heads
+from loom_cli.commands.replay.processes import NotImported, Stage
+from loom_cli.commands.replay.rehearsing import Rehearsal, choose_workflow
+from loom_cli.commands.replay.report import Report
+from loom_cli.commands.replay.verdicts import Result
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server, duration, filled_text
+from loom_cli.frame.output import Output, TextBlock, visible
+from loom_cli.loading.targets import declare_codec, load_codec
+
+PROCESSES_MAX = 4
+LOGS_PER_PROCESS = 1_000  # fewer don't pay for another import
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument("targets", metavar="FILE", nargs="+", help="new code: a file, module or package, or FILE:NAME")
+    parser.add_argument("--move", action="store_true", help="move executions that fit to the highest version in FILE")
+    parser.add_argument(
+        "--strict", action="store_true", help="also fail for open executions of workflows that FILE lacks"
+    )
+    parser.add_argument("--queue", type=filled_text, help="only executions of this queue")
+    parser.add_argument("--id", type=filled_text, help="only this execution, which may have ended")
+    parser.add_argument("--locals", action="store_true", help="with --id: print the workflow's variables")
+    parser.add_argument("--at", type=int, metavar="SEQ", help="with --locals: after this event (default: the last)")
+    parser.add_argument(
+        "--timeout", type=duration, default=10_000, metavar="DURATION", help="limit for each replay (default: 10s)"
+    )
+    declare_codec(parser)
+    declare_server(parser)
+
+
+def _check_arguments(args: Namespace) -> None:
+    if args.locals and args.id is None:
+        raise Invalid("--locals needs --id")
+    if args.at is not None and (not args.locals or args.move):
+        raise Invalid("--at needs --locals, and can't be combined with --move")
+    if args.timeout <= 0:
+        raise Invalid("--timeout must be greater than 0")
+
+
+async def _replay(args: Namespace, session: Session) -> Exit:
+    _check_arguments(args)
+    codec, output = load_codec(args.codec, session.output.warn), session.output
+    stages = [Stage(args.targets, args.timeout / 1000) for _ in range(min(PROCESSES_MAX, os.cpu_count() or 1))]
+    try:
+        async with session.connect(args.url) as server:
+            report = await _rehearse(args, server.store, stages, codec, output)
+            await _warn_of_missing_workers(report, server.store, output)
+    except NotImported as error:
+        for line in error.code.lines:
+            output.note(line)
+        return Exit.USAGE if error.code.is_missing else Exit.FAILED
+    finally:
+        for stage in stages:
+            await stage.stop()
+    output.result(report.as_document(), *(TextBlock(visible(line)) for line in report.format_lines()))
+    _suggest(args, report, output)
+    is_left = any(finding.why_not_moved for finding in report.findings)
+    return Exit.FAILED if report.stops_deploy or is_left else Exit.COMPLETED
+
+
+async def _rehearse(
+    args: Namespace, store: EventStore, stages: Sequence[Stage], codec: Codec | None, output: Output
+) -> Report:
+    code = await stages[0].start()
+    for warning in code.warnings:
+        output.warn(warning)
+    if args.id is not None:
+        head = await _read_one(args, store, code.workflows)
+        rehearsal = Rehearsal(store, stages[:1], code.workflows, codec, moves=args.move)
+        return Report([await rehearsal.check(head, until=args.at, wants_scopes=args.locals)], (), is_whole=False)
+    heads = await _list_open(args, store, code.workflows, output)
+    rehearsal = Rehearsal(store, stages[: 1 + len(heads) // LOGS_PER_PROCESS], code.workflows, codec, moves=args.move)
+    with output.progress(lines=False) as show:
+        return Report(await rehearsal.check_all(heads, show), code.patches, is_whole=args.queue is None)
+
+
+async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]) -> Head:
+    head = await store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.id))
+    if head.status is Status.DELETED:
+        raise Deleted(f"{args.id} was deleted with its event log", execution_id=args.id)
+    if choose_workflow(head, workflows, prefers_newest=False) is None:
+        raise Invalid(f"{args.id} is an execution of {head.workflow}: pass the file that has this workflow")
+    if args.at is not None and not 1 <= args.at <= head.last_seq:
+        raise Invalid(f"{args.id} has no event {args.at}: pass --at 1 to {head.last_seq}")
+    return head
+
+
+async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str], output: Output) -> list[Head]:
+    """Return the open executions of these workflows, in any version. Report how many others there are."""
+    heads: list[Head] = []
+    others: Counter[str] = Counter()
+    for head in await list_open_heads(store, args.namespace):
+        if head.unfenced or args.queue not in (None, head.queue):
+            continue
+        if args.strict or choose_workflow(head, workflows, prefers_newest=False):
+            heads.append(head)
+        else:
+            others[head.workflow] += 1
+    if others:
+        named = ", ".join(f"{count:,} of {name}" for name, count in others.most_common(10))
+        output.warn(f"left out open executions of other workflows: {named}; with --strict they fail the check")
+    return heads
+
+
+async def _warn_of_missing_workers(report: Report, store: EventStore, output: Output) -> None:
+    moved = {(each.head.namespace, each.head.queue, each.workflow) for each in report.findings if each.is_moved}
+    for namespace, queue, workflow in moved:
+        name, version = WorkflowKey.parse(workflow)
+        call = c.ListWorkflows(namespace=namespace, queue=queue, workflow=name, code_version=version)
+        if not any(item.polled_at for item in (await store.ask(call)).items):
+            output.warn(f"no worker has {workflow} on the queue {queue}, so the moved executions wait until one starts")
+
+
+def _suggest(args: Namespace, report: Report, output: Output) -> None:
+    commands, findings = output.commands, report.findings
+    differing = next((each.head.execution_id for each in findings if each.verdict.result is Result.DIFFERS), None)
+    if differing and not args.locals:
+        command = commands.format("replay", *args.targets, id=differing, locals=True, codec=args.codec)
+        output.hint(command, "prints its variables at the difference")
+    if any(each.can_move and not each.is_moved for each in findings):
+        command = commands.format("replay", *args.targets, move=True, id=args.id, queue=args.queue, codec=args.codec)
+        output.hint(command, "when workers have the new version")
+    fitting = [each.head for each in findings if each.verdict.result is Result.FITS]
+    if blocked := sum(head.display_status == "blocked" for head in fitting):
+        command = commands.format("resume", args.id) if args.id else commands.format("resume", blocked=True)
+        output.hint(command, f"after the deploy; the code fits {blocked:,} blocked")
+
+
+COMMAND = Command("replay", "check new code against all open executions", _declare, _replay)

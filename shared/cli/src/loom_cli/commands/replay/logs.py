@@ -1,0 +1,66 @@
+"""The reading of open executions and their event logs for a rehearsal. It needs only the scope `read`."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loom.client.values import Codec, Values
+from loom.errors import Gone
+from loom.ids import Sequence
+from loom.kernel import calls as c
+from loom.kernel.events import Event
+from loom.kernel.heads import LIVE, Head, Status
+from loom.kernel.kinds import kind_of
+from loom.stores.event_store import EventStore
+from loom_cli.commands.list import iterate_heads
+
+RUNS_MAX = 5  # how often to follow a chain that continues while it is read
+
+
+async def list_open_heads(store: EventStore, namespace: str) -> list[Head]:
+    """Return the heads of all open executions.
+
+    A chain that continues between two pages jumps to the top of the list, so the top is read a second time.
+    """
+    heads = {head.execution_id: head async for head, _ in iterate_heads(store, namespace, LIVE)}
+    seen = {head.incarnation for head in heads.values()}
+    async for head, _ in iterate_heads(store, namespace, LIVE):
+        if head.incarnation in seen:
+            break
+        heads[head.execution_id] = head
+    return list(heads.values())
+
+
+async def read_newest_run(store: EventStore, head: Head) -> tuple[Head, list[Event]]:
+    """Return the log of the execution, or of its next run if it has continued since it was listed.
+
+    The head has the status and last sequence of that log. Raises ExecutionGone and NotFound if it was deleted.
+    """
+    for _ in range(RUNS_MAX):
+        try:
+            read, events = await read_log(store, head)
+            if read.status is not Status.CONTINUED:
+                return read, events
+        except Gone:
+            pass
+        head = await store.ask(c.ReadHead(namespace=head.namespace, execution_id=head.execution_id))
+    return await read_log(store, head)
+
+
+async def read_log(store: EventStore, head: Head) -> tuple[Head, list[Event]]:
+    """Return all events of this run, and the head with their status and last sequence."""
+    call = c.ReadEvents(namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation)
+    events: list[Event] = []
+    last = Sequence(0)
+    while True:
+        log = await store.ask(replace(call, from_seq=Sequence(last + 1)))
+        events += log.events
+        last = events[-1].seq if events else last
+        if not log.events or last >= log.last_seq:
+            return replace(head, status=log.status or head.status, last_seq=last), events
+
+
+async def decode_values(store: EventStore, head: Head, events: list[Event], codec: Codec | None) -> tuple[Event, ...]:
+    """Return the events as a worker passes them on, with large and coded values. Raises the codec's errors."""
+    values = Values(store.ask, head.namespace, codec)
+    return tuple([await values.read_event(event) if kind_of(event.kind) else event for event in events])

@@ -1,0 +1,140 @@
+"""The report of a rehearsal, as text and as JSON."""
+
+from __future__ import annotations
+
+import linecache
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import asdict, dataclass
+from typing import Any
+
+from loom_cli.commands.replay.frames import Place
+from loom_cli.commands.replay.rehearsing import Finding
+from loom_cli.commands.replay.verdicts import Result
+
+IDS_SHOWN = 3
+_WORDS = {
+    Result.FITS: ("fits", "fit"),
+    Result.DIFFERS: ("differs", "differ"),
+    Result.HANGS: ("hangs", "hang"),
+    Result.UNCHECKED: ("wasn't checked", "weren't checked"),
+    Result.STAYS_BLOCKED: ("stays blocked", "stay blocked"),
+    Result.SKIPPED: ("was skipped", "were skipped"),
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Group:
+    """Executions with the same result at the same line. `detail` is that of the first."""
+
+    result: Result
+    workflow: str
+    place: Place | None
+    detail: str
+    executions: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PatchUse:
+    """The executions that take the old branch of a patch. `can_go`: there are none, and all were checked."""
+
+    name: str
+    old_branch: tuple[str, ...]
+    can_go: bool
+
+
+class Report:
+    """`patches`: the names in the source. `is_whole`: the findings cover all open executions of the workflows."""
+
+    def __init__(self, findings: Sequence[Finding], patches: Iterable[str], *, is_whole: bool) -> None:
+        self.findings = findings
+        self.stops_deploy = any(finding.verdict.result.stops_deploy for finding in findings)
+        self._counts = Counter(finding.verdict.result for finding in findings)
+        self._groups = _group(findings)
+        self._starts = Counter(start for finding in findings for start in finding.verdict.starts)
+        names = sorted({*patches, *(name for finding in findings for name in finding.verdict.patches)})
+        self._patches = [self._trace_patch(name, is_sure=is_whole and not self.stops_deploy) for name in names]
+
+    def _trace_patch(self, name: str, *, is_sure: bool) -> PatchUse:
+        old = tuple(each.head.execution_id for each in self.findings if each.verdict.patches.get(name) is False)
+        return PatchUse(name=name, old_branch=old, can_go=is_sure and not old)
+
+    def as_document(self) -> dict[str, Any]:
+        """Return the report for --json, which names all executions."""
+        return {
+            "counts": {result.value: self._counts[result] for result in Result},
+            "groups": [asdict(group) for group in self._groups],
+            "starts": dict(self._starts),
+            "patches": [asdict(patch) for patch in self._patches],
+            "moved": [each.head.execution_id for each in self.findings if each.is_moved],
+            "not_moved": {each.head.execution_id: each.why_not_moved for each in self.findings if each.why_not_moved},
+            "scopes": [asdict(scope) for each in self.findings for scope in each.verdict.scopes],
+        }
+
+    def format_lines(self) -> Iterator[str]:
+        """Yield the report for people. Its last line is the summary."""
+        for scope in (scope for finding in self.findings for scope in finding.verdict.scopes):
+            yield f"{scope.place}" + (f" (branch {scope.branch})" if scope.branch != "0" else "")
+            yield from (f"  {name} = {value}" for name, value in scope.variables.items())
+        for group in self._groups:
+            yield from _format_group(group)
+        for start, count in self._starts.most_common():
+            yield f"{count:,} parked would start {start} when resumed"
+        yield from filter(None, map(_format_patch, self._patches))
+        yield from self._format_moves()
+        counts = (_count(self._counts[result], result) for result in Result if self._counts[result])
+        yield ", ".join(counts) or "no open executions of these workflows"
+
+    def _format_moves(self) -> Iterator[str]:
+        moves: defaultdict[str, list[str]] = defaultdict(list)
+        for each in filter(lambda finding: finding.can_move, self.findings):
+            way = f"from {each.head.workflow_key} to {each.workflow}"
+            text = f"moved {way}" if each.is_moved else f"can move {way}"
+            moves[f"not moved {way}, because {each.why_not_moved}" if each.why_not_moved else text].append(
+                each.head.execution_id
+            )
+        for text, ids in moves.items():
+            yield f"{len(ids):,} {text}: {_name_some(ids)}"
+
+
+def _group(findings: Iterable[Finding]) -> list[Group]:
+    """Return the findings that don't fit by their line, or without one by their detail. The largest group is first."""
+    alike: defaultdict[object, list[Finding]] = defaultdict(list)
+    for each in findings:
+        if each.verdict.result is not Result.FITS:
+            alike[each.verdict.result, each.workflow, each.verdict.place or each.verdict.detail].append(each)
+    return [
+        Group(
+            result=members[0].verdict.result,
+            workflow=members[0].workflow,
+            place=members[0].verdict.place,
+            detail=members[0].verdict.detail,
+            executions=tuple(each.head.execution_id for each in members),
+        )
+        for members in sorted(alike.values(), key=len, reverse=True)
+    ]
+
+
+def _format_group(group: Group) -> Iterator[str]:
+    place = group.place
+    yield f"{group.workflow}: {_count(len(group.executions), group.result)}" + (f" at {place}" if place else "")
+    if place and (source := linecache.getline(place.file, place.line).strip()):
+        yield f"    {source}"
+    yield f"  {group.executions[0]}: {group.detail}"
+    if group.executions[1:]:
+        yield f"  also {_name_some(group.executions[1:])}"
+
+
+def _format_patch(patch: PatchUse) -> str | None:
+    if patch.old_branch:
+        return f"patch {patch.name}: {len(patch.old_branch):,} on the old branch: {_name_some(patch.old_branch)}"
+    advice = "you can remove it once all workers have the patch"
+    return f"patch {patch.name}: no open execution is on the old branch; {advice}" if patch.can_go else None
+
+
+def _count(number: int, result: Result) -> str:
+    return f"{number:,} {_WORDS[result][number != 1]}"
+
+
+def _name_some(ids: Sequence[str]) -> str:
+    return ", ".join(ids[:IDS_SHOWN]) + (f" and {len(ids) - IDS_SHOWN:,} more" if len(ids) > IDS_SHOWN else "")

@@ -1,0 +1,113 @@
+"""The replay of one event log against new code, and its verdict. No step runs."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from typing import Any
+
+from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
+from loom.kernel.events import Event
+from loom.kernel.heads import Head, Status
+from loom.worker.driving import defaults
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.effects.bugs import locate_bug
+from loom.worker.effects.commands import Emit, LoggedRequest
+from loom.worker.registry import Workflow
+from loom_cli.commands.replay.frames import Frames, Place, Scope, locate_error
+
+DETAIL_CHARS_MAX = 400
+_BRANCH = re.compile(r" (\d+(?:\.\d+)*)/")
+
+
+class Result(StrEnum):
+    """The result for one execution."""
+
+    FITS = "fits"
+    DIFFERS = "differs"  # a worker with this code would block it
+    HANGS = "hangs"  # the replay took too long, or ended its process
+    UNCHECKED = "unchecked"  # its log can't be read, or too many others of its workflow hang
+    STAYS_BLOCKED = "stays-blocked"  # it is blocked already, and the code still has a bug for it
+    SKIPPED = "skipped"  # it has ended meanwhile, or its key is destroyed
+
+    @property
+    def stops_deploy(self) -> bool:
+        return self in (Result.DIFFERS, Result.HANGS, Result.UNCHECKED)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Trial:
+    """A log with decoded values, to replay against `workflow`. `until`: the last event to apply."""
+
+    workflow: str
+    head: Head
+    events: tuple[Event, ...]
+    has_codec: bool
+    until: int | None = None
+    wants_scopes: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Verdict:
+    """`patches`: the branch that each patch took. `starts`: what the code would begin in a parked execution."""
+
+    result: Result
+    detail: str = ""
+    place: Place | None = None
+    patches: dict[str, bool] = field(default_factory=dict)
+    starts: tuple[str, ...] = ()
+    scopes: tuple[Scope, ...] = ()
+
+
+def judge(workflow: Workflow[..., Any], trial: Trial) -> Verdict:
+    """Replay the log as a worker would, and return the verdict."""
+    instance = WorkflowInstance(workflow, trial.head, has_codec=trial.has_codec)
+    instance.loop.is_replaying = True
+    frames = Frames(workflow.function, instance.loop)
+    try:
+        verdict = _decide(workflow, trial.head, instance, frames, _replay(instance, trial))
+        scopes = frames.list_scopes() if trial.wants_scopes else ()
+        return replace(verdict, patches=dict(instance.context.patches.decided), scopes=scopes)
+    finally:
+        instance.close()
+
+
+def _replay(instance: WorkflowInstance, trial: Trial) -> BaseException | None:
+    """Return the error that stopped the replay, or None."""
+    try:
+        instance.context.patches.preview(trial.events)
+        for event in filter(defaults.may_hold, trial.events):
+            instance.preview(event)
+        for event in trial.events[: trial.until]:
+            instance.apply(event)
+    except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
+        return error
+    return None
+
+
+def _decide(
+    workflow: Workflow[..., Any], head: Head, instance: WorkflowInstance, frames: Frames, error: BaseException | None
+) -> Verdict:
+    raised = instance.outcome if instance.done and isinstance(instance.outcome, Exception) else None
+    if isinstance(error, NonDeterminism) and raised is None:
+        branch = _BRANCH.search(error.expected)
+        return Verdict(result=Result.DIFFERS, detail=str(error), place=frames.locate(branch[1] if branch else "0"))
+    if isinstance(error, NonDeterminism) and raised is not None:
+        return _blame(Result.DIFFERS, locate_bug(raised) or raised, frames)
+    if bug := error or (locate_bug(raised) if workflow.on_bug == "block" and not head.ended else None):
+        return _blame(Result.STAYS_BLOCKED if head.display_status == "blocked" else Result.DIFFERS, bug, frames)
+    return Verdict(result=Result.FITS, starts=_list_starts(instance) if head.status is Status.PARKED else ())
+
+
+def _blame(result: Result, error: BaseException, frames: Frames) -> Verdict:
+    detail = " ".join(f"{type(error).__name__}: {error}".split())[:DETAIL_CHARS_MAX]
+    return Verdict(result=result, detail=detail, place=locate_error(error) or frames.locate("0"))
+
+
+def _list_starts(instance: WorkflowInstance) -> tuple[str, ...]:
+    """Return the kinds and names of the commands with effects that the log doesn't have, such as `step notify`."""
+    new = (command for command in instance.take_new_commands() if not command.is_logged)
+    effects = (command for command in new if isinstance(command.request, LoggedRequest | Emit))
+    names = ((command.request.TYPE, command.id.split("/", 1)[1].rpartition("/")[0]) for command in effects)
+    return tuple(dict.fromkeys(name if name.startswith(f"{kind} ") else f"{kind} {name}" for kind, name in names))

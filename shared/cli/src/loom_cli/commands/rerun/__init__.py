@@ -1,0 +1,1 @@
+"""`loom rerun` runs ended executions again."""

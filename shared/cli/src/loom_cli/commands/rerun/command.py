@@ -1,0 +1,152 @@
+"""`loom rerun` previews and applies the rerun of one execution, or of many failed ones."""
+
+from __future__ import annotations
+
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from collections.abc import Iterator, Sequence
+
+from loom.client.payloads.converter import Packed
+from loom.client.reruns import Planned, Planner, Wish, apply_plan
+from loom.client.values import Values
+from loom.errors import Invalid
+from loom.kernel.reruns.wording import EFFECT_COLUMNS, format_counts, format_start, list_effects
+from loom.reruns import DryReplay
+from loom.stores.event_store import EventStore
+from loom_cli.commands.rerun import plans
+from loom_cli.commands.resume import read_rate
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server, duration, filled_text
+from loom_cli.frame.inputs import json_text
+from loom_cli.frame.output import Block, FieldsBlock, Output, TableBlock
+from loom_cli.loading.modules import NoTarget
+from loom_cli.loading.targets import Targets, declare_codec, format_file_error, load_codec
+
+_FOR_ONE = {"start_at": "--from", "new_id": "--as", "result": "--result"}
+_FOR_MANY = {"workflow": "--workflow", "since": "--since"}
+_FOR_PLANNING = {
+    "code": "--code",
+    "new_keys": "--new-keys",
+    "with_children": "--with-children",
+    "with_parent": "--with-parent",
+    "plan": "--plan",
+}
+
+
+def _declare(parser: ArgumentParser) -> None:
+    add = parser.add_argument
+    add("execution", metavar="ID", nargs="?", help="execution ID")
+    add("-y", "--yes", action="store_true", help="apply the rerun; without this, only preview it")
+    add("--from", dest="start_at", type=filled_text, metavar="STEP", help="step, wait, child or event to start at")
+    add("--as", dest="new_id", type=filled_text, metavar="NEW_ID", help="fork under this ID, and leave the original")
+    add("--result", action="append", type=_result, metavar="STEP=JSON", help="replace a step's result; repeatable")
+    add("--new-keys", action="store_true", help="give new idempotency keys to the steps that run again")
+    add("--code", action="append", metavar="FILE", help="your workflows, to keep later results too; repeatable")
+    add("--with-children", action="store_true", help="rerun failed children too, instead of starting them anew")
+    add("--with-parent", action="store_true", help="rerun the child's parents too, with their other failed children")
+    add("--failed", action="store_true", help="rerun all failed executions instead of one")
+    add("--workflow", type=filled_text, help="with --failed: only executions of this workflow")
+    add("--since", type=duration, metavar="DURATION", help="with --failed: only those that failed within this time")
+    add("--plan", type=filled_text, metavar="FILE", help="write the previewed reruns to this file")
+    add("--apply", type=filled_text, metavar="FILE", help="apply the reruns in this file, or the rest of them")
+    add("--rate", type=read_rate, default=10.0, metavar="N", help="for many: reruns per second (default: 10)")
+    declare_codec(parser)
+    declare_server(parser)
+
+
+def _result(text: str) -> tuple[str, Packed]:
+    step, equals, value = text.partition("=")
+    if not step or not equals:
+        raise ArgumentTypeError(f"{text!r} is not a step with a result; use the form quote=12")
+    try:
+        return step, Packed(json_text(value))
+    except ArgumentTypeError as error:
+        raise ArgumentTypeError(f"{error}; a text needs quotes, as in '{step}=\"paid\"'") from None
+
+
+def _check_options(args: Namespace) -> None:
+    if (args.execution is not None) + args.failed + (args.apply is not None) != 1:
+        raise Invalid("pass the ID of an execution, --failed for all failed ones, or --apply with a plan")
+    for options, fit, needed in (
+        (_FOR_ONE, args.execution is not None, "an ID"),
+        (_FOR_MANY, args.failed, "--failed"),
+        (_FOR_PLANNING, args.apply is None, "an ID or --failed"),
+    ):
+        for name, option in options.items():
+            if not fit and getattr(args, name) is not None and getattr(args, name) is not False:
+                raise Invalid(f"{option} needs {needed}")
+    if len(dict(args.result or ())) < len(args.result or ()):
+        raise Invalid("--result names a step twice: pass one result for each step")
+
+
+async def _rerun(args: Namespace, session: Session) -> Exit:
+    _check_options(args)
+    output = session.output
+    async with session.connect(args.url) as server:
+        if args.apply is not None:
+            return await plans.apply_many(server.store, plans.read_plan(args.apply), args.rate, output)
+        planner = _make_planner(server.store, args, output)
+        if args.failed:
+            return await plans.rerun_failed(planner, args, output)
+        wish = Wish(start_at=args.start_at, results=dict(args.result or ()), new_id=args.new_id)
+        plan = await planner.plan(args.execution, wish)
+        if args.plan is not None:
+            plans.write_plan(args.plan, [plan], output)
+        result = await apply_plan(server.store, plan) if args.yes else plan[-1].result
+
+    blocks = [block for planned in plan for block in _format_preview(planned)]
+    output.result({"result": result, "plan": plan}, *blocks)
+    if result.execution is None:
+        _advise(plan, args, output)
+    else:
+        execution = result.execution.execution_id
+        output.note(f"{execution} is runnable; the old run is {result.of.execution_id}")
+        output.hint(output.commands.format("result", execution, codec=args.codec), "waits for the new run's result")
+    return Exit.COMPLETED
+
+
+def _make_planner(store: EventStore, args: Namespace, output: Output) -> Planner:
+    return Planner(
+        store=store,
+        namespace=args.namespace,
+        values=Values(store.ask, args.namespace, load_codec(args.codec, output.warn)),
+        code=_load_code(args.code, output) if args.code else None,
+        new_keys=args.new_keys,
+        with_children=args.with_children,
+        with_parent=args.with_parent,
+    )
+
+
+def _load_code(targets: Sequence[str], output: Output) -> DryReplay:
+    try:
+        return DryReplay(*Targets(output.warn).find_workflows(*targets))
+    except NoTarget as error:
+        raise Invalid(str(error)) from None
+    except (Exception, SystemExit) as error:
+        for line in format_file_error(error):
+            output.note(line)
+        raise Invalid(f"--code {' '.join(targets)} can't be imported") from None
+
+
+def _format_preview(planned: Planned) -> Iterator[Block]:
+    call, result, preview = planned.call, planned.result, planned.preview
+    fields = (
+        ("rerun", call.execution_id + (f", as the fork {call.new_id}" if call.new_id else "")),
+        ("starts at", format_start(result)),
+        ("effects", format_counts(preview)),
+        *(("note", note) for note in preview.notes),
+    )
+    yield FieldsBlock(fields)
+    if rows := tuple(list_effects(preview, keeps_children=call.keep_children)):
+        yield TableBlock(EFFECT_COLUMNS, rows)
+
+
+def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
+    preview = plan[-1].preview
+    if not args.code and any(effect.status == "completed" for effect in preview.behind):
+        output.note("with --code FILE, Loom keeps the results behind the cut that don't depend on it")
+    if not plan[-1].call.keep_children and not args.new_id and any(each.type == "child" for each in preview.again):
+        output.note("with --with-children, failed children are rerun, and keep their own results")
+    output.note("this is a preview, and nothing has changed; add --yes to apply it")
+
+
+COMMAND = Command("rerun", "run a failed execution again, from the step that failed", _declare, _rerun)

@@ -1,0 +1,143 @@
+"""Plans for many reruns: how `loom rerun` makes them, keeps them in a file, and applies them at a rate."""
+
+from __future__ import annotations
+
+import asyncio
+from argparse import Namespace
+from collections.abc import Sequence
+from pathlib import Path
+
+from loom.client.reruns import Planned, Planner, Wish, apply_plan
+from loom.errors import Forbidden, Invalid, LoomError, Refused, Shredded, StoreUnavailable
+from loom.ids import lenient_dataclass
+from loom.kernel import calls as c
+from loom.kernel.heads import Head
+from loom.kernel.raw_json import encode
+from loom.kernel.reruns.previews import SUPERSEDED
+from loom.kernel.reruns.wording import SUMMARY_COLUMNS, summarize_rerun
+from loom.stores.event_store import EventStore
+from loom.wire.codec import decode_answer
+from loom_cli.commands.list import iterate_heads
+from loom_cli.exits import Exit
+from loom_cli.frame.inputs import read_file
+from loom_cli.frame.output import Output, TableBlock
+
+BAR_CHARS = 30
+
+Family = Sequence[Planned]
+"""The reruns of an execution and its children. If one of them fails, the later ones aren't made."""
+
+
+@lenient_dataclass
+class PlanFile:
+    reruns: tuple[tuple[Planned, ...], ...]
+
+
+def write_plan(path: str, families: Sequence[Family], output: Output) -> None:
+    """Write the file for --apply. Raises Invalid."""
+    try:
+        Path(path).write_text(encode({"reruns": families}) + "\n", encoding="utf-8")
+    except OSError as error:
+        raise Invalid(f"{path} can't be written: {error.strerror}") from None
+    output.hint(output.commands.format("rerun", apply=path), "applies this plan, and can be repeated")
+
+
+def read_plan(path: str) -> Sequence[Family]:
+    """Return the reruns in a file. Raises Invalid."""
+    text = read_file(path)
+    try:
+        return [family for family in decode_answer(PlanFile, text.encode()).reruns if family]
+    except Invalid:
+        raise Invalid(f"{path} isn't a plan: write one with loom rerun --plan") from None
+
+
+async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exit:
+    """Plan the reruns of the failed executions, oldest first. Print the plan, or apply it."""
+    heads = await _list_failed(planner.store, args)
+    families: list[Family] = []
+    planned: set[str] = set()
+    exit = Exit.COMPLETED
+    with output.progress(lines=False) as show:
+        for done, head in enumerate(heads):
+            show(_format_bar("planning", done, len(heads)))
+            try:
+                family = await _plan_next(planner, head, planned)
+            except Forbidden:
+                raise
+            except (Invalid, Refused, Shredded) as error:
+                output.warn(f"{head.execution_id} is left out: {error}")
+                family, exit = [], Exit.FAILED
+            if family and SUPERSEDED in family[-1].preview.notes:
+                output.note(f"{head.execution_id} is left out: {SUPERSEDED}")
+                family = []
+            if family:
+                families.append(family)
+                planned.update(each.call.execution_id for each in family)
+            for each in family:
+                for note in each.preview.notes:
+                    output.note(f"{each.call.execution_id}: {note}")
+
+    if args.plan is not None:
+        write_plan(args.plan, families, output)
+    if args.yes:
+        return max(await apply_many(planner.store, families, args.rate, output), exit)
+    output.result({"reruns": families}, _tabulate(families))
+    output.note(f"this is a preview of {len(planned)} reruns, and nothing has changed; add --yes to apply them")
+    return exit
+
+
+async def _plan_next(planner: Planner, head: Head, planned: set[str]) -> Family:
+    """Return the reruns for this execution, or none if the plan has it as a relative. Raises Invalid or Refused."""
+    family = [] if head.execution_id in planned else await planner.plan(head.execution_id, Wish())
+    if twice := planned.intersection(each.call.execution_id for each in family):
+        raise Invalid(f"the plan already reruns its relative {min(twice)}: rerun it afterwards")
+    return family
+
+
+async def _list_failed(store: EventStore, args: Namespace) -> list[Head]:
+    """Return them oldest first. Leave out children whose parent is among them, which starts or reruns them itself."""
+    since = 0 if args.since is None else ((await store.ask(c.ReadStore())).now or 0) - args.since
+    found = iterate_heads(store, args.namespace, ["failed"], workflow=args.workflow)
+    heads = [head async for head, _ in found if (head.ended_at or 0) >= since]
+    ids = {head.execution_id for head in heads}
+    return [head for head in reversed(heads) if head.execution_id.rpartition("~c")[0] not in ids]
+
+
+def _tabulate(families: Sequence[Family]) -> TableBlock:
+    rows = tuple(
+        (each.call.execution_id, *summarize_rerun(each.result, each.preview)) for family in families for each in family
+    )
+    return TableBlock(("execution", *SUMMARY_COLUMNS), rows)
+
+
+async def apply_many(store: EventStore, families: Sequence[Family], rate: float, output: Output) -> Exit:
+    """Apply a plan. Reruns that an earlier command has made are recognised, and have no second effect."""
+    items, loop = [], asyncio.get_running_loop()
+    due = loop.time()
+    with output.progress(lines=False) as show:
+        for done, family in enumerate(families):
+            show(_format_bar("rerunning", done, len(families)))
+            await asyncio.sleep(due - loop.time())
+            due = loop.time() + len(family) / rate
+            items.append({"execution_id": family[-1].call.execution_id, "problem": await _try_apply(store, family)})
+    failed = tuple((str(item["execution_id"]), item["problem"]) for item in items if item["problem"])
+    if output.json or failed:
+        output.result({"items": items}, TableBlock(("execution", "wasn't rerun because"), failed))
+    output.note(f"{len(items) - len(failed)} of {len(items)} executions are rerun")
+    return Exit.FAILED if failed else Exit.COMPLETED
+
+
+async def _try_apply(store: EventStore, family: Family) -> str | None:
+    """Return why the reruns weren't made, or None. Raises the errors that all further ones would get."""
+    try:
+        await apply_plan(store, family)
+    except (Forbidden, StoreUnavailable):
+        raise
+    except LoomError as error:
+        return error.detail
+    return None
+
+
+def _format_bar(verb: str, done: int, total: int) -> str:
+    filled = BAR_CHARS * done // total
+    return f"{verb} {'█' * filled}{'░' * (BAR_CHARS - filled)} {done:,} of {total:,}"

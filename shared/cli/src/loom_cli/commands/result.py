@@ -1,0 +1,183 @@
+"""`loom result`: waits until an execution has ended or is blocked, and prints its result."""
+
+from __future__ import annotations
+
+import asyncio
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
+from dataclasses import dataclass
+from time import monotonic
+
+from loom.client.values import Codec, Values
+from loom.errors import Gone, LoomError, Shredded
+from loom.ids import ExecutionId, Sequence
+from loom.ids import Namespace as NamespaceName
+from loom.kernel import calls as c
+from loom.kernel.events import Event
+from loom.kernel.guards import require_not_deleted
+from loom.kernel.heads import Head, Status
+from loom.kernel.prose.events import format_event, format_wait, why_blocked
+from loom.kernel.raw_json import NULL, RawJson
+from loom.stores.event_store import EventStore
+from loom_cli.exits import Exit, exit_of_status
+from loom_cli.frame.archived import choose_source
+from loom_cli.frame.command import Command, Session, declare_execution, duration
+from loom_cli.frame.logs import read_ending
+from loom_cli.frame.output import Output
+from loom_cli.loading.targets import declare_codec, load_codec
+
+_POLL_MS = 10_000
+_PAUSE_S = 0.1  # between two reads, if the store does not hold long polls open
+
+
+def _declare_result(parser: ArgumentParser) -> None:
+    declare_execution(parser)
+    parser.add_argument(
+        "--timeout",
+        type=duration,
+        metavar="DURATION",
+        help="stop waiting after this time, with exit code 8; 0 doesn't wait",
+    )
+    declare_codec(parser)
+
+
+async def _result(args: Namespace, session: Session) -> Exit:
+    codec = load_codec(args.codec, session.output.warn)
+    async with session.connect(args.url) as server:
+        store = await choose_source(server.store, args.namespace, args.execution, session.output)
+        return await report_end(store, session.output, args.namespace, args.execution, args.timeout, codec)
+
+
+async def report_end(
+    store: EventStore,
+    output: Output,
+    namespace: NamespaceName,
+    execution: ExecutionId,
+    timeout_ms: int | None,
+    codec: Codec | None,
+) -> Exit:
+    """Wait until the execution has ended or is blocked, and print its result. A terminal shows progress meanwhile.
+
+    Shared by `loom result`, `loom start --wait` and `loom run --start`.
+    """
+    with output.progress(lines=False) as show:
+        result = await await_end(store, namespace, execution, timeout_ms=timeout_ms, show=show)
+    if result is None:
+        head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
+        output.note(f"loom: stopped waiting for {execution}; the execution is still running: {format_progress(head)}")
+        output.hint(output.commands.format("why", execution))
+        return Exit.TIMED_OUT
+    if result.head.ended and result.last_event is None:
+        output.note(f"loom: {execution} has no result: its head says {result.head.status}, but its log hasn't ended")
+        output.hint(output.commands.format("audit", execution))
+        return Exit.FAILED
+    _print_end(output, result, await _read_outcome(result, Values(store.ask, namespace, codec), output))
+    return result.exit
+
+
+async def _read_outcome(result: WaitResult, values: Values, output: Output) -> RawJson:
+    """Return the result or the failure with its large and coded values. If it can't be decoded, warn and keep it."""
+    if result.last_event is None or not (output.json or result.head.status is Status.COMPLETED):
+        return result.payload
+    try:
+        return (await values.read_event(result.last_event)).payload
+    except (LoomError, Shredded):
+        raise
+    except Exception as error:  # a codec may raise anything
+        output.warn(f"the result is printed as it is stored; pass its worker's codec as --codec FILE:NAME ({error})")
+        return result.payload
+
+
+def _print_end(output: Output, result: WaitResult, outcome: RawJson) -> None:
+    head = result.head
+    if output.json:
+        form = {"execution": head.ref, "status": head.display_status, "token": head.token, "ended_at": head.ended_at}
+        output.result(form | {"outcome": outcome, "waits": head.waits})
+    elif head.status is Status.COMPLETED:
+        output.result(outcome)
+    elif result.last_event is not None:
+        output.note(f"loom: {head.execution_id} {head.status}: {format_event(result.last_event)}")
+        output.hint(output.commands.format("show", head.execution_id))
+    else:
+        output.note(f"loom: {head.execution_id} is blocked: {why_blocked(head.waits)}")
+        output.hint(output.commands.format("resume", head.execution_id), "or loom fail, cancel, terminate")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WaitResult:
+    """An execution's head, with its terminal event if it has ended."""
+
+    head: Head
+    last_event: Event | None = None
+
+    @property
+    def payload(self) -> RawJson:
+        """The result or the failure; null if the execution has not ended."""
+        return self.last_event.payload if self.last_event else NULL
+
+    @property
+    def exit(self) -> Exit:
+        """The exit code of a command that reports on the execution."""
+        by = self.payload.parse().get("by") if self.head.status == "cancelled" and self.last_event else None
+        return exit_of_status(self.head.display_status, by)
+
+
+async def await_end(
+    store: EventStore,
+    namespace: NamespaceName,
+    execution: ExecutionId,
+    *,
+    timeout_ms: int | None,
+    show: Callable[[str], None],
+) -> WaitResult | None:
+    """Wait until the chain has ended or is blocked. Return None if `timeout_ms` passes first.
+
+    `show` is called with a line about progress. Raises NotFound if the id is unknown, Deleted if the execution was
+    deleted, and Gone if another chain takes the id while this waits.
+    """
+    ends_at = None if timeout_ms is None else monotonic() + timeout_ms / 1_000
+    head = first = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
+    while not (require_not_deleted(head, execution).ended or head.display_status == "blocked"):
+        show(format_progress(head))
+        left_ms = _POLL_MS if ends_at is None else round((ends_at - monotonic()) * 1_000)
+        if left_ms <= 0:
+            return None
+        await _await_event(store, head, min(left_ms, _POLL_MS))
+        head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
+        if head.chain != first.chain:
+            raise Gone(f"{execution} now belongs to another chain", execution_id=execution, chain=head.chain)
+    return WaitResult(head=head, last_event=await read_ending(store, head))
+
+
+async def _await_event(store: EventStore, head: Head, wait_ms: int) -> None:
+    after = Sequence(head.last_seq + 1)
+    call = c.ReadEvents(
+        namespace=head.namespace,
+        execution_id=head.execution_id,
+        incarnation=head.incarnation,
+        from_seq=after,
+        limit=1,
+        wait_ms=wait_ms,
+    )
+    asked_at = monotonic()
+    try:
+        log = await store.ask(call)
+    except Gone:  # it may have continued as new: the caller reads the head again
+        return
+    if not log.events and monotonic() - asked_at < _PAUSE_S:
+        await asyncio.sleep(_PAUSE_S)
+
+
+def format_progress(head: Head) -> str:
+    """Return one line with the execution's status, and what it does or waits for."""
+    match head.display_status:
+        case "pending" | "runnable":
+            doing = f"waits for a worker of {head.workflow_key} on queue {head.queue}"
+        case "parked":
+            doing = "waits for " + "; ".join(map(format_wait, head.waits))
+        case _:
+            doing = f"owner {head.owner}"
+    return f"{head.execution_id} {head.display_status}, {head.last_seq} events: {doing}"
+
+
+COMMAND = Command("result", "wait for an execution to end and print its result", _declare_result, _result)

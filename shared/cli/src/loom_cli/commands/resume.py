@@ -1,0 +1,143 @@
+"""`loom resume` continues one parked execution, or all blocked ones."""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
+
+from loom.errors import Invalid, NotParked, Refused, ResumeContended
+from loom.ids import ExecutionRef, Sequence
+from loom.kernel import calls as c
+from loom.kernel import parks as p
+from loom.kernel.heads import Head
+from loom.kernel.prose.events import why_blocked
+from loom.stores.event_store import EventStore
+from loom_cli.commands.list import iterate_heads
+from loom_cli.commands.start import declare_incarnation
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server
+from loom_cli.frame.output import Output, TableBlock
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument("execution", metavar="ID", nargs="?", help="execution ID")
+    parser.add_argument("--blocked", action="store_true", help="resume all blocked executions instead")
+    parser.add_argument("--workflow", help="with --blocked: only executions of this workflow")
+    parser.add_argument("--dry-run", action="store_true", help="with --blocked: only list them, with their reasons")
+    parser.add_argument(
+        "--rate", type=read_rate, default=10.0, metavar="N", help="with --blocked: executions per second (default: 10)"
+    )
+    parser.add_argument("--park", type=int, metavar="SEQ", help="only if it is parked at this event")
+    parser.add_argument(
+        "--wait", metavar="WAIT", help="the wait to answer (default: the operator's wait, if there is one)"
+    )
+    declare_incarnation(parser)
+    declare_server(parser)
+
+
+def read_rate(text: str) -> float:
+    """Read an argument that is a number of executions per second."""
+    rate = float(text)
+    if not 0 < rate < float("inf"):
+        raise ArgumentTypeError("the rate must be greater than 0")
+    return rate
+
+
+async def _resume(args: Namespace, session: Session) -> Exit:
+    if args.blocked == (args.execution is not None):
+        raise Invalid("pass the ID of an execution, or --blocked for all blocked ones")
+    if not args.blocked and (args.workflow or args.dry_run):
+        raise Invalid("--workflow and --dry-run need --blocked")
+    return await (_resume_blocked if args.blocked else _resume_one)(args, session)
+
+
+async def _resume_one(args: Namespace, session: Session) -> Exit:
+    async with session.connect(args.url) as server:
+        seen = c.ReadPark(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
+        park = await server.store.ask(seen)
+        resumed = await server.store.ask(plan_resume(park, args.park, args.wait))
+    session.output.value(resumed, f"event {resumed.resumed_seq}")
+    session.output.note(f"runnable; the next free worker continues it (token {resumed.token.display})")
+    return Exit.COMPLETED
+
+
+def plan_resume(park: c.OpenPark, park_seq: int | None, wait: str | None) -> c.Resume:
+    """Return the call that resumes `park`. It answers `wait`, else an operator's wait, else no wait.
+
+    Raises NotParked if the execution is not parked, or not at `park_seq`, and ResumeContended if a newer server has
+    answered the park with an event that this version doesn't know.
+    """
+    ids = {"execution_id": park.execution.execution_id, "incarnation": park.execution.incarnation}
+    if park.unknown_tail:
+        raise ResumeContended("a newer server answered this park: upgrade this one, or use loom terminate", **ids)
+    if park.park_seq is None:
+        raise NotParked(f"the execution is {park.status}, not parked", **ids)
+    if park_seq not in (None, park.park_seq):
+        raise NotParked(f"the execution is parked at {park.park_seq}, not at {park_seq}", park_seq=park.park_seq, **ids)
+    return _resume_call(park.execution, park.park_seq, wait or _operator_wait(park.waits))
+
+
+def _resume_call(execution: ExecutionRef, park_seq: Sequence, wait: str | None) -> c.Resume:
+    return c.Resume(
+        namespace=execution.namespace,
+        execution_id=execution.execution_id,
+        incarnation=execution.incarnation,
+        park_seq=park_seq,
+        wait=wait,
+        batch_id=secrets.token_hex(16),
+    )
+
+
+def _operator_wait(waits: tuple[p.Wait, ...]) -> str | None:
+    return next((each.id for each in waits if isinstance(each, p.OperatorWait)), None)
+
+
+# --- all blocked executions -------------------------------------------------------------------------------------------
+
+
+async def _resume_blocked(args: Namespace, session: Session) -> Exit:
+    """Resume them one after the other. If the command is interrupted, the next one continues with the rest."""
+    async with session.connect(args.url) as server:
+        found = iterate_heads(server.store, args.namespace, ["blocked"], workflow=args.workflow)
+        blocked = [head async for head, _ in found]
+        if args.dry_run:
+            results = ["blocked"] * len(blocked)
+        else:
+            results = await _resume_each(blocked, args.rate, server.store, session.output)
+    rows = tuple(
+        (head.execution_id, head.workflow_key, result, why_blocked(head.waits) or "")
+        for head, result in zip(blocked, results, strict=True)
+    )
+    items = [dict(zip(("execution_id", "workflow", "result", "reason"), row, strict=True)) for row in rows]
+    table = TableBlock(("execution", "workflow", "result", "was blocked because"), rows)
+    session.output.result({"items": items}, table)
+    done = "found" if args.dry_run else f"found, {results.count('resumed')} resumed"
+    session.output.note(f"{len(blocked)} blocked executions {done}")
+    return Exit.FAILED if "contended" in results else Exit.COMPLETED
+
+
+async def _resume_each(blocked: list[Head], rate: float, store: EventStore, output: Output) -> list[str]:
+    results: list[str] = []
+    with output.progress(lines=False) as show:
+        for head in blocked:
+            if results:
+                await asyncio.sleep(1 / rate)
+            results.append(await _try_resume(store, head))
+            show(f"resuming: {len(results)} of {len(blocked)}")
+    return results
+
+
+async def _try_resume(store: EventStore, head: Head) -> str:
+    """Resume the execution if it is still at the park that was listed."""
+    assert head.park_seq is not None, "blocked executions are parked"
+    try:
+        await store.ask(_resume_call(head.ref, head.park_seq, _operator_wait(head.waits)))
+    except Refused:
+        return "no longer blocked"
+    except ResumeContended:
+        return "contended"
+    return "resumed"
+
+
+COMMAND = Command("resume", "resume a blocked or parked execution", _declare, _resume)

@@ -1,0 +1,312 @@
+"""`loom run` runs a worker for the workflows of files, modules and packages."""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import os
+import secrets
+from argparse import SUPPRESS, ArgumentParser, Namespace
+from collections.abc import Awaitable, Sequence
+from dataclasses import dataclass
+
+from loom.client.payloads.annotations import read_signature
+from loom.client.values import Codec, Values
+from loom.errors import Contended
+from loom.kernel import calls as c
+from loom.kernel.prose.commands import quote
+from loom.kernel.prose.schedules import format_timing
+from loom.stores.event_store import EventStore
+from loom.worker.isolation.trial import is_trial
+from loom.worker.leases.names import NameTaken
+from loom.worker.registry import register
+from loom.worker.runner import IncompatibleStore, Worker, WrongLease
+from loom.worker.warm import DEFAULT_WARM, Warm
+from loom_cli.commands.result import report_end
+from loom_cli.commands.start import make_id
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_log_level, declare_server, duration, start_logging
+from loom_cli.frame.inputs import ask_with_notes, read_arguments
+from loom_cli.frame.output import Output
+from loom_cli.loading.decorated import AnyWorkflow
+from loom_cli.loading.modules import NoTarget
+from loom_cli.loading.reload import end_with_parent, run_until_change
+from loom_cli.loading.sources import Sources, list_failed
+from loom_cli.loading.targets import Targets, declare_codec, format_file_error, list_places, split_target
+from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
+
+_PAUSE_S = 1.0  # between two attempts to reach the server
+_POLL_MS = 5_000  # a worker that is stopped waits for the end of its poll
+_ONE_POLL_MS = 500  # of a worker that stops after one execution
+
+
+def _declare_run(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "target",
+        metavar="TARGET",
+        help="file, module or package, such as hello.py; for one workflow of it, hello.py:hello",
+    )
+    parser.add_argument(
+        "args", metavar="ARG", nargs="*", default=[], help="further targets; with --start: arguments, as JSON or text"
+    )
+    parser.add_argument("--start", action="store_true", help="start the workflow, print its result and exit")
+    parser.add_argument("--queue", default="default", help="queue to take executions from (default: default)")
+    parser.add_argument(
+        "--concurrency", type=int, default=10, metavar="N", help="steps to run at the same time (default: 10)"
+    )
+    parser.add_argument(
+        "--lease",
+        type=duration,
+        default=60_000,
+        metavar="DURATION",
+        help="time until others take over after a crash (default: 60s)",
+    )
+    parser.add_argument(
+        "--drain",
+        type=duration,
+        default=20_000,
+        metavar="DURATION",
+        help="time for steps to finish after SIGTERM (default: 20s)",
+    )
+    parser.add_argument(
+        "--warm",
+        type=int,
+        default=DEFAULT_WARM.executions_max,
+        metavar="N",
+        help="parked workflows to keep in memory; 0 replays at every wake (default: 1000)",
+    )
+    parser.add_argument(
+        "--warm-mib",
+        type=int,
+        default=DEFAULT_WARM.bytes_max >> 20,
+        metavar="N",
+        help="memory for them, in MiB (default: 128)",
+    )
+    parser.add_argument(
+        "--warm-for",
+        type=duration,
+        default=DEFAULT_WARM.age_ms,
+        metavar="DURATION",
+        help="time to keep each of them (default: 10m)",
+    )
+    parser.add_argument("--name", help="worker name; after a crash, a restart with the same name doesn't wait")
+    parser.add_argument(
+        "--metrics-port", type=int, metavar="PORT", help="port for metrics (default: LOOM_METRICS_PORT)"
+    )
+    declare_log_level(parser)
+    declare_codec(parser)
+    parser.add_argument("--dev", type=int, metavar="PID", help=SUPPRESS)  # process of the `loom dev` that started this
+    declare_server(parser)
+
+
+@dataclass(frozen=True, slots=True)
+class _Code:
+    """The user's code that the worker runs."""
+
+    workflows: tuple[AnyWorkflow, ...]
+    codec: Codec | None
+
+
+def _run(args: Namespace, session: Session) -> Awaitable[Exit]:
+    """Import the user's code before the event loop runs: `asyncio.run` and Django's queries refuse to work in one."""
+    targets = Targets(session.output.warn)
+    sources = Sources(targets.folders)
+    return _run_code(args, session, targets, sources, _load(args, targets))
+
+
+def _load(args: Namespace, targets: Targets) -> _Code | BaseException:
+    """Return the code, or the error that its import raised."""
+    try:
+        workflows = targets.find_workflows(args.target, *(() if args.start else args.args), one=args.start)
+        return _Code(workflows, args.codec and targets.find_codec(args.codec))
+    except (Exception, SystemExit) as error:
+        return error
+
+
+async def _run_code(
+    args: Namespace, session: Session, targets: Targets, sources: Sources, code: _Code | BaseException
+) -> Exit:
+    if isinstance(code, RuntimeError) and "no running event loop" in str(code):  # such as aiohttp.ClientSession()
+        code = _load(args, targets)
+    if args.dev and not is_trial():
+        return await _run_for_dev(args, session, sources, code)
+    if isinstance(code, BaseException):
+        return _report_target(code, session.output)
+    return await _run_workflows(args, session, code)
+
+
+async def _run_for_dev(args: Namespace, session: Session, sources: Sources, code: _Code | BaseException) -> Exit:
+    """Run the worker until a source file changes. If the target can't be loaded, wait for a change, too."""
+    parent = asyncio.create_task(end_with_parent(args.dev))
+    if isinstance(code, BaseException):
+        _report_target(code, session.output)
+        session.output.note(f"loom: waiting until {args.target} changes")
+        await sources.await_change(*list_places(args.target), *list_failed(code))
+        return Exit.COMPLETED
+    exit = await run_until_change(_run_workflows(args, session, code), sources, session.output)
+    parent.cancel()
+    return exit
+
+
+def _report_target(error: BaseException, output: Output) -> Exit:
+    """Print why the workflows of a target can't be loaded, and return the exit code."""
+    if isinstance(error, NoTarget):
+        output.note(f"loom: no-target: {error}")
+        return Exit.USAGE
+    for line in format_file_error(error):
+        output.note(line)
+    return Exit.FAILED
+
+
+async def _run_workflows(args: Namespace, session: Session, code: _Code) -> Exit:
+    output = session.output
+    try:
+        register(code.workflows)
+    except ValueError as error:
+        output.note(f"loom: usage: {error}")
+        return Exit.USAGE
+    if args.start and len(code.workflows) > 1:
+        place = split_target(args.target)[0]
+        names = ", ".join(quote(f"{place}:{_name_among(each, code.workflows)}") for each in code.workflows)
+        output.note(f"loom: which-one: --start runs one workflow; choose one of {names}")
+        return Exit.USAGE
+    return await _work(args, session, code)
+
+
+async def _work(args: Namespace, session: Session, code: _Code) -> Exit:
+    start_logging(args.log_level)
+    if is_trial():  # a worker has started this process to run one quarantined execution on its own
+        await _make_worker(args, code).run(owns_process=True)
+        return Exit.COMPLETED
+    port = {} if args.metrics_port is None else {"LOOM_METRICS_PORT": str(args.metrics_port)}
+    settings = metrics_settings({**os.environ, **port})
+    async with session.connect(args.url) as server:
+        await (server.store.ask(c.ReadStore()) if args.start else _await_server(server.store, session.output, args.url))
+        try:
+            worker = _make_worker(args, code)
+        except ValueError as error:
+            session.output.note(f"loom: usage: {error}")
+            return Exit.USAGE
+        _announce(args, session.output, code.workflows, worker.owner)
+        try:
+            with export_metrics("worker", {"worker"}, settings):
+                return await _run_worker(args, session.output, server.store, code, worker)
+        except IncompatibleStore as error:
+            session.output.note(f"loom: wrong-store: {error}: use the same version of Loom for worker and server")
+        except WrongLease as error:
+            session.output.note(f"loom: wrong-lease: {error}: change --lease")
+        except NameTaken as error:
+            session.output.note(f"loom: name-taken: {error}")
+        return Exit.FAILED
+
+
+def _make_worker(args: Namespace, code: _Code) -> Worker:
+    return Worker(
+        args.url,
+        code.workflows,
+        codec=code.codec,
+        name=args.name,
+        queue=args.queue,
+        namespace=args.namespace,
+        ttl_ms=args.lease,
+        concurrency=args.concurrency,
+        drain_ms=args.drain,
+        warm=Warm(executions_max=args.warm, bytes_max=args.warm_mib << 20, age_ms=args.warm_for),
+        poll_wait_ms=_ONE_POLL_MS if args.start else _POLL_MS,
+    )
+
+
+async def _run_worker(args: Namespace, output: Output, store: EventStore, code: _Code, worker: Worker) -> Exit:
+    working = asyncio.create_task(worker.run(owns_process=True))
+    try:
+        if args.start:
+            return await _start(args, output, store, code, working)
+        await working
+    finally:
+        worker.stop()
+        await asyncio.wait({working})
+    return Exit.COMPLETED
+
+
+async def _await_server(store: EventStore, output: Output, url: str) -> None:
+    """Wait until the server responds. Report the wait once, or the worker would seem to be working."""
+    is_reported = False
+    while True:
+        try:
+            await store.ask(c.ReadStore())
+            return
+        except Contended as error:
+            if not is_reported:
+                output.problem(error, url)
+                output.note("loom: waiting for the server")
+            is_reported = True
+            await asyncio.sleep(_PAUSE_S)
+
+
+async def _start(args: Namespace, output: Output, store: EventStore, code: _Code, working: asyncio.Task[None]) -> Exit:
+    """Start an execution and print its result. If the worker is stopped first, say how to get the result later."""
+    workflow, values = code.workflows[0], Values(store.ask, args.namespace, code.codec)
+    input = await values.write_packed(read_arguments(args.args, None, output.warn))
+    call = c.Start(
+        namespace=args.namespace,
+        execution_id=make_id(workflow.name),
+        batch_id=secrets.token_hex(16),
+        workflow=workflow.name,
+        code_version=workflow.version,
+        queue=args.queue,
+        input=input.json,
+        types=input.types,
+    )
+    await ask_with_notes(store, call)
+    ending = asyncio.ensure_future(report_end(store, output, call.namespace, call.execution_id, None, code.codec))
+    await asyncio.wait({ending, working}, return_when=asyncio.FIRST_COMPLETED)
+    if ending.done():
+        return ending.result()
+    ending.cancel()
+    await working
+    result = output.commands.format("result", call.execution_id, codec=args.codec)
+    output.hint(result, "the execution continues as soon as a worker runs")
+    return Exit.COMPLETED
+
+
+def _announce(args: Namespace, output: Output, workflows: Sequence[AnyWorkflow], owner: str) -> None:
+    for workflow in workflows:
+        if args.dev:
+            output.note(f"{args.target}: a worker runs {workflow.key}")
+        else:
+            place = f"queue {args.queue} in namespace {args.namespace} at {args.url}"
+            output.note(f"{owner} runs {workflow.key} from {place}")
+        if workflow.timing is not None:
+            output.note(f"{workflow.name} has the schedule {format_timing(workflow.timing)}")
+        if not args.start:
+            output.hint(_suggest_start(args, output, workflow, _name_among(workflow, workflows)))
+    if not args.dev:
+        output.note("Ctrl-C stops the worker within some seconds, after its running steps")
+
+
+def _name_among(workflow: AnyWorkflow, workflows: Sequence[AnyWorkflow]) -> str:
+    """Return the workflow's name, with its version unless that is clear."""
+    is_clear = workflow.version == "0" and sum(each.name == workflow.name for each in workflows) == 1
+    return workflow.name if is_clear else workflow.key
+
+
+def _suggest_start(args: Namespace, output: Output, workflow: AnyWorkflow, name: str) -> str:
+    if workflow.timing is not None:  # after `loom start`, its `ctx.scheduled_at` would be None
+        return output.commands.format("schedule", "run", workflow.name)
+    parameters, queue = list_parameters(workflow), args.queue != "default" and args.queue
+    whole = parameters is None and "JSON"
+    return output.commands.format(
+        "start", name, *(parameters or ()), input=whole, queue=queue, codec=args.codec, wait=True
+    )
+
+
+def list_parameters(workflow: AnyWorkflow) -> tuple[str, ...] | None:
+    """Return the names of the required arguments, without the context. None if one can only be passed by name."""
+    given = list(read_signature(workflow.function).parameters.values())[1:]
+    many = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
+    required = [each for each in given if each.kind not in many and each.default is each.empty]
+    is_by_name = any(each.kind is each.KEYWORD_ONLY for each in required)
+    return None if is_by_name else tuple(each.name.upper() for each in required)
+
+
+COMMAND = Command("run", "run a worker for the workflows of a file or module", _declare_run, _run, service="worker")

@@ -1,0 +1,226 @@
+"""`loom schedule` sets, shows and controls schedules: `loom schedule set nightly report --cron '0 3 * * *'`."""
+
+from __future__ import annotations
+
+import secrets
+from argparse import ArgumentParser, Namespace
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Any, get_args
+
+from loom.client.schedules import ask_about_schedules as ask
+from loom.client.schedules import list_schedules
+from loom.client.start_checks import doubt_schedule
+from loom.client.values import Values
+from loom.client.workflow_ref import workflow_ref
+from loom.errors import Invalid, LoomError, NotFound
+from loom.kernel import calls as c
+from loom.kernel.prose import schedules as prose
+from loom.kernel.prose.events import shorten
+from loom.kernel.prose.times import show_duration
+from loom.stores.event_store import EventStore
+from loom_cli.commands.start import choose_input, declare_input, report_started
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server, duration, filled_text
+from loom_cli.frame.output import FieldsBlock, Output, TableBlock
+from loom_cli.loading.targets import declare_codec, load_codec
+
+FIRINGS_SHOWN = 10
+
+
+def _declare(parser: ArgumentParser) -> None:
+    add = parser.add_argument
+    add("act", metavar="ACT", nargs="?", default="list", choices=ACTS, help=f"{', '.join(ACTS)} (default: list)")
+    add("name", metavar="NAME", nargs="?", help="name of the schedule; for list, the beginning of names")
+    add("workflow", metavar="WORKFLOW", nargs="?", help="set: name or name@version (default: the newest version)")
+    declare_input(parser)
+    add("--cron", metavar="EXPR", help="set: cron expression, such as '0 6 * * MON-FRI'")
+    add("--zone", type=filled_text, help="set: time zone of --cron, such as Europe/Berlin (default: UTC)")
+    add("--every", type=duration, metavar="DURATION", help="set: interval, instead of --cron")
+    add("--spread", type=duration, metavar="DURATION", help="set: delay each start by a fixed part of this")
+    add("--overlap", choices=get_args(c.Overlap), help="set: if the last execution still runs (default: skip)")
+    add("--catch-up", choices=get_args(c.CatchUp), help="set: which missed times start (default: latest)")
+    add("--queue", type=filled_text, help="set: queue of the executions (default: default)")
+    add("--timeout", type=duration, metavar="DURATION", help="set: cancel each execution after this time")
+    add("--subject", type=filled_text, help="set: whose data the executions hold")
+    add("--group", type=filled_text, help="set: group of the executions, such as a tenant")
+    add("--priority", type=int, metavar="N", help="set: priority from -100 to 100")
+    declare_codec(parser)
+    add("--last", type=int, metavar="N", help=f"show: how many firings to print, up to 1000 (default: {FIRINGS_SHOWN})")
+    add("--reason", type=filled_text, help="pause: note for other operators")
+    add("--force", action="store_true", help="run: start although the last execution hasn't ended")
+    add("--from", metavar="TIME", help="backfill: first date or time, in the schedule's zone")
+    add("--to", metavar="TIME", help="backfill: last date or time")
+    add("--at-once", action="store_true", help="backfill: don't wait for each execution to end")
+    add("--stop", action="store_true", help="backfill: stop the one that is under way")
+    declare_server(parser)
+
+
+async def _schedule(args: Namespace, session: Session) -> Exit:
+    _check_options(args)
+    async with session.connect(args.url) as server:
+        await ACTS[args.act].run(server.store, args, session.output)
+    return Exit.COMPLETED
+
+
+def _check_options(args: Namespace) -> None:
+    if args.name is None and args.act != "list":
+        raise Invalid(f"`loom schedule {args.act}` needs the name of a schedule: `loom schedule list` prints them")
+    for name, act in ACTS.items():
+        for option in act.options if name != args.act else ():
+            if not any(getattr(args, option) is unset for unset in (None, False)):
+                word = "a workflow" if option == "workflow" else f"--{option.replace('_', '-')}"
+                raise Invalid(f"`loom schedule {args.act}` doesn't take {word}, which is for `loom schedule {name}`")
+
+
+def _at(args: Namespace) -> dict[str, Any]:
+    return {"namespace": args.namespace, "name": args.name}
+
+
+async def _set(store: EventStore, args: Namespace, output: Output) -> None:
+    if args.workflow is None or (args.cron is None) == (args.every is None):
+        raise Invalid("write `loom schedule set NAME WORKFLOW`, with either --cron 'EXPR' or --every DURATION")
+    policies = {name: value for name in ("overlap", "catch_up") if (value := getattr(args, name))}
+    timing = c.Timing(cron=args.cron, zone=args.zone, every_ms=args.every, spread_ms=args.spread or 0, **policies)
+    workflow, given = workflow_ref(args.workflow), choose_input(args, output)
+    start = c.StartIfAbsent(
+        workflow=workflow.name,
+        code_version=workflow.version,
+        queue=args.queue or "default",
+        input=given.json,
+        types=given.types,
+        timeout_ms=args.timeout,
+        subject=args.subject,
+        group=args.group,
+        priority=args.priority,
+    )
+    written = await Values(store.ask, args.namespace, load_codec(args.codec, output.warn)).write_start(start)
+    shown = await ask(store, c.SetSchedule(**_at(args), timing=timing, start=written))
+    _print(replace(shown, schedule=replace(shown.schedule, start=written)), output)
+    with suppress(LoomError):  # the key can't read
+        if doubt := await doubt_schedule(store.ask, start, args.namespace, is_typed=True):
+            output.warn(doubt.text)
+    output.hint(output.commands.format("schedule run", args.name), "tries it now")
+
+
+async def _list(store: EventStore, args: Namespace, output: Output) -> None:
+    call = c.ListSchedules(namespace=args.namespace, prefix=args.name or None, limit=500)
+    found = [shown async for shown in list_schedules(store, call)]
+    columns = ("name", "workflow", "when", "status", "next", "last execution", "trouble")
+    output.result({"items": found}, TableBlock(columns, tuple(map(_make_row, found))))
+    if not found and not args.name:
+        output.note("there are no schedules: set one with `loom schedule set`, or with @loom.workflow(schedule=...)")
+
+
+def _make_row(shown: c.ShownSchedule) -> tuple[str, ...]:
+    schedule = shown.schedule
+    upcoming = prose.show_local(shown.upcoming[0], schedule.timing) if shown.upcoming else "-"
+    trouble = shown.trouble.text if shown.trouble else "-"
+    return schedule.name, schedule.start.workflow, shown.when, shown.status, upcoming, shown.last_status or "-", trouble
+
+
+async def _show(store: EventStore, args: Namespace, output: Output) -> None:
+    shown = await ask(store, c.ReadSchedule(**_at(args)))
+    call = c.ListFirings(**_at(args), limit=FIRINGS_SHOWN if args.last is None else args.last)
+    _print(shown, output, (await ask(store, call)).items)
+
+
+def _print(shown: c.ShownSchedule, output: Output, firings: tuple[c.Firing, ...] = ()) -> None:
+    timing = shown.schedule.timing
+    upcoming = tuple((prose.show_local(at, timing), _format_distance(at - shown.now)) for at in shown.upcoming)
+    fates = tuple((prose.show_local(each.time, timing), each.execution_id or "-", each.text) for each in firings)
+    tables = (TableBlock(("next times", ""), upcoming), TableBlock(("last times", "execution", "outcome"), fates))
+    document = {name: getattr(shown, name) for name in shown.__dataclass_fields__} | {"firings": firings}
+    output.result(document, _list_fields(shown), *(table for table in tables if table.rows))
+    if remedy := prose.format_schedule_remedy(output.commands, shown):
+        output.hint(remedy)
+
+
+def _format_distance(ms: int) -> str:
+    return f"in {show_duration(ms)}" if ms > 0 else f"due for {show_duration(-ms)}"
+
+
+def _list_fields(shown: c.ShownSchedule) -> FieldsBlock:
+    schedule, start = shown.schedule, shown.schedule.start
+    fields = {
+        "schedule": f"{schedule.name}, {prose.format_origin(schedule)}",
+        "status": f"{shown.status}: {schedule.note}" if schedule.note else shown.status,
+        "trouble": shown.trouble and f"it {shown.trouble.text}",
+        "when": shown.when,
+        "workflow": start.workflow + (f"@{start.code_version}" if start.code_version else ""),
+        "input": start.input not in ("null", "[]") and shorten(start.input, 200),
+        "queue": start.queue,
+        "timeout": start.timeout_ms is not None and show_duration(start.timeout_ms),
+        "subject": start.subject,
+        "group": start.group,
+        "priority": start.priority,
+        "overlap": prose.format_overlap(schedule.timing),
+        "catch up": prose.format_catch_up(schedule.timing),
+        "waiting": schedule.held_since and f"because {prose.format_holder(schedule, shown.last_status)}",
+        "backfill": prose.format_backfill(schedule),
+    }
+    return FieldsBlock(tuple((name, str(value)) for name, value in fields.items() if value))
+
+
+async def _pause(store: EventStore, args: Namespace, output: Output) -> None:
+    shown = await ask(store, c.PauseSchedule(**_at(args), reason=args.reason))
+    output.value(shown, f"paused {args.name}; its times pass without a start, and running executions go on")
+    output.hint(output.commands.format("schedule resume", args.name))
+
+
+async def _resume(store: EventStore, args: Namespace, output: Output) -> None:
+    shown = await ask(store, c.ResumeSchedule(**_at(args)))
+    upcoming = prose.show_local(shown.upcoming[0], shown.schedule.timing) if shown.upcoming else "unknown"
+    output.value(shown, f"{args.name} is active; its next time is {upcoming}")
+
+
+async def _run(store: EventStore, args: Namespace, output: Output) -> None:
+    call = c.RunSchedule(**_at(args), force=args.force, batch_id=secrets.token_hex(16))
+    report_started(output, await ask(store, call), args.codec)
+
+
+async def _backfill(store: EventStore, args: Namespace, output: Output) -> None:
+    since = getattr(args, "from")
+    if (since is None, args.to is None) != (args.stop, args.stop):
+        raise Invalid("`loom schedule backfill` needs --from and --to, such as 2027-01-04, or only --stop")
+    if args.stop:
+        return output.value(await ask(store, c.StopBackfill(**_at(args))), f"{args.name} has no backfill any more")
+    shown = await ask(store, c.BackfillSchedule(**_at(args), since=since, until=args.to, at_once=args.at_once))
+    output.value(shown, f"backfilling {args.name}: {prose.format_backfill(shown.schedule)}")
+    output.hint(output.commands.format("schedule show", args.name), "shows how far it is")
+
+
+async def _delete(store: EventStore, args: Namespace, output: Output) -> None:
+    is_declared = False
+    with suppress(LoomError):  # the key can't read
+        is_declared = (await ask(store, c.ReadSchedule(**_at(args)))).schedule.declared_until is not None
+    deleted = await ask(store, c.DeleteSchedule(**_at(args)))
+    if not deleted.existed:
+        raise NotFound(f"the namespace {args.namespace} has no schedule {args.name}", schedule=args.name)
+    output.value(deleted, f"deleted {args.name}; its executions go on")
+    if is_declared:
+        output.warn("a worker whose code still has this schedule declares it again within a minute: pause it instead")
+
+
+@dataclass(frozen=True, slots=True)
+class _Act:
+    run: Callable[[EventStore, Namespace, Output], Awaitable[None]]
+    options: tuple[str, ...] = ()  # that no other act takes
+
+
+_TIMING = ("cron", "zone", "every", "spread", "overlap", "catch_up")
+_START = ("workflow", "arg_file", "input", "input_file", "queue", "timeout", "subject", "group", "priority")
+
+ACTS = {
+    "set": _Act(_set, _TIMING + _START),
+    "list": _Act(_list),
+    "show": _Act(_show, ("last",)),
+    "pause": _Act(_pause, ("reason",)),
+    "resume": _Act(_resume),
+    "run": _Act(_run, ("force",)),
+    "backfill": _Act(_backfill, ("from", "to", "at_once", "stop")),
+    "delete": _Act(_delete),
+}
+
+COMMAND = Command("schedule", "start a workflow at regular times, and show what became of them", _declare, _schedule)

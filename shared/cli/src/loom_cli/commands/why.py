@@ -1,0 +1,140 @@
+"""`loom why`: explains what an execution is waiting for, down to a child, a timer or a missing worker."""
+
+from __future__ import annotations
+
+from argparse import Namespace
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from loom.errors import NotFound, StoreUnavailable
+from loom.ids import Incarnation
+from loom.kernel import calls as c
+from loom.kernel.heads import Head
+from loom.kernel.prose.commands import Commands
+from loom.kernel.prose.times import show_instant
+from loom.kernel.why import locate_culprit
+from loom.stores.timer_store import WAKE, ReadTimers, TimerRow, TimerRows
+from loom_cli.commands.keeping import Whereabouts, locate_purged, read_whereabouts
+from loom_cli.commands.result import WaitResult
+from loom_cli.exits import Exit
+from loom_cli.frame.archived import warn_of_reuse
+from loom_cli.frame.command import Command, Session, declare_execution
+from loom_cli.frame.logs import read_ending
+from loom_cli.frame.output import Block, FieldsBlock, TableBlock, TextBlock
+
+
+async def _why(args: Namespace, session: Session) -> Exit:
+    async with session.connect(args.url) as server:
+        try:
+            why = await server.store.ask(c.ReadWhy(namespace=args.namespace, execution_id=args.execution))
+        except NotFound:
+            if purged := await locate_purged(server.store, args.namespace, args.execution):
+                if purged.archive is not None:
+                    await warn_of_reuse(server.store, purged.archive, session.output)
+                return _print_purged(args.execution, purged, session)
+            raise
+        kept = await read_whereabouts(server.store, why.head)
+        causes = [await _ask_timers(server.timers, cause) for cause in why.explained]
+        result = WaitResult(head=why.head, last_event=await read_ending(server.store, why.head))
+    document = {
+        "sentence": why.sentence,
+        "next": why.next,
+        "causes": causes,
+        "keeping": kept.keeping,
+        "archive": kept.archive,
+    }
+    session.output.result(document, *_format_why(why, kept, session.output.commands), causes_table(causes))
+    return result.exit
+
+
+def _print_purged(execution: str, purged: Whereabouts, session: Session) -> Exit:
+    sentence = f"{execution} was deleted by retention, and only the archive still knows it"
+    document: dict[str, object] = {
+        "sentence": sentence,
+        "next": None,
+        "causes": [],
+        "keeping": None,
+        "archive": purged.archive,
+    }
+    session.output.result(document, FieldsBlock((("why", sentence), *purged.fields)))
+    return Exit.NOT_FOUND
+
+
+def _format_why(why: c.Why, kept: Whereabouts, commands: Commands) -> Iterator[Block]:
+    """Yield the sentences, and the command that ends the wait of the execution that holds up the others."""
+    yield FieldsBlock(
+        tuple((name, text) for name, text in (("why", why.sentence), *kept.fields, ("next", why.next)) if text)
+    )
+    way, reason = locate_culprit(why.explained)
+    if command := commands.format_remedy(way[-1].head, reason, way[-1].head.queue):
+        yield TextBlock(f"      {command}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cause:
+    """One execution on the way to the cause, with its reasons and timers.
+
+    `depth`: 0 for the execution that was asked about, 1 for its children, and so on. `timers`: the rows of its open
+    park. `timers_known`: False if the timers service can't be reached.
+    """
+
+    depth: int
+    head: Head
+    reasons: tuple[c.Reason, ...]
+    timers: tuple[TimerRow, ...]
+    timers_known: bool
+
+
+async def _ask_timers(timers: TimerRows, cause: c.Cause) -> Cause:
+    found = await _read_timers(timers, cause.head)
+    return Cause(
+        depth=cause.depth,
+        head=cause.head,
+        reasons=cause.reasons,
+        timers=found or (),
+        timers_known=found is not None,
+    )
+
+
+async def _read_timers(timers: TimerRows, head: Head) -> tuple[TimerRow, ...] | None:
+    """Return the timer rows of the open park, earliest first. None if the timers service can't be reached."""
+    if head.park_seq is None:
+        return ()
+    try:
+        rows = await timers.read(ReadTimers(namespace=head.namespace, execution_id=head.execution_id))
+    except (StoreUnavailable, NotFound):  # timers is down, or not served at this URL
+        return None
+    return tuple(row for row in rows.items if is_about(row, head.incarnation, head.park_seq))
+
+
+def is_about(row: TimerRow, incarnation: Incarnation, park_seq: int | None) -> bool:
+    """Return whether the row belongs to this park. Rows of other parks and incarnations have no effect."""
+    return row.key.incarnation == incarnation and row.key.park_seq == park_seq
+
+
+def causes_table(causes: Iterable[Cause]) -> TableBlock:
+    """Return a table with a row for each reason. Children are indented below their parent."""
+    rows = tuple(row for cause in causes for row in _rows(cause))
+    return TableBlock(("execution", "status", "reason", "because"), rows)
+
+
+def _rows(cause: Cause) -> Iterator[tuple[str, str, str, str]]:
+    name, status = "  " * cause.depth + cause.head.execution_id, cause.head.display_status
+    reasons = [(reason.code, reason.text) for reason in cause.reasons]
+    reasons += [("timers", format_timer(row)) for row in cause.timers]
+    if not cause.timers_known:
+        reasons.append(("timers", "the timers service can't be reached, so this list may be incomplete"))
+    for code, text in reasons or [("-", "nothing is blocking it")]:
+        yield name, status, code, text
+        name, status = "", ""
+
+
+def format_timer(row: TimerRow) -> str:
+    """Describe a timer row: when it fires, its wait, and how many attempts were contended."""
+    tries = f", contended {row.attempt} times" if row.attempt else ""
+    claimed = f", claimed until {show_instant(row.claimed_until)}" if row.claimed_until else ""
+    does = "wakes" if row.key.kind == WAKE else "retries the resume"
+    return f"{does} at {show_instant(row.wake_at)} ({row.key.wait_id}){tries}{claimed}"
+
+
+COMMAND = Command("why", "explain what an execution is waiting for", declare_execution, _why)

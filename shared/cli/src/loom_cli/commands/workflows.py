@@ -1,0 +1,58 @@
+"""`loom workflows`: lists the workflows of workers, with their parameters and docstrings."""
+
+from __future__ import annotations
+
+from argparse import ArgumentParser, Namespace
+from dataclasses import replace
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.arguments import format_parameters
+from loom.kernel.prose.events import shorten
+from loom.kernel.prose.times import show_duration
+from loom.stores.event_store import EventStore
+from loom_cli.exits import Exit
+from loom_cli.frame.command import Command, Session, declare_server, filled_text
+from loom_cli.frame.output import TableBlock
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument("workflow", metavar="WORKFLOW", nargs="?", help="name or name@version (default: all)")
+    parser.add_argument("--queue", type=filled_text, help="only the workflows of this queue")
+    declare_server(parser)
+
+
+async def _list(args: Namespace, session: Session) -> Exit:
+    name, _, version = (args.workflow or "").partition("@")
+    call = c.ListWorkflows(
+        namespace=args.namespace, workflow=name or None, code_version=version or None, queue=args.queue
+    )
+    async with session.connect(args.url) as server:
+        found = await _read_all(server.store, call)
+    columns = ("workflow", "version", "queue", "last poll", "arguments", "description")
+    session.output.result(found, TableBlock(columns, tuple(_make_row(item, found.now) for item in found.items)))
+    if not found.items:
+        session.output.note(f"no worker has polled for {args.workflow or 'a workflow'} yet")
+    return Exit.COMPLETED
+
+
+async def _read_all(store: EventStore, call: c.ListWorkflows) -> c.Workflows:
+    found = await store.ask(call)
+    while found.cursor is not None:
+        page = await store.ask(replace(call, cursor=found.cursor))
+        found = replace(page, items=found.items + page.items)
+    return found
+
+
+def _make_row(item: c.KnownWorkflow, now: Instant) -> tuple[str, ...]:
+    return (
+        item.workflow,
+        item.code_version,
+        item.queue,
+        "long ago" if item.polled_at is None else f"{show_duration(max(0, now - item.polled_at))} ago",
+        "unknown" if item.input_schema is None else format_parameters(item.input_schema.parse()) or "-",
+        shorten((item.description or "-").partition("\n")[0], 80),
+    )
+
+
+COMMAND = Command("workflows", "list the workflows of workers, with their arguments", _declare, _list)

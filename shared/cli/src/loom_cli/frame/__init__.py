@@ -1,0 +1,1 @@
+"""The parts that commands share: their definition, parsing, inputs and printing."""

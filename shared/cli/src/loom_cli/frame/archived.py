@@ -1,0 +1,172 @@
+"""Archived executions, which answer the reads of `loom show` and `loom result` as the store once did."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64decode
+from bisect import bisect_left
+from collections.abc import AsyncGenerator, AsyncIterator
+from contextlib import aclosing, suppress
+from dataclasses import dataclass, field, replace
+from typing import Any, TypeVar, cast
+
+from loom.errors import Invalid, NotFound, StoreUnavailable
+from loom.ids import ExecutionId, Incarnation, Namespace
+from loom.kernel import calls as c
+from loom.kernel.events import Event
+from loom.kernel.heads import Head, Status
+from loom.kernel.parks import Edge
+from loom.kernel.prose.times import show_instant, show_second
+from loom.kernel.records import Meta
+from loom.retention.archives import Manifest, ReadArchive, ReadArchives
+from loom.stores.event_store import EventStore
+from loom.wire.shapes import parser_of
+from loom_cli.frame.output import Output
+
+_FORMER_NAMES = {"single_writer": "unfenced", "ending": "final_status"}  # in the heads of release ce5583b
+
+A = TypeVar("A")
+
+
+async def choose_source(store: EventStore, namespace: Namespace, execution: ExecutionId, output: Output) -> EventStore:
+    """Return the execution's copy in the archive if it was deleted and has one, and otherwise the store."""
+    head = await locate_head(store, namespace, execution)
+    if head is not None and head.status is not Status.DELETED:
+        return store
+    try:
+        manifest = await locate_manifest(store, namespace, execution, head.incarnation if head else None)
+    except (NotFound, Invalid):  # an older server lacks the route, or its parameters
+        return store
+    except StoreUnavailable as error:
+        output.warn(f"can't look for {execution} in the archive: {error.detail}")
+        return store
+    if manifest is None:
+        return store
+    archived = await ArchivedExecution.read(store, manifest)
+    if head is None:
+        _warn_of_reuse(manifest, archived.head, output)
+    else:
+        when = show_instant(manifest.archived_at)
+        output.note(f"{execution} was deleted; this is its copy in the archive, from {when}")
+    return archived
+
+
+async def warn_of_reuse(store: EventStore, manifest: Manifest, output: Output) -> None:
+    """Say which execution was taken for an id without a tombstone. Nothing proves that it was the id's last one."""
+    head = None
+    with suppress(StoreUnavailable):
+        async with aclosing(_read_rows(store, manifest)) as rows:
+            head = await _read_head(rows)
+    _warn_of_reuse(manifest, head, output)
+
+
+def _warn_of_reuse(manifest: Manifest, head: Head | None, output: Output) -> None:
+    which = f"was archived at {show_second(manifest.archived_at)}"
+    if head is not None and head.ended_at is not None:
+        which = f"started at {show_second(head.created_at)} and ended at {show_second(head.ended_at)}"
+    output.warn(
+        f"only the archive knows {manifest.execution_id}: this is the execution that {which}; "
+        "a later one may have had this ID and been deleted without a copy"
+    )
+
+
+async def locate_head(store: EventStore, namespace: Namespace, execution: ExecutionId) -> Head | None:
+    """Return the head or the tombstone that has this id."""
+    try:
+        return await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
+    except NotFound:
+        return None
+
+
+async def locate_manifest(
+    store: EventStore, namespace: Namespace, execution: ExecutionId, incarnation: Incarnation | None
+) -> Manifest | None:
+    """Return the manifest of this incarnation, or without one the newest of the id."""
+    call = ReadArchives(namespace=namespace, execution_id=execution, incarnation=incarnation, limit=1)
+    return next(iter((await store.ask(call)).items), None)
+
+
+async def read_pages(store: EventStore, manifest: Manifest) -> AsyncIterator[str]:
+    """Yield the JSON lines of an archived execution, many at a time."""
+    call = ReadArchive(
+        namespace=Namespace(manifest.namespace),
+        execution_id=ExecutionId(manifest.execution_id),
+        incarnation=manifest.incarnation,
+    )
+    while True:
+        page = await store.ask(call)
+        yield page.lines
+        if page.cursor is None:
+            return
+        call = replace(call, cursor=page.cursor)
+
+
+@dataclass(slots=True, kw_only=True)
+class ArchivedExecution:
+    """An `EventStore` with one execution, which can only be read. Its large values stay in the archive until needed."""
+
+    store: EventStore
+    manifest: Manifest
+    head: Head
+    events: list[Event] = field(default_factory=list)
+    edges: list[Edge] = field(default_factory=list)
+    meta: Meta = field(default_factory=Meta)
+
+    @classmethod
+    async def read(cls, store: EventStore, manifest: Manifest) -> ArchivedExecution:
+        async with aclosing(_read_rows(store, manifest)) as rows:
+            archived = cls(store=store, manifest=manifest, head=await _read_head(rows))
+            async for kind, row in rows:
+                match kind:
+                    case "event":
+                        archived.events.append(_parse(Event, row))
+                    case "edge":
+                        archived.edges.append(_parse(Edge, row))
+                    case "meta":
+                        archived.meta = _parse(Meta, row)
+                    case "transcript" | "value":
+                        break
+        return archived
+
+    async def ask(self, call: c.Call[A]) -> A:
+        return cast(A, await self._answer(call))
+
+    async def _answer(self, call: c.Call[Any]) -> object:
+        match call:
+            case c.ReadHead():
+                return self.head
+            case c.ReadEvents(from_seq=first, limit=limit):
+                start = bisect_left(self.events, first, key=lambda event: event.seq)
+                return c.Log(events=tuple(self.events[start : start + limit]), last_seq=self.head.last_seq)
+            case c.ReadChildren(after=after, limit=limit):
+                start = 0 if after is None else [edge.child_key for edge in self.edges].index(after) + 1
+                return c.Children(items=tuple(self.edges[start : start + limit]))
+            case c.ReadMeta():
+                return self.meta
+            case c.ReadValue(digest=digest):
+                return c.StoredBytes(data=await self._read_value(digest))
+        raise NotFound(f"the archive can't answer {type(call).__name__}")
+
+    async def _read_value(self, digest: str) -> bytes:
+        async with aclosing(_read_rows(self.store, self.manifest)) as rows:
+            async for kind, row in rows:
+                if kind == "value" and row["digest"] == digest:
+                    return b64decode(row["data"])
+        raise NotFound(f"the archive of {self.head.execution_id} has no value {digest}")
+
+
+async def _read_rows(store: EventStore, manifest: Manifest) -> AsyncGenerator[tuple[str, dict[str, Any]], None]:
+    """Yield the kind and the fields of each line."""
+    async for page in read_pages(store, manifest):
+        for line in page.split("\n")[:-1]:  # `splitlines` would also split texts with U+2028
+            yield next(iter(json.loads(line).items()))
+
+
+async def _read_head(rows: AsyncIterator[tuple[str, dict[str, Any]]]) -> Head:
+    _, head = await anext(rows)
+    return _parse(Head, {_FORMER_NAMES.get(name, name): value for name, value in head.items()})
+
+
+def _parse(kind: type[A], row: dict[str, Any]) -> A:
+    parsed: A = parser_of(kind)(json.dumps(row), extra="ignore")
+    return parsed

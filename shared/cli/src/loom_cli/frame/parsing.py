@@ -1,0 +1,80 @@
+"""Parses the words of a command. All words after `--` are arguments, even if they begin with `-`."""
+
+from __future__ import annotations
+
+from argparse import ArgumentParser, Namespace
+from collections.abc import Sequence
+from typing import Any, NoReturn
+
+from loom_cli.frame.command import Command
+
+_MASK = "\0"
+"""Hides a leading `-` from argparse, whose own handling of `--` differs between versions. No real word contains it."""
+
+
+class _Parser(ArgumentParser):
+    advice = ""
+    words: Sequence[str] = ()
+
+    def error(self, message: str) -> NoReturn:
+        super().error(_hide_passwords(message, self.words).replace(_MASK, "") + self.advice)
+
+
+def _hide_passwords(message: str, words: Sequence[str]) -> str:
+    """Return the message without what follows the scheme in URLs with a password. argparse quotes misplaced words."""
+    rests = {word.partition("://")[2] for word in words}
+    for rest in sorted((rest for rest in rests if "@" in rest or "password=" in rest), key=len, reverse=True):
+        for spelling in (rest, repr(rest)[1:-1]):
+            message = message.replace(spelling, "…")
+    return message
+
+
+def parser_of(command: Command) -> _Parser:
+    """Return the argument parser of one command."""
+    parser = _Parser(prog=f"loom {command.name}", description=command.summary, allow_abbrev=False)
+    command.declare(parser)
+    _declare_env_file(parser)
+    parser.add_argument("--json", action="store_true", help="print one JSON document on stdout")
+    return parser
+
+
+def parse_words(command: Command, words: Sequence[str]) -> Namespace:
+    """Return the command's arguments. Raises SystemExit after printing the help or a mistake."""
+    parser, masked = parser_of(command), _mask(words)
+    parser.words = words
+    short = (word for word in masked if word.startswith("-") and not word.startswith("--"))  # not a mistyped option
+    if any(word.partition("=")[0] not in parser._option_string_actions for word in short):
+        parser.advice = "\nif a value begins with -, write --option=VALUE, or put the arguments last and after --"
+    parsed = parser.parse_intermixed_args(masked)
+    return Namespace(**{name: _unmask(value) for name, value in vars(parsed).items()})
+
+
+def list_env_files(command: Command, words: Sequence[str]) -> list[str]:
+    """Return the values of --env-file. They are needed first, because defaults of other options come from them."""
+    parser = ArgumentParser(prog=f"loom {command.name}", add_help=False, allow_abbrev=False)
+    _declare_env_file(parser)
+    files: list[str] | None = parser.parse_known_args(_mask(words))[0].env_file
+    return files or []
+
+
+def _declare_env_file(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "--env-file", action="append", metavar="FILE", help="read environment variables from this file; repeatable"
+    )
+
+
+def _mask(words: Sequence[str]) -> list[str]:
+    end = words.index("--") if "--" in words else len(words)
+    options = [word.replace("=", f"={_MASK}") if _is_dashes(word) else word for word in words[:end]]
+    return options + [_MASK + word if word.startswith("-") else word for word in words[end + 1 :]]
+
+
+def _is_dashes(word: str) -> bool:
+    """Return whether this is an option with the value `--`, which argparse would drop."""
+    return word.startswith("--") and word.partition("=")[2] == "--"
+
+
+def _unmask(value: Any) -> Any:
+    if isinstance(value, list):
+        return [_unmask(item) for item in value]
+    return value.removeprefix(_MASK) if type(value) is str else value

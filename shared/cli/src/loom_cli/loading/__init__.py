@@ -1,0 +1,1 @@
+"""The loading of users' code: targets, their modules, and reloading after a change."""

@@ -1,0 +1,73 @@
+"""The source files of this process. A worker of `loom dev` ends when one changes, and is started again."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import sys
+import time
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from traceback import walk_tb
+
+from loom_cli.loading.modules import list_sources
+
+POLL_S = 0.5
+TICK_NS = 10_000_000  # timestamps of files may be this much behind the clock
+
+
+class Sources:
+    """The files of all imported modules. Create this before the user's modules are imported.
+
+    A file that is written during its import counts as changed, because the old text may have been read. `folders`:
+    those whose files count even if they aren't imported. The list may still grow.
+    """
+
+    def __init__(self, folders: Sequence[Path] = ()) -> None:
+        self._folders = folders
+        self._begun_ns = time.time_ns() - TICK_NS
+        self._versions: dict[str, int] = {}
+
+    async def await_change(self, *more: str) -> str:
+        """Wait until an imported file or one of `more` is written, created or deleted, and return its path."""
+        while True:
+            searched = (str(file) for folder in self._folders for file in list_sources(folder))
+            if changed := self._locate_change({*_list_imported(), *searched, *more}):
+                return changed
+            await asyncio.sleep(POLL_S)
+
+    def _locate_change(self, paths: set[str]) -> str | None:
+        for path in paths:
+            version = _read_version(path)
+            is_new = self._begun_ns < version <= time.time_ns()  # later times come from another clock
+            if self._versions.setdefault(path, 0 if is_new else version) != version:
+                return path
+        return None
+
+
+def list_failed(error: BaseException) -> Iterator[str]:
+    """Yield the files and folders whose change may repair a failed import.
+
+    These are the files in its traceback and the one with the syntax error. If a module is missing, the folders in which
+    it can be created are added.
+    """
+    for frame, _ in walk_tb(error.__traceback__):
+        yield frame.f_code.co_filename
+    if isinstance(error, SyntaxError) and error.filename:
+        yield error.filename
+    if isinstance(error, ModuleNotFoundError):
+        yield from sys.path
+
+
+def _list_imported() -> Iterator[str]:
+    for module in list(sys.modules.values()):
+        if file := getattr(module, "__dict__", {}).get("__file__"):
+            yield file
+
+
+def _read_version(path: str) -> int:
+    """Return the time of the last change in nanoseconds, or 0 if there is no such file."""
+    try:
+        return os.stat(path).st_mtime_ns
+    except OSError:
+        return 0

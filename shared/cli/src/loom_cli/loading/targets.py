@@ -1,0 +1,128 @@
+"""The targets of `loom run` and `loom dev`: files, modules and packages with workflows."""
+
+from __future__ import annotations
+
+import importlib
+from argparse import ArgumentParser
+from collections.abc import Callable, Iterable, Iterator
+from pathlib import Path
+from traceback import StackSummary, TracebackException, walk_tb
+from types import ModuleType
+from typing import Any
+
+from loom.client.values import Codec
+from loom.errors import Invalid
+from loom_cli.loading.decorated import AnyWorkflow, WorkflowFinder
+from loom_cli.loading.modules import NoTarget, choose_sources, import_file, import_place
+
+_LOADERS = ("importlib", "loom", "loom_cli")  # packages whose frames say nothing about a mistake in the user's file
+
+
+class Targets:
+    """Loads targets. `folders` has those that were searched so far, in which a new file may add a workflow."""
+
+    def __init__(self, warn: Callable[[str], None]) -> None:
+        self._warn = warn
+        self.folders: list[Path] = []
+
+    def find_workflows(self, *targets: str, one: bool = False) -> tuple[AnyWorkflow, ...]:
+        """Return the workflows of `hello`, `hello.py`, `shop.flows` or `shop`, or with `:name` the one of that name.
+
+        Workflows that a module imports are included. Two may have the same name and version, which a worker refuses.
+        `one`: the caller needs one workflow, so a package that has any in its `__init__.py` isn't searched. Raises
+        NoTarget if a target has none, and whatever its modules raise.
+        """
+        places = [split_target(target) for target in targets]
+        modules = [self._import(place, name, one=one) for place, name in places]
+        finder = WorkflowFinder()
+        found = (self._choose(finder, each, *place) for each, place in zip(modules, places, strict=True))
+        return tuple(dict.fromkeys(workflow for workflows in found for workflow in workflows))
+
+    def find_codec(self, target: str) -> Codec:
+        """Return the codec that `module:name` names, or an instance if that is a class. Raises NoTarget."""
+        place, name = split_target(target)
+        found: Any = getattr(import_place(place, self._warn), name, None)
+        if not (hasattr(found, "encode") and hasattr(found, "decode")):
+            raise NoTarget(f"--codec {target} is no object with `encode` and `decode`; use the form secure.py:codec")
+        codec: Codec = found() if isinstance(found, type) else found
+        return codec
+
+    def _import(self, place: str, name: str, *, one: bool) -> list[ModuleType]:
+        """Return the target's module, followed by those in it if it is a package."""
+        found = import_place(place, self._warn)
+        if isinstance(found, Path):
+            return [import_file(file, self._warn) for file in self._search(found)]
+        if not hasattr(found, "__path__") or place.endswith(".py"):
+            return [found]
+        own = _filter(WorkflowFinder().list_workflows(found), name)
+        return [found] if own and (name or one) else [found, *self._import_inner(found, is_optional=bool(own))]
+
+    def _import_inner(self, package: ModuleType, *, is_optional: bool) -> Iterator[ModuleType]:
+        """`is_optional`: the package lists workflows itself, and these run even if another module is broken."""
+        for folder in map(Path, package.__path__):
+            for file in self._search(folder):
+                names = file.relative_to(folder).with_suffix("").parts
+                name = ".".join((package.__name__, *names)).removesuffix(".__init__")
+                try:
+                    yield import_file(file, self._warn) if "." in "".join(names) else importlib.import_module(name)
+                except (Exception, SystemExit) as error:
+                    if not is_optional:
+                        raise
+                    self._warn(f"workflows in {file} don't run, because it can't be imported: {error!r}")
+
+    def _search(self, folder: Path) -> list[Path]:
+        self.folders.append(folder)
+        return choose_sources(folder)
+
+    def _choose(self, finder: WorkflowFinder, modules: list[ModuleType], place: str, name: str) -> list[AnyWorkflow]:
+        """Return the target's workflows. Of two with one name and version, a package's `__init__.py` can choose one."""
+        found = _filter((each for module in modules for each in finder.list_workflows(module)), name)
+        if not found:
+            missing = f"workflow {name}" if name else "function decorated with @loom.workflow"
+            raise NoTarget(f"{place} has no {missing}")
+        chosen = finder.list_workflows(modules[0]) if hasattr(modules[0], "__path__") else []
+        return [each for each in found if each in chosen or each.key not in {own.key for own in chosen}]
+
+
+def split_target(target: str) -> tuple[str, str]:
+    """Return the place and the name after the colon. The name of a folder may contain a colon, too."""
+    place, colon, name = target.rpartition(":")
+    is_named = colon and not Path(target).exists()
+    return (place, name) if is_named else (target, "")
+
+
+def list_places(target: str) -> tuple[str, str]:
+    """Return the paths at which a missing target may be created."""
+    place = split_target(target)[0]
+    return place, f"{place.replace('.', '/')}.py"
+
+
+def _filter(workflows: Iterable[AnyWorkflow], name: str) -> list[AnyWorkflow]:
+    return [each for each in workflows if name in ("", each.name, each.key, each.function.__name__)]
+
+
+def declare_codec(parser: ArgumentParser) -> None:
+    """Add --codec."""
+    parser.add_argument("--codec", metavar="FILE:NAME", help="codec for all values, such as secure.py:codec")
+
+
+def load_codec(target: str | None, warn: Callable[[str], None]) -> Codec | None:
+    """Return the codec of --codec, if there is one. Raises Invalid."""
+    try:
+        return None if target is None else Targets(warn).find_codec(target)
+    except NoTarget as error:
+        raise Invalid(str(error)) from None
+    except Exception as error:
+        raise Invalid(f"--codec {target} can't be imported: {error!r}") from None
+
+
+def format_file_error(error: BaseException) -> list[str]:
+    """Return the lines of the traceback of an error in a user's file, without the frames of Loom and importlib."""
+    report = TracebackException.from_exception(error)
+    packages = [frame.f_globals.get("__name__", "").partition(".")[0] for frame, _ in walk_tb(error.__traceback__)]
+    stack = zip(report.stack, packages, strict=True)
+    report.stack = StackSummary.from_list([line for line, package in stack if package not in _LOADERS])
+    lines = "".join(report.format()).splitlines()
+    if isinstance(error, SystemExit):
+        lines.append('loom: the file exits when it is imported: put its program under `if __name__ == "__main__":`')
+    return lines
