@@ -412,9 +412,7 @@ class Script:
 
 Store = MemoryEventStore | SqliteEventStore
 
-OF_SCHEDULES = {
-    call for call in DECISIONS if call.__module__ == c.ScheduleState.__module__
-}  # in test_schedules_agree.py
+OF_SCHEDULES = {call for call in DECISIONS if issubclass(call, c.OfSchedules)}  # in test_schedules_agree.py
 COMPARED = (
     (frozenset(DECISIONS) | {c.ClaimRunnable, c.ListDue})
     - OF_SCHEDULES

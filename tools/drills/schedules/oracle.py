@@ -231,7 +231,7 @@ def _targets_of(call: Any) -> frozenset[str]:
     """Return what the call addresses: executions, a leader lease or the fleet."""
     if isinstance(call, c.DescribeWorkflows):
         return frozenset({"the descriptions"})
-    if type(call).__module__ == c.ScheduleState.__module__:
+    if isinstance(call, c.OfSchedules):
         return frozenset({"the schedules"})
     items = [item.execution_id for item in (*getattr(call, "items", ()), *getattr(call, "credentials", ()))]
     given = [getattr(call, "execution_id", None), getattr(call, "child_id", None)]

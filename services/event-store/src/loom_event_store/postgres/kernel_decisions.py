@@ -112,7 +112,7 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset())
         case c.DeclareSchedules():
             return Locks(frozenset(), schedules=tuple(f"{call.namespace}/{item.name}" for item in call.items))
-        case _ if type(call).__module__ == c.ScheduleState.__module__:
+        case _ if issubclass(type(call), c.OfSchedules):
             return Locks(frozenset(), schedules=(f"{call.namespace}/{call.name}",))
         case c.SetLimit() | c.UnsetLimit() | c.DeclareLimits() | c.PauseQueue() | c.ResumeQueue():
             return Locks(frozenset())  # the decision locks its queue

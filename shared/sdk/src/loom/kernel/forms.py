@@ -121,7 +121,7 @@ def _text_form(cls: Any, member: str) -> TextForm:
         return NEW_ID
     if member == "group" and cls in (c.Start, c.StartIfAbsent, c.StartChild, c.NewChild):
         return GROUP
-    if cls.__module__ == c.ScheduleState.__module__ and member == "name":
+    if issubclass(cls, c.OfSchedules) and member == "name":
         return SCHEDULE_NAME
     if cls in (c.SetMeta, NewMeta) and member in ("name", "state"):
         return _CLEARABLE

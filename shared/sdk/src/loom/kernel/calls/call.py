@@ -30,6 +30,6 @@ def name_of(call: type[Call[Any]]) -> str:
 
 def answer_of(call: type[Call[Any]]) -> type[Any]:
     """Return the class of the call's result."""
-    (base,) = call.__orig_bases__  # type: ignore[attr-defined]
+    base = call.__orig_bases__[-1]  # type: ignore[attr-defined]
     answer: type[Any] = get_args(base)[0]
     return answer

@@ -15,6 +15,12 @@ DECLARATIONS_MAX = 100  # in one call
 BACKFILL_MAX = 10_000  # times
 
 
+class OfSchedules:
+    """A call or row about schedules. Its `name` has the form of a schedule's, and a call that writes locks that one."""
+
+    __slots__ = ()
+
+
 @strict_dataclass
 class Timing:
     """The times of a schedule, and its policies. It has either `cron` or `every_ms`.
@@ -36,7 +42,7 @@ class Timing:
 
 
 @lenient_dataclass
-class ScheduleState:
+class ScheduleState(OfSchedules):
     """The stored state of a schedule. Times are milliseconds since 1970.
 
     `name`: the schedule's name. `incarnation`: a random number that tells it from earlier schedules with this name.
@@ -145,7 +151,7 @@ class ShownSchedule:
 
 
 @strict_dataclass
-class SetSchedule(Call[ShownSchedule]):
+class SetSchedule(OfSchedules, Call[ShownSchedule]):
     """Create a schedule, or replace its definition. A pause and the firings stay. Repeating the call changes nothing.
 
     Workers can't replace a schedule that was set with this call.
@@ -160,7 +166,7 @@ class SetSchedule(Call[ShownSchedule]):
 
 
 @strict_dataclass
-class DeclaredSchedule:
+class DeclaredSchedule(OfSchedules):
     """A schedule in the code of a worker.
 
     `name`: the schedule's name. `timing`: its times and policies. `start`: the workflow and its options. Its
@@ -180,7 +186,7 @@ class SchedulesDeclared:
 
 
 @strict_dataclass
-class DeclareSchedules(Call[SchedulesDeclared]):
+class DeclareSchedules(OfSchedules, Call[SchedulesDeclared]):
     """Declare the schedules in a worker's code. Workers repeat this every minute.
 
     If workers disagree, the newest version of the workflow wins, and among its workers the one that started last.
@@ -196,7 +202,7 @@ class DeclareSchedules(Call[SchedulesDeclared]):
 
 
 @strict_dataclass
-class PauseSchedule(Call[ShownSchedule]):
+class PauseSchedule(OfSchedules, Call[ShownSchedule]):
     """Let the times of a schedule pass without a start. Running executions and a backfill go on.
 
     `name`: the schedule's name. `reason`: a note for other operators.
@@ -208,7 +214,7 @@ class PauseSchedule(Call[ShownSchedule]):
 
 
 @strict_dataclass
-class ResumeSchedule(Call[ShownSchedule]):
+class ResumeSchedule(OfSchedules, Call[ShownSchedule]):
     """Continue a paused schedule with its first time from now on. Do the same for one that is ahead of the clock.
 
     `name`: the schedule's name.
@@ -226,7 +232,7 @@ class ScheduleDeleted:
 
 
 @strict_dataclass
-class DeleteSchedule(Call[ScheduleDeleted]):
+class DeleteSchedule(OfSchedules, Call[ScheduleDeleted]):
     """Delete a schedule and its firings, if it exists. Its executions go on. `name`: the schedule's name."""
 
     namespace: Namespace
@@ -234,7 +240,7 @@ class DeleteSchedule(Call[ScheduleDeleted]):
 
 
 @strict_dataclass
-class RunSchedule(Call[Started]):
+class RunSchedule(OfSchedules, Call[Started]):
     """Start the schedule's workflow now, also if the schedule is paused. Its times don't change.
 
     `name`: the schedule's name. `force`: start it although the last execution hasn't ended and `overlap` isn't `allow`.
@@ -247,7 +253,7 @@ class RunSchedule(Call[Started]):
 
 
 @strict_dataclass
-class BackfillSchedule(Call[ShownSchedule]):
+class BackfillSchedule(OfSchedules, Call[ShownSchedule]):
     """Start up to 10,000 past times with a low priority, except those that have an execution.
 
     `name`: the schedule's name. `since`, `until`: dates or times in ISO 8601, which are both included. Without an
@@ -262,7 +268,7 @@ class BackfillSchedule(Call[ShownSchedule]):
 
 
 @strict_dataclass
-class StopBackfill(Call[ShownSchedule]):
+class StopBackfill(OfSchedules, Call[ShownSchedule]):
     """Start no further times of the backfill. Its executions go on. `name`: the schedule's name."""
 
     namespace: Namespace
@@ -270,7 +276,7 @@ class StopBackfill(Call[ShownSchedule]):
 
 
 @strict_dataclass
-class ReadSchedule(Query[ShownSchedule]):
+class ReadSchedule(OfSchedules, Query[ShownSchedule]):
     """Read a schedule with its input and its next five times. `name`: the schedule's name."""
 
     namespace: Namespace
@@ -287,7 +293,7 @@ class Firings:
 
 
 @strict_dataclass
-class ListFirings(Query[Firings]):
+class ListFirings(OfSchedules, Query[Firings]):
     """List what became of the last times of a schedule. The store keeps 1,000 firings. `name`: the schedule's name."""
 
     namespace: Namespace
@@ -305,7 +311,7 @@ class Schedules:
 
 
 @strict_dataclass
-class ListSchedules(Query[Schedules]):
+class ListSchedules(OfSchedules, Query[Schedules]):
     """List the schedules of a namespace.
 
     `prefix`: list only those whose names begin with this. `after`: begin after this name.
@@ -331,7 +337,7 @@ class DueSchedules:
 
 
 @strict_dataclass
-class ListDueSchedules(Query[DueSchedules]):
+class ListDueSchedules(OfSchedules, Query[DueSchedules]):
     """List the schedules of all namespaces that the timers service has to fire.
 
     `within_ms`: how far to look ahead for the next one.
@@ -353,7 +359,7 @@ class ScheduleFired:
 
 
 @strict_dataclass
-class FireSchedule(Call[ScheduleFired]):
+class FireSchedule(OfSchedules, Call[ScheduleFired]):
     """Decide one time of a schedule, unless the schedule has changed since the caller saw it.
 
     One transaction checks for an overlap, starts the execution, records the firing and advances the schedule.
