@@ -20,9 +20,9 @@ from loom.kernel import calls as c
 from loom.kernel.raw_json import encode
 from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
-from loom_event_store.best_effort import RateLimiter
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite.store import SqliteEventStore
+from loom_event_store.storage.best_effort import RateLimiter
 from tests.conformance.scripts import ACTS, NAMESPACE, Knowledge, Step, scripts
 from tests.fixtures.event_stores import DatabaseClock, EventStoreDatabase, migrated_database
 from tests.fixtures.postgres import Postgres

@@ -20,7 +20,7 @@ from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.hints import NotifyResume
 from loom.stores.memory import MemoryEventStore
-from loom_event_store.relay import Relay
+from loom_event_store.polls.relay import Relay
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import TOPICS

@@ -19,8 +19,8 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 import loom
-from loom_event_store.counting import EVERY_MS
-from loom_event_store.tallies import SET_BACK_MS
+from loom_event_store.monitoring.stats_loop import EVERY_MS
+from loom_event_store.storage.stats import SET_BACK_MS
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import running_postgres
 from tools.bench.cpu_time import read_cpu_s

@@ -21,7 +21,7 @@ from loom_conformance.checks import attempt
 from loom_conformance.flow import place, poll
 from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
-from loom_event_store.tallies import SETTLE_MS
+from loom_event_store.storage.stats import SETTLE_MS
 from loom_retention.catalogue import Catalogue
 from tests.fixtures.policies import set_policy
 

@@ -18,7 +18,7 @@ from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint
 from loom.kernel.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import REDRIVE, WAKE, MemoryTimerStore
-from loom_event_store.relay import LEADER_TTL_MS, Relay
+from loom_event_store.polls.relay import LEADER_TTL_MS, Relay
 from loom_servicekit.bus.consumer import Consumer
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.bus.settings import KafkaSettings

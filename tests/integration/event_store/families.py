@@ -17,7 +17,7 @@ from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, group, message
-from loom_event_store.sql_store import SqlEventStore
+from loom_event_store.storage.store import SqlEventStore
 
 KEYS = ("a", "b")
 PARKS: dict[str, Wait] = {

@@ -11,7 +11,8 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import AlreadyDecided, Forbidden, Unanswered
 from loom.stores.memory import MemoryEventStore
 from loom.worker.approvals import Decided
-from loom_event_store import app, longpolls
+from loom_event_store import app
+from loom_event_store.polls import long_polls
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
@@ -102,7 +103,7 @@ async def test_the_name_of_a_key_decides_who_may_decide(tmp_path):
 
 async def test_a_caller_at_another_event_store_is_woken_by_a_hint(monkeypatch):
     """Its poll doesn't look again in time, so only hints can bring the reply and the end."""
-    monkeypatch.setattr(app, "LongPolls", lambda *given: longpolls.LongPolls(*given, look_again_s=60))
+    monkeypatch.setattr(app, "LongPolls", lambda *given: long_polls.LongPolls(*given, look_again_s=60))
     store, bus = MemoryEventStore(), InProcessBus()
     async with AsyncExitStack() as stack:
         services = [app.build_service(EventStoreSettings(dev=True), store=store, bus=bus) for _ in range(2)]
@@ -110,7 +111,7 @@ async def test_a_caller_at_another_event_store_is_woken_by_a_hint(monkeypatch):
         await stack.enter_async_context(run_worker(one, [doubler]))
         execution = await (await stack.enter_async_context(loom.Client(other))).start(doubler)
 
-        async with asyncio.timeout(longpolls.HELD_S - 1):
+        async with asyncio.timeout(long_polls.HELD_S - 1):
             assert [await execution.ask("double", number) for number in (1, 2, 3)] == [2, 4, 6]
             with pytest.raises(Unanswered):
                 await execution.ask("double", 0)

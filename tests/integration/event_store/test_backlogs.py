@@ -5,7 +5,7 @@ import logging
 import pytest
 
 from loom.kernel import calls as c
-from loom_event_store.backlogs import LATE_MS, BacklogWatch, format_warnings
+from loom_event_store.monitoring.backlogs import LATE_MS, BacklogWatch, format_warnings
 from tests.fixtures.kernel.drivers import StoreHarness
 
 
@@ -46,7 +46,7 @@ async def test_only_one_replica_logs_backlog_warnings(caplog: pytest.LogCaptureF
     harness.clock.advance(LATE_MS + 1)
     replicas = [BacklogWatch(harness.store, owner) for owner in ("one", "two")]
 
-    with caplog.at_level(logging.WARNING, "loom_event_store.backlogs"):
+    with caplog.at_level(logging.WARNING, "loom_event_store.monitoring.backlogs"):
         for replica in replicas:
             await replica.step()
 

@@ -11,8 +11,8 @@ from loom.errors import LeaseHeld
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.decisions import quarantine
-from loom_event_store import best_effort
 from loom_event_store.postgres.store import PostgresEventStore
+from loom_event_store.storage import best_effort
 from tests.fixtures.event_stores import DatabaseClock, migrated_database
 from tests.fixtures.postgres import Postgres
 

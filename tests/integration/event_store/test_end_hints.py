@@ -18,8 +18,8 @@ from loom.kernel.events import NewEvent
 from loom.kernel.kinds import EventKind
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
-from loom_event_store.end_hints import EndHints
-from loom_event_store.longpolls import LongPolls
+from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app

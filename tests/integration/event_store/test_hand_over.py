@@ -18,8 +18,8 @@ from loom.kernel.hints import NotifyResume
 from loom_conformance import Subject
 from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret
 from loom_conformance.waits import child, message
-from loom_event_store.longpolls import LongPolls
-from loom_event_store.offers import Offer, Offers
+from loom_event_store.polls.long_polls import LongPolls
+from loom_event_store.polls.waiting_claims import Offer, Offers
 from loom_event_store.postgres import hand_overs
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.statements import Statements

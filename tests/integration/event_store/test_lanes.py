@@ -22,7 +22,7 @@ from loom_conformance.checks import attempt
 from loom_conformance.flow import place, poll
 from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret
 from loom_conformance.waits import message
-from loom_event_store.longpolls import LongPolls
+from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite.store import SqliteEventStore

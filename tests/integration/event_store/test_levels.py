@@ -15,7 +15,7 @@ from loom.instruments import Gauge
 from loom.kernel import calls as c
 from loom.kernel.events import NewEvent
 from loom.kernel.parks import Child, ChildWait, Operator, OperatorWait, Wait
-from loom_event_store.levels import GAUGES, SLOW_EVERY_S, SLOW_SHARE, Gauges, MeasuredStore, Pace, measure
+from loom_event_store.monitoring.gauges import GAUGES, SLOW_EVERY_S, SLOW_SHARE, Gauges, MeasuredStore, Pace, measure
 from loom_event_store.postgres.canary import does_fence_hold
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
@@ -35,7 +35,7 @@ async def store_and_clock(
     request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[tuple[MeasuredStore, ManualClock]]:
     """Open a store in SQLite or Postgres, with a clock that the test moves. Each poll looks for lost owners."""
-    monkeypatch.setattr("loom_event_store.best_effort.RECORD_S", 0.0)
+    monkeypatch.setattr("loom_event_store.storage.best_effort.RECORD_S", 0.0)
     async with AsyncExitStack() as stack:
         stack.callback(lambda: [gauge.clear() for gauge in GAUGES])
         if request.param == "sqlite":

@@ -21,13 +21,13 @@ from loom.kernel.events import NewEvent
 from loom.kernel.heads import Head, Status
 from loom.kernel.hints import ChildDone
 from loom.kernel.parks import Group, GroupWait, Message, MessageWait, Timer, TimerWait
-from loom_event_store.best_effort import PollKey
 from loom_event_store.postgres import store as module
 from loom_event_store.postgres.calls import CALLS_WITH_FUNCTION
 from loom_event_store.postgres.claims import read_logs
 from loom_event_store.postgres.statements import STATEMENTS, Statements
 from loom_event_store.postgres.store import PostgresEventStore
-from loom_event_store.rows import head_row
+from loom_event_store.storage.best_effort import PollKey
+from loom_event_store.storage.rows import head_row
 from loom_servicekit.database.postgres import Connection, Database, open_pool
 from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database

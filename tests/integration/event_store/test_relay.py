@@ -12,8 +12,8 @@ from loom.kernel.calls import ReadLeaderLease, Start
 from loom.kernel.hints import Envelope, Hint, NotifyResume
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
-from loom_event_store.overheard import NotifyingStore
-from loom_event_store.relay import (
+from loom_event_store.polls.notifying_store import NotifyingStore
+from loom_event_store.polls.relay import (
     ATTEMPTS_MAX,
     BATCH,
     FULL_SCAN_S,
@@ -429,7 +429,7 @@ def test_relay_timeout_is_shorter_than_the_producers() -> None:
 
 async def test_relay_wakes_when_another_service_in_its_process_writes(monkeypatch: pytest.MonkeyPatch) -> None:
     """In `loom dev` the resume of a timer or a parent is published at once, not at the relay's next regular read."""
-    monkeypatch.setattr("loom_event_store.relay.EVERY_MS", 3_600_000)
+    monkeypatch.setattr("loom_event_store.polls.relay.EVERY_MS", 3_600_000)
     store, published = MemoryEventStore(), asyncio.Event()
     bus, overheard = InProcessBus(), NotifyingStore(store)
 

@@ -40,7 +40,7 @@ def draw_call(random, rows, step):
 
 async def test_sqlite_treats_schedules_like_the_memory_store(tmp_path, monkeypatch):
     """The store in memory is the oracle, and each call succeeds at least once."""
-    for module in ("loom.stores.memory_schedules", "loom_event_store.schedules"):
+    for module in ("loom.stores.memory_schedules", "loom_event_store.storage.schedules"):
         monkeypatch.setattr(f"{module}.FIRINGS_KEPT", 3)
     clock, random, answered = ManualClock(), Random(1), Counter()
     memory = MemoryEventStore(clock, rng=Random(1))

@@ -26,10 +26,10 @@ from loom.kernel.hints import NotifyResume
 from loom.kernel.kinds import TERMINAL_KINDS
 from loom.kernel.parks import Timer, TimerWait
 from loom.stores import event_store as ports
-from loom_event_store.best_effort import RateLimiter
 from loom_event_store.postgres.statements import STATEMENTS as POSTGRES
 from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.store import SqliteEventStore
+from loom_event_store.storage.best_effort import RateLimiter
 from tests.integration.event_store.sharing import append_forever, claim_all
 
 NAMESPACE = Namespace("default")
@@ -530,7 +530,7 @@ async def test_a_claim_does_not_wait_for_the_record_of_its_poll(
         await go.wait()
 
     monkeypatch.setattr(store, "_write_polls", write_slowly)
-    monkeypatch.setattr("loom_event_store.sql_store.RECORD_WAIT_S", 3600)
+    monkeypatch.setattr("loom_event_store.storage.store.RECORD_WAIT_S", 3600)
 
     async with asyncio.timeout(10):
         claims = await store.ask(_claims())

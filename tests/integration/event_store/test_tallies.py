@@ -10,9 +10,10 @@ from loom.kernel.decisions import failing
 from loom_conformance.failures import failure
 from loom_conformance.harness import WORKFLOW, Harness
 from loom_conformance.waits import operator
-from loom_event_store import sql_store, tallies
-from loom_event_store.counting import Counting
-from loom_event_store.tallies import DAY, HOUR, MINUTE_MS, SETTLE_MS, WAITING, WAITING_NOW
+from loom_event_store.monitoring.stats_loop import Counting
+from loom_event_store.storage import stats
+from loom_event_store.storage import store as sql_store
+from loom_event_store.storage.stats import DAY, HOUR, MINUTE_MS, SETTLE_MS, WAITING, WAITING_NOW
 
 pytestmark = pytest.mark.parametrize("subject", ["sqlite", "postgres"], indirect=True)
 
@@ -34,7 +35,7 @@ async def count(harness):
 
 async def test_every_start_and_end_counts_once(subject, monkeypatch):
     """Retries, links of a chain and further rounds add nothing. A deleted execution still counts."""
-    monkeypatch.setattr(tallies, "STARTS_MAX", 2)
+    monkeypatch.setattr(stats, "STARTS_MAX", 2)
     harness = Harness(subject, "tallies")
     start = harness.start_call(workflow="other")
     for _ in range(2):

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from loom.errors import Busy
-from loom_event_store.postgres.turns import Turns
+from loom_event_store.postgres.keyed_lock import Turns
 
 
 async def queue_up(turns: Turns, names: str, served: list[str]) -> list[asyncio.Task[None]]:

@@ -15,8 +15,8 @@ from loom.kernel.raw_json import RawJson
 from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, message
-from loom_event_store import rows
 from loom_event_store.postgres import store as postgres_store
+from loom_event_store.storage import rows
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import migrate

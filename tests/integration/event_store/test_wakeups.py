@@ -11,10 +11,10 @@ import pytest
 from loom.kernel import calls as c
 from loom.kernel.parks import Message, MessageWait
 from loom.stores.memory import MemoryEventStore
-from loom_event_store.end_hints import EndHints
-from loom_event_store.overheard import NotifyingStore
-from loom_event_store.relay import Relay
-from loom_event_store.wakeups import Wakeups
+from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.notifying_store import NotifyingStore
+from loom_event_store.polls.relay import Relay
+from loom_event_store.polls.wakeups import Wakeups
 from tests.fixtures.buses import FaultyBus
 from tests.integration.event_store.test_longpolls import ORDER, QUEUE, SHOP, Caller, claims, run_polls
 
@@ -69,7 +69,7 @@ async def test_a_poll_that_has_ended_is_not_woken() -> None:
 
 async def test_relay_publishes_hints_that_can_wait_without_another_write(monkeypatch: pytest.MonkeyPatch) -> None:
     """I43: each time, not only the first."""
-    monkeypatch.setattr("loom_event_store.relay.EVERY_MS", 3_600_000)
+    monkeypatch.setattr("loom_event_store.polls.relay.EVERY_MS", 3_600_000)
     store, bus = MemoryEventStore(), FaultyBus()
     relay = Relay(store, store, bus, "one")
     await relay.start()

@@ -14,7 +14,7 @@ from loom.client.transport import NoResponse
 from loom.errors import Gone, NotFound
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
-from loom_event_store import ends, routes
+from loom_event_store.api import results, routes
 from tests.fixtures.served_store import serve_store, write_key
 
 PROMPT_S = 5  # half the time after which a poll asks again by itself
@@ -142,7 +142,7 @@ async def test_callers_take_turns_if_the_service_takes_no_shared_request(store, 
     """They still get their results."""
     if service == "older":
         monkeypatch.setattr(routes, "ends_route", lambda *args, **options: routes._SURFACES)
-    monkeypatch.setattr(ends, "ROOM_BYTES", 0)
+    monkeypatch.setattr(results, "ROOM_BYTES", 0)
     await start(store, "a")
     async with serve_store(store) as server, loom.Client(server.url) as client:
         waiting = asyncio.create_task(client.outcome("a"))
@@ -197,7 +197,7 @@ async def test_a_slow_service_sends_each_line_that_is_due(store, monkeypatch):
 
 async def test_shared_requests_have_a_memory_limit_of_their_own(store, monkeypatch):
     """Their bodies leave room for those of other polls, and the limit is freed with each response."""
-    monkeypatch.setattr(ends, "ROOM_BYTES", 3_000_000)
+    monkeypatch.setattr(results, "ROOM_BYTES", 3_000_000)
     await start(store, "a")
     body = {"items": [{"execution_id": "a"}], "wait_ms": 10_000}
     padded = json.dumps(body).ljust(2_000_000)

@@ -154,7 +154,7 @@ async def test_an_older_event_store_is_no_failure_and_the_gate_keeps_schedules_a
 
 async def test_postgres_keeps_only_the_last_firings(postgres, monkeypatch):
     """`test_schedules_agree.py` shows the same for the other stores."""
-    monkeypatch.setattr("loom_event_store.schedules.FIRINGS_KEPT", 2)
+    monkeypatch.setattr("loom_event_store.storage.schedules.FIRINGS_KEPT", 2)
     async with migrated_database(postgres) as database:
         client = loom.Client(store := await PostgresEventStore.open(database.application, size=1))
         await client.schedule("s", HOURLY, "w")

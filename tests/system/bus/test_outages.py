@@ -19,8 +19,8 @@ from loom.kernel.hints import NotifyResume
 from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
-from loom_event_store.longpolls import LongPolls
-from loom_event_store.relay import Relay
+from loom_event_store.polls.long_polls import LongPolls
+from loom_event_store.polls.relay import Relay
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import MessageBus

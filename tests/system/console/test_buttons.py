@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.kinds import EventKind as K
 from loom.kernel.raw_json import RawJson
 from loom_event_store.console import listing
-from loom_event_store.console.actions import groups, press, routes, scheduling, treatments
+from loom_event_store.console.actions import bulk, press, routes, schedules, treatments
 from loom_servicekit.access import gate
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_forms import browse, make_app, open_sheet, write_keys
@@ -103,8 +103,8 @@ def read_all(harness):
     """Return all heads with their inboxes, and all schedules."""
     heads = harness.do(c.ListExecutions(namespace="shop")).items
     inboxes = [harness.do(c.ReadInbox(namespace="shop", execution_id=head.execution_id)) for head in heads]
-    schedules = harness.do(c.ListSchedules(namespace="shop")).items
-    return [*heads, *inboxes, *((each.status, each.schedule.last_firing) for each in schedules)]
+    listed = harness.do(c.ListSchedules(namespace="shop")).items
+    return [*heads, *inboxes, *((each.status, each.schedule.last_firing) for each in listed)]
 
 
 def describe(harness, schema):
@@ -556,7 +556,7 @@ MUTANTS = {
         test_each_button_acts_once_and_names_who_pressed_it,
     ),
     "a key for each portion": (
-        with_key(lambda self: f"at-{self.form.get(groups.CURSOR)}-{self.form.get(groups.EXTENT)}"),
+        with_key(lambda self: f"at-{self.form.get(bulk.CURSOR)}-{self.form.get(bulk.EXTENT)}"),
         test_a_portion_that_is_sent_again_sends_no_message_twice,
     ),
     "any run of a chain": (
@@ -569,11 +569,11 @@ MUTANTS = {
         test_a_rerun_fails_if_the_log_has_grown_since_its_preview,
     ),
     "any definition": (
-        patch_function("_digest", lambda schedule: "same", scheduling),
+        patch_function("_digest", lambda schedule: "same", schedules),
         test_a_schedule_that_was_redefined_is_shown_again,
     ),
     "later members": (
-        patch_function("_check_unchanged", always_true, groups),
+        patch_function("_check_unchanged", always_true, bulk),
         test_a_large_group_is_done_in_portions_as_it_was_when_asked,
     ),
     "children without a parent": (

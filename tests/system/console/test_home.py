@@ -12,7 +12,7 @@ from loom_conformance.harness import WORKFLOW, Harness, mint_grant_secret
 from loom_conformance.waits import message, operator, timer
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_event_store.tallies import SETTLE_MS
+from loom_event_store.storage.stats import SETTLE_MS
 from loom_servicekit.access.gate import open_gate
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key

@@ -12,7 +12,7 @@ import pytest
 from loom.testing import run_virtually
 from loom_cli.commands.dev.cluster import open_cluster
 from loom_cli.commands.services import PORTS
-from loom_event_store.relay import Relay
+from loom_event_store.polls.relay import Relay
 from loom_servicekit.database.sqlite import SqliteFile
 from loom_servicekit.service import Lifecycle
 

@@ -8,7 +8,7 @@ from typing import Any
 from loom_conformance.approvals import KEY, start_asking
 from loom_conformance.harness import Harness
 from loom_conformance.requests import ID, start_replied
-from loom_event_store.clients import asking, deciding, listing, results, scheduling, sending, starting
+from loom_event_store.clients import approvals, lists, messages, requests, results, schedules, start
 from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.updates import route as updates
 
@@ -25,7 +25,7 @@ def makes(operation: Operation) -> Callable[[Make], Make]:
     return lambda make: CLIENT_MAKERS.setdefault(f"{operation.method} {operation.full_template}", make)
 
 
-@makes(starting.START)
+@makes(start.START)
 async def _start(harness: Harness) -> Parts:
     return {"namespace": "shop", "name": "greet"}, {"name": "Ada"}
 
@@ -35,7 +35,7 @@ async def _result(harness: Harness) -> Parts:
     return (await harness.start_ended()).at, {}
 
 
-@makes(sending.SEND)
+@makes(messages.SEND)
 async def _send(harness: Harness) -> Parts:
     return {**(await harness.start()).at, "name": "paid"}, {"cents": 500}
 
@@ -45,27 +45,27 @@ async def _updates(harness: Harness) -> Parts:
     return (await harness.start_ended()).at, {}
 
 
-@makes(listing.LIST)
+@makes(lists.LIST)
 async def _list(harness: Harness) -> Parts:
     await harness.start()
     return {"namespace": harness.namespace}, {}
 
 
-@makes(asking.ASK)
+@makes(requests.ASK)
 async def _ask(harness: Harness) -> Parts:
     return {**(await harness.start()).at, "name": "add-item"}, {"sku": "tea"}
 
 
-@makes(asking.REPLY)
+@makes(requests.REPLY)
 async def _get_reply(harness: Harness) -> Parts:
     return {**(await start_replied(harness)).at, "message_id": ID}, {}
 
 
-@makes(deciding.DECIDE)
+@makes(approvals.DECIDE)
 async def _decide_approval(harness: Harness) -> Parts:
     return {**(await start_asking(harness)).at, "key": KEY}, {"cents": 900}
 
 
-@makes(scheduling.PUT)
+@makes(schedules.PUT)
 async def _put_schedule(harness: Harness) -> Parts:
     return {"namespace": "shop", "name": "nightly"}, {"workflow": "report", "cron": "0 3 * * *", "input": ["acme"]}

@@ -34,9 +34,9 @@ from loom.kernel.lanes import Place, WriteLimits, WriteQueue
 from loom.kernel.parks import Edge
 from loom.kernel.schedules import WriteSchedule
 from loom.stores.memory import Rows
-from loom_event_store import rows
-from loom_event_store.lanes import limit_from, state_from
-from loom_event_store.schedules import firing_from, whole_schedule_from
+from loom_event_store.storage import rows
+from loom_event_store.storage.flow_control import limit_from, state_from
+from loom_event_store.storage.schedules import firing_from, whole_schedule_from
 
 
 class Numbers(Random):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from loom_event_store.app import build_service
-from loom_event_store.levels import measure
+from loom_event_store.monitoring.gauges import measure
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.store import open_store
 from loom_servicekit.bus.opening import open_bus

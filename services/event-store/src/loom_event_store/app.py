@@ -7,21 +7,21 @@ from typing import Protocol
 from loom.retention.paths import PATHS as FORWARDED
 from loom.stores.event_store import EventStore, Outbox
 from loom.wire.paths import PATHS
-from loom_event_store.backlogs import BacklogWatch
+from loom_event_store.api.retention_proxy import Forwarder
+from loom_event_store.api.routes import routes
 from loom_event_store.clients import routes as clients
 from loom_event_store.clients.backend import Backend
 from loom_event_store.console import routes as console
 from loom_event_store.console.actions import routes as actions
 from loom_event_store.console.links import PAGES
-from loom_event_store.counting import Counting
-from loom_event_store.end_hints import EndHints
-from loom_event_store.forwarding import Forwarder
-from loom_event_store.longpolls import LongPolls
-from loom_event_store.overheard import NotifyingStore
-from loom_event_store.relay import Relay
-from loom_event_store.routes import routes
+from loom_event_store.monitoring.backlogs import BacklogWatch
+from loom_event_store.monitoring.stats_loop import Counting
+from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.long_polls import LongPolls
+from loom_event_store.polls.notifying_store import NotifyingStore
+from loom_event_store.polls.relay import Relay
+from loom_event_store.polls.wakeups import Wakeups
 from loom_event_store.settings import EventStoreSettings
-from loom_event_store.wakeups import Wakeups
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.replicas.heartbeats import Heartbeats

@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 from typing import Protocol
 
 from loom_event_store.app import OwnStore
-from loom_event_store.levels import MeasuredStore
+from loom_event_store.monitoring.gauges import MeasuredStore
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.sqlite.store import SqliteEventStore

@@ -9,8 +9,8 @@ from loom.kernel import calls as c
 from loom.kernel.limits import Limits
 from loom.stores.event_store import EventStore
 from loom_event_store.clients.capacity import Capacity
-from loom_event_store.longpolls import LongPolls
-from loom_event_store.overheard import OnWrite
+from loom_event_store.polls.long_polls import LongPolls
+from loom_event_store.polls.notifying_store import OnWrite
 
 A = TypeVar("A")
 

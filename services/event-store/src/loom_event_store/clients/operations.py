@@ -11,8 +11,8 @@ from starlette.responses import Response
 from loom.kernel.raw_json import encode
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.parameters import EXECUTION_ID, NAMESPACE, Parameter
-from loom_event_store.clients.requests import ClientRequest
 from loom_servicekit.access.gate import Need
 from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.api.schemas import responses_of

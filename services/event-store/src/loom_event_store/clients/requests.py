@@ -1,117 +1,102 @@
-"""A request to a route for clients: its parameters, its body and its caller."""
+"""The routes that send a request to an execution, and return the workflow's reply."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Sequence
-from dataclasses import replace
-from typing import Any, NoReturn, TypeVar, cast
+import secrets
+from typing import Any
+from urllib.parse import quote
 
-from loom.errors import Invalid, TooLarge
-from loom.ids import ExecutionId, Namespace
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import NULL, RawJson
-from loom.wire.codec import split_query
-from loom.wire.scanner import depth_of
+from loom.client.asking import check_replied
+from loom.kernel import calls as c
+from loom.kernel.forms import text_form
+from loom.kernel.raw_json import NULL
 from loom.wire.scopes import Scope
-from loom_event_store.clients.parameters import EXECUTION_ID, NAMESPACE, Parameter
-from loom_servicekit.access.gate import admit_scope
-from loom_servicekit.api.routes import Request
-from loom_servicekit.http.headers import JSON, read_single_header
+from loom_event_store.clients import messages, results
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
+from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond_later
+from loom_event_store.clients.parameters import duration, idempotency_key, text
+from loom_event_store.clients.values import show_value
+from loom_event_store.clients.waits import Wait
 
-T = TypeVar("T")
+ASK_WAIT_MS = 30_000
 
-
-class ClientRequest:
-    """A request whose parameters are valid, otherwise the constructor raises Invalid. `http` has all the rest."""
-
-    def __init__(self, http: Request, parameters: Sequence[Parameter[Any]], limits: Limits) -> None:
-        self.http = http
-        self._limits = limits
-        query = _read_query(http.query, [each.name for each in parameters if each.place == "query"])
-        self._values = {each: _parse(each, _locate_text(each, http, query)) for each in parameters}
-
-    def get(self, parameter: Parameter[T]) -> T | None:
-        """Return the value of one of the route's parameters, or None if the request has none."""
-        return cast("T | None", self._values[parameter])
-
-    def __getitem__(self, parameter: Parameter[T]) -> T:
-        """Return the value of a parameter in the path."""
-        return cast(T, self._values[parameter])
-
-    @property
-    def namespace(self) -> Namespace:
-        return Namespace(self[NAMESPACE])
-
-    @property
-    def execution_id(self) -> ExecutionId:
-        return ExecutionId(self[EXECUTION_ID])
-
-    def require(self, scope: Scope) -> None:
-        """Raise Forbidden unless the caller also has one of these scopes."""
-        admit_scope(self.http.caller, scope, self.namespace)
-
-    def read_body(self) -> RawJson:
-        """Return the JSON in the body, whatever its media type, or null if it is empty. Raises Invalid or TooLarge."""
-        if len(self.http.body) > self._limits.json_bytes:
-            raise TooLarge(f"the body has more than {self._limits.json_bytes} bytes: send a reference to your data")
-        try:
-            text = as_json(self.http).read_json().decode().strip(" \t\r\n")
-        except UnicodeDecodeError as error:
-            raise Invalid(f"the body is not UTF-8: byte {error.start}") from None
-        if text:
-            _check_json(text, self._limits)
-        return RawJson(text or NULL)
-
-    def forget_body(self) -> None:
-        """Free the body's memory before a long wait, which would otherwise take room from the polls of workers."""
-        self.http.body = b""
-        self.http.drop_body()
+NEW_ID = idempotency_key("The id of the request. If you repeat the request with it, you get the same reply.")
+MESSAGE_ID = text("message_id", "The id of the request.", text_form(c.ReadReply, "message_id"), "path")
+ASK_WAIT = duration("wait", "How long to wait for the reply. The default is `30s`.")
+WAIT = duration("wait", "How long to wait for the reply, such as `30s`.")
 
 
-def as_json(request: Request) -> Request:
-    """Return the request as if it had the media type of JSON. Call `refuse_other_origins`, too."""
-    return replace(request, headers=[(b"content-type", JSON), *request.headers])
+async def ask_execution(backend: Backend, request: ClientRequest) -> Any:
+    """Send the body as a request, and wait for the reply."""
+    request.require(Scope.READ)
+    message_id, wait_ms = request.get(NEW_ID) or secrets.token_hex(16), request.get(ASK_WAIT)
+    await backend.ask(await messages.build_message(backend, request, message_id))
+    return await _respond(backend, request, message_id, ASK_WAIT_MS if wait_ms is None else wait_ms)
 
 
-def _read_query(query: bytes, known: Sequence[str]) -> dict[str, str]:
-    texts: dict[str, str] = {}
-    for name, text in split_query(query):
-        if name not in known:
-            remedy = f"use {', '.join(known)}" if known else "leave the query out"
-            raise Invalid(f"{name[:60]!a} is not a query parameter of this call: {remedy}")
-        if name in texts:
-            raise Invalid(f"the query has {name} several times: send it once")
-        texts[name] = text
-    return texts
+async def get_reply(backend: Backend, request: ClientRequest) -> Any:
+    """Return the reply to an earlier request."""
+    return await _respond(backend, request, request[MESSAGE_ID], request.get(WAIT) or 0)
 
 
-def _locate_text(parameter: Parameter[Any], request: Request, query: dict[str, str]) -> str | None:
-    if parameter.place == "header":
-        return read_single_header(request.headers, parameter.name)
-    return (query if parameter.place == "query" else request.names).get(parameter.name)
+async def _respond(backend: Backend, request: ClientRequest, message_id: str, wait_ms: int) -> Any:
+    """Return the reply, or a 202 if there is none in time. Raises RequestRejected or Unanswered."""
+    call = c.ReadReply(namespace=request.namespace, execution_id=request.execution_id, message_id=message_id)
+    wait = Wait(backend, request, wait_ms)
+    reply = await wait.poll(call)
+    while not reply.is_final and wait.left_ms:
+        reply = await wait.poll(call)
+    document = {"id": call.execution_id, "message_id": message_id, "status": reply.status}
+    if not reply.is_final:
+        return respond_later(document, request, f"/executions/{call.execution_id}/replies/{quote(message_id, safe='')}")
+    return document | await show_value(backend, request, "reply", check_replied(reply, call).payload or NULL)
 
 
-def _parse(parameter: Parameter[T], text: str | None) -> T | None:
-    try:
-        return None if text is None else parameter.parse(text)
-    except ValueError as error:
-        raise Invalid(f"{parameter.name}: {error}", member=parameter.name) from None
+SCHEMAS = {
+    "RequestState": {
+        "type": "object",
+        "description": "A request, with the workflow's reply if it has one.",
+        "required": ["id", "message_id", "status"],
+        "properties": {
+            "id": results.ID,
+            "message_id": describe_text("The Idempotency-Key, or else a random id."),
+            "status": {
+                **describe_text("`waiting` in the inbox, `received` by the workflow, or `replied`."),
+                "enum": ["waiting", "received", "replied"],
+            },
+            "reply": {"description": "The workflow's reply, any JSON value."},
+            "coded": {"type": "boolean", "description": "True if the reply went through the workers' codec."},
+        },
+    }
+}
 
+_REFUSALS = "A rejection is the error `rejected` (422) with the reason, and a run that ends first `unanswered` (409)."
+_RESPONSES = {
+    200: ("The workflow has replied", refer_to("RequestState")),
+    202: ("There is no reply yet. The header Location leads to it", refer_to("RequestState")),
+}
 
-def _check_json(text: str, limits: Limits) -> None:
-    if text.count("[") + text.count("{") > limits.depth_carried and depth_of(text) > limits.depth_carried:
-        raise TooLarge(f"the body nests deeper than {limits.depth_carried}: flatten it")
-    try:
-        json.loads(text, parse_int=_skip, parse_float=_skip, object_pairs_hook=_skip, parse_constant=_refuse_constant)
-    except json.JSONDecodeError as error:
-        remedy = """send JSON, such as '["Ada"]' or '{"name": "Ada"}', in quotes that your shell leaves alone"""
-        raise Invalid(f"the body is not JSON at character {error.pos}: {remedy}") from None
+ASK = Operation(
+    method="POST",
+    template="/executions/{execution_id}/ask/{name}",
+    scope=Scope.SEND,
+    act=ask_execution,
+    summary="Send a request to an execution and get its reply",
+    description=f"Send a request, which the workflow gets from `ctx.request`. It also needs the scope `read`. "
+    f"{_REFUSALS}",
+    parameters=(messages.NAME, messages.KEY, ASK_WAIT, NEW_ID),
+    body={"description": "The payload, any JSON value. An empty body is null."},
+    responses=_RESPONSES,
+)
 
-
-def _skip(parsed: object) -> None:
-    """Keep nothing of a value, which would take far more memory than its text."""
-
-
-def _refuse_constant(name: str) -> NoReturn:
-    raise Invalid(f"the body is not JSON, which has no {name}: send it as a string")
+REPLY = Operation(
+    method="GET",
+    template="/executions/{execution_id}/replies/{message_id}",
+    scope=Scope.READ,
+    act=get_reply,
+    summary="Get the reply to a request",
+    description=f"Return the reply to an earlier request, or wait for it. {_REFUSALS}",
+    parameters=(MESSAGE_ID, WAIT),
+    responses=_RESPONSES,
+)

@@ -18,11 +18,11 @@ from loom.kernel.raw_json import RawJson
 from loom.stores.event_store import is_enough
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond, respond_later
 from loom_event_store.clients.parameters import WAIT
-from loom_event_store.clients.requests import ClientRequest
 from loom_event_store.clients.values import show_value
-from loom_event_store.clients.waiting import Wait
+from loom_event_store.clients.waits import Wait
 
 
 async def read_result(backend: Backend, request: ClientRequest) -> Response:

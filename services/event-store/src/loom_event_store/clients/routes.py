@@ -5,30 +5,30 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from loom_event_store.clients import asking, cancelling, deciding, listing, results, scheduling, sending, starting
+from loom_event_store.clients import approvals, cancel, lists, messages, requests, results, schedules, start
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.updates import route as updates
 from loom_servicekit.api.routes import Route
 
 OPERATIONS = (
-    starting.START,
+    start.START,
     results.RESULT,
-    sending.SEND,
+    messages.SEND,
     updates.UPDATES,
-    listing.LIST,
-    asking.ASK,
-    asking.REPLY,
-    deciding.DECIDE,
-    scheduling.PUT,
+    lists.LIST,
+    requests.ASK,
+    requests.REPLY,
+    approvals.DECIDE,
+    schedules.PUT,
 )
 
 SCHEMAS: dict[str, Any] = {
     **results.SCHEMAS,
-    **sending.SCHEMAS,
+    **messages.SCHEMAS,
     **updates.SCHEMAS,
-    **listing.SCHEMAS,
-    **asking.SCHEMAS,
-    **deciding.SCHEMAS,
+    **lists.SCHEMAS,
+    **requests.SCHEMAS,
+    **approvals.SCHEMAS,
 }
 """The OpenAPI components that the operations refer to."""
 
@@ -36,9 +36,9 @@ SCHEMAS: dict[str, Any] = {
 def add_routes(backend: Backend, protocol: Iterable[Route]) -> tuple[Route, ...]:
     """Return a route for each operation, and then those of the protocol, of which one gets a short form."""
     own = (operation.make_route(backend) for operation in OPERATIONS)
-    return (*own, *(cancelling.allow_short_form(route, backend.limits) for route in protocol))
+    return (*own, *(cancel.allow_short_form(route, backend.limits) for route in protocol))
 
 
 def add_schemas(protocol: Mapping[str, Any]) -> dict[str, Any]:
     """Return the OpenAPI components for the routes that `add_routes` returns."""
-    return cancelling.describe_short_form(protocol) | SCHEMAS
+    return cancel.describe_short_form(protocol) | SCHEMAS

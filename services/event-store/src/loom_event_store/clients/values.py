@@ -9,7 +9,7 @@ from loom.errors import TooLarge
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.values import REFERENCE
 from loom_event_store.clients.backend import Backend
-from loom_event_store.clients.requests import ClientRequest
+from loom_event_store.clients.client_request import ClientRequest
 
 
 async def write_value(backend: Backend, request: ClientRequest, value: RawJson) -> RawJson:

@@ -12,7 +12,7 @@ from htpy import Element, Node, div, g, h2, h3, p, rect, section, span, strong, 
 from loom.ids import Instant
 from loom.kernel.prose.times import show_duration, show_second
 from loom_event_store.console.visit import Visit
-from loom_event_store.tallies import BACKLOG_MAX, DAY, HOUR, WAITING, WAITING_NOW, Span, Tally
+from loom_event_store.storage.stats import BACKLOG_MAX, DAY, HOUR, WAITING, WAITING_NOW, Span, Tally
 from loom_servicekit.pages.parts import show_tabs
 
 HEIGHT, STEP, GAP = 100, 10, 2  # in the units of the SVG, which is stretched to its card

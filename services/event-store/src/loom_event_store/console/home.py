@@ -12,12 +12,12 @@ from loom.kernel import calls as c
 from loom.kernel.prose.needs import PARTIAL, format_headline
 from loom.wire.scopes import Scope
 from loom_event_store.console import charts
+from loom_event_store.console.attention import show_failures, show_needs
 from loom_event_store.console.links import HOME
 from loom_event_store.console.navigation import NEAR_MAX, read_namespaces
-from loom_event_store.console.needs import show_failures, show_needs
 from loom_event_store.console.visit import Visit
-from loom_event_store.counting import locate_tallies
-from loom_event_store.tallies import ALL
+from loom_event_store.monitoring.stats_loop import locate_tallies
+from loom_event_store.storage.stats import ALL
 from loom_servicekit.access.judge import EVERYWHERE
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import show_card, show_empty, show_header

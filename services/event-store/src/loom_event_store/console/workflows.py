@@ -17,12 +17,12 @@ from loom.kernel.decisions.starting import VERSION_SEEN_MS
 from loom.kernel.prose.events import shorten
 from loom.kernel.prose.needs import PARTIAL, format_count
 from loom_event_store.console import charts
+from loom_event_store.console.attention import show_failures
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
-from loom_event_store.console.needs import show_failures
 from loom_event_store.console.visit import Visit
-from loom_event_store.counting import locate_tallies
-from loom_event_store.tallies import DAY, Tally
+from loom_event_store.monitoring.stats_loop import locate_tallies
+from loom_event_store.storage.stats import DAY, Tally
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import (
     show_card,

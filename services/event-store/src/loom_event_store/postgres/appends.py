@@ -16,7 +16,7 @@ from loom.kernel.limits import Limits
 from loom.kernel.values import has_references
 from loom.tracing import current
 from loom_event_store.postgres.calls import FunctionCall, fits, identify_writer, read_pending_work
-from loom_event_store.rows import Row
+from loom_event_store.storage.rows import Row
 
 _NOT_WORK = frozenset(kind for kind in EventKind if LEGAL[kind] != LEGAL[None])
 """An owner may write all other kinds while running, and late while parked."""

@@ -26,10 +26,10 @@ from loom.kernel.parks import MessageWait, TimerWait, Wait, children_of, is_unna
 from loom.kernel.raw_json import RawJson, encode
 from loom.kernel.values import has_references
 from loom.tracing import current, current_length
-from loom_event_store import rows
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
-from loom_event_store.rows import GREATEST, Row
+from loom_event_store.storage import rows
+from loom_event_store.storage.rows import GREATEST, Row
 from loom_servicekit.database.postgres import Connection
 
 _NO_WORK = c.PendingWork()

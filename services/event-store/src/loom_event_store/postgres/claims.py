@@ -17,12 +17,12 @@ from loom.kernel.decisions.tails import TAIL_EVENTS, choose_tails
 from loom.kernel.digests import grant_hash
 from loom.kernel.events import Event
 from loom.kernel.heads import Head
-from loom_event_store import rows
 from loom_event_store.postgres.calls import read_pending_work
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.tx_context import ContextSource
 from loom_event_store.postgres.writes import encode_writes
-from loom_event_store.rows import Row
+from loom_event_store.storage import rows
+from loom_event_store.storage.rows import Row
 from loom_servicekit.database.postgres import Connection
 
 FREED_MAX = 500

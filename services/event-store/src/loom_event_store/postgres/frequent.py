@@ -14,14 +14,14 @@ from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.decisions.starting import VERSION_SEEN_MS
 from loom.kernel.limits import Limits
-from loom_event_store.offers import Offers
+from loom_event_store.polls.waiting_claims import Offers
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.calls import FunctionCall, prepare, prepare_start
 from loom_event_store.postgres.hand_overs import make_and_hand_over
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
-from loom_event_store.rows import Row
+from loom_event_store.storage.rows import Row
 from loom_servicekit.database.postgres import Connection, Database
 
 

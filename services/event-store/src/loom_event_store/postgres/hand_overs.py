@@ -13,12 +13,12 @@ from loom.kernel import calls as c
 from loom.kernel.decisions.claiming import LOGS_BYTES, LOGS_EVENTS, add_logs
 from loom.kernel.decisions.tails import TAIL_EVENTS
 from loom.kernel.digests import grant_hash
-from loom_event_store import rows
-from loom_event_store.offers import Offer, Offers
+from loom_event_store.polls.waiting_claims import Offer, Offers
 from loom_event_store.postgres.calls import FunctionCall
 from loom_event_store.postgres.claims import claimed_from
 from loom_event_store.postgres.statements import Parameters, Statements
-from loom_event_store.rows import Row
+from loom_event_store.storage import rows
+from loom_event_store.storage.rows import Row
 from loom_servicekit.database.postgres import is_lost
 
 _Calls = Sequence[FunctionCall[Any]]

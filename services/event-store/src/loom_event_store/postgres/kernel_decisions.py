@@ -32,12 +32,12 @@ from loom.kernel.heads import Head
 from loom.kernel.limits import Limits
 from loom.kernel.parks import Edge, Wait, children_of
 from loom.kernel.view import View
-from loom_event_store import rows
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations, Unnumbered
 from loom_event_store.postgres.view import LockedView, Name, Unlocked, Unread
 from loom_event_store.postgres.writes import BYTES, encode_writes
-from loom_event_store.view import EdgeKey
+from loom_event_store.storage import rows
+from loom_event_store.storage.view import EdgeKey
 from loom_servicekit.database.postgres import Connection
 
 LOCK_ROUNDS_MAX = 5

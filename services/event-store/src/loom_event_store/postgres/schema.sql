@@ -409,7 +409,7 @@ CREATE INDEX troubles_unsorted ON event_store.troubles (namespace, head) WHERE c
 CREATE INDEX troubles_by_time ON event_store.troubles (namespace, cause, at, head) WHERE cause IS NOT NULL;
 CREATE INDEX troubles_listed ON event_store.troubles (cause, (-head)) WHERE cause IS NOT NULL AND head > 0;
 
--- Counters for the console's charts (`loom_event_store.tallies`). An empty namespace or workflow stands for all.
+-- Counters for the console's charts (`loom_event_store.storage.stats`). An empty namespace or workflow stands for all.
 CREATE TABLE event_store.tallies (
     width     bigint NOT NULL, -- of the interval that begins `at`
     namespace text COLLATE "C" NOT NULL,

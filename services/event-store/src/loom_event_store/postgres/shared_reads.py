@@ -15,12 +15,12 @@ from loom.kernel.events import Event
 from loom.kernel.heads import Head, InboxMessage
 from loom.kernel.limits import Limits
 from loom.kernel.parks import Edge
-from loom_event_store import rows
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.view import Name, PostgresView, Unread
-from loom_event_store.rows import Row
-from loom_event_store.view import EdgeKey
+from loom_event_store.storage import rows
+from loom_event_store.storage.rows import Row
+from loom_event_store.storage.view import EdgeKey
 from loom_servicekit.database.postgres import Database
 
 

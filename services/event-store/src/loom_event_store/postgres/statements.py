@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, TypeVar
 
-from loom_event_store.rows import Row
+from loom_event_store.storage.rows import Row
 from loom_servicekit.database.postgres import Connection
 from loom_servicekit.database.tables import read_statements
 

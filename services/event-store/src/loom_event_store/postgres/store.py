@@ -23,11 +23,8 @@ from loom.kernel.hints import Envelope
 from loom.kernel.limits import Limits
 from loom.kernel.troubles import Trouble
 from loom.kernel.view import View
-from loom_event_store import rows
-from loom_event_store.audits import audit_row
-from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
-from loom_event_store.levels import Levels, count_from, levels_from
-from loom_event_store.offers import Offers
+from loom_event_store.monitoring.gauges import Levels, count_from, levels_from
+from loom_event_store.polls.waiting_claims import Offers
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
@@ -35,14 +32,17 @@ from loom_event_store.postgres.claims import claim_runnable, free_expired
 from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
+from loom_event_store.postgres.keyed_lock import Turns
 from loom_event_store.postgres.shared_reads import SharedReads
 from loom_event_store.postgres.statements import STATEMENTS, Statements
-from loom_event_store.postgres.turns import Turns
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
 from loom_event_store.postgres.view import PostgresView, Unread
-from loom_event_store.sql_store import SqlEventStore
-from loom_event_store.tallies import Tallies
-from loom_event_store.troubles import trouble_row
+from loom_event_store.storage import rows
+from loom_event_store.storage.audit import audit_row
+from loom_event_store.storage.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
+from loom_event_store.storage.failures import trouble_row
+from loom_event_store.storage.stats import Tallies
+from loom_event_store.storage.store import SqlEventStore
 from loom_servicekit.database.postgres import Connection, Database, PostgresTables, open_pool
 from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.settings import Pooler

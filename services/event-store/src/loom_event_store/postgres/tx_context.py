@@ -13,7 +13,7 @@ from loom.kernel.change import TxContext
 from loom.kernel.limits import Limits
 from loom.tracing import current, current_length
 from loom_event_store.postgres.statements import Statements, return_row
-from loom_event_store.rows import id_from
+from loom_event_store.storage.rows import id_from
 
 
 class Unnumbered(Exception):

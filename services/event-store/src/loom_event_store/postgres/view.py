@@ -17,10 +17,10 @@ from loom.kernel.parks import Edge
 from loom.kernel.pins import Ties
 from loom.kernel.records import Meta
 from loom.kernel.view import PendingItems, Ts, View
-from loom_event_store import rows
-from loom_event_store.lanes import name_place, room_from
 from loom_event_store.postgres.statements import From, Statements
-from loom_event_store.view import EdgeKey, SqlView, unheard_from
+from loom_event_store.storage import rows
+from loom_event_store.storage.flow_control import name_place, room_from
+from loom_event_store.storage.view import EdgeKey, SqlView, unheard_from
 
 Name = tuple[Namespace, ExecutionId]
 

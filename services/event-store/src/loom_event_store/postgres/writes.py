@@ -9,7 +9,8 @@ from typing import Any, assert_never
 from loom.kernel import change as k
 from loom.kernel.lanes import WriteLimits, WriteQueue
 from loom.kernel.schedules import RemoveSchedule, WriteSchedule
-from loom_event_store import audits, rows, schedules
+from loom_event_store.storage import rows, schedules
+from loom_event_store.storage.audit import audit_row, repair_row
 
 BYTES: dict[type, str] = {k.WriteTranscript: "write_transcript", k.WriteValue: "write_value"}
 """Writes with a statement of their own."""
@@ -75,9 +76,9 @@ def _encode_write(write: k.JsonWrite) -> _Form:
         case k.RemovePinRow(head=head, owner=owner):
             return _row("remove_pin", {"head": head, "owner": owner})
         case k.WriteAudit(row=audit):
-            return _row("audit", audits.audit_row(audit))
+            return _row("audit", audit_row(audit))
         case k.WriteRepair():
-            return _row("repair", audits.repair_row(write))
+            return _row("repair", repair_row(write))
         case k.RemoveRows(head=head):
             return _row("remove_rows", {"head": head})
         case k.WriteTombstones(heads=heads):

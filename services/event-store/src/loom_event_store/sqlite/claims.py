@@ -14,10 +14,10 @@ from loom.kernel.digests import grant_hash
 from loom.kernel.heads import Head
 from loom.kernel.lanes import Place
 from loom.stores.lanes import LanedClaim
-from loom_event_store import rows
-from loom_event_store.sqlite.lanes import SqliteLanes
+from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.snapshot import Snapshot
 from loom_event_store.sqlite.writes import apply
+from loom_event_store.storage import rows
 
 FREED_MAX = 500
 """How many executions with an expired lease one poll frees."""

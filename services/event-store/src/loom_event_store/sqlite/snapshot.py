@@ -24,10 +24,10 @@ from loom.kernel.raw_json import encode
 from loom.kernel.records import Meta
 from loom.kernel.view import PendingItems
 from loom.stores.lanes import read_room
-from loom_event_store import rows
-from loom_event_store.sqlite.lanes import SqliteLanes
+from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import From, Statements
-from loom_event_store.view import EdgeKey, SqlView, unheard_from
+from loom_event_store.storage import rows
+from loom_event_store.storage.view import EdgeKey, SqlView, unheard_from
 
 T = TypeVar("T")
 

@@ -26,16 +26,16 @@ from loom.kernel.raw_json import encode
 from loom.kernel.troubles import Trouble
 from loom.kernel.view import View
 from loom.tracing import current, current_length
-from loom_event_store import rows
-from loom_event_store.best_effort import POLLS_KEPT_MS, PollKey, RefusalKey
-from loom_event_store.levels import Levels, count_from, levels_from
-from loom_event_store.sql_store import SqlEventStore
+from loom_event_store.monitoring.gauges import Levels, count_from, levels_from
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
 from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.writes import apply, write_audit
-from loom_event_store.tallies import Tallies
-from loom_event_store.troubles import trouble_row
+from loom_event_store.storage import rows
+from loom_event_store.storage.best_effort import POLLS_KEPT_MS, PollKey, RefusalKey
+from loom_event_store.storage.failures import trouble_row
+from loom_event_store.storage.stats import Tallies
+from loom_event_store.storage.store import SqlEventStore
 from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, SqliteTables, open_file, read_features, read_migrations
 

@@ -12,9 +12,10 @@ from loom.kernel.lanes import WriteLimits, WriteQueue, is_laned
 from loom.kernel.pins import AUDIT_OWNER
 from loom.kernel.schedules import RemoveSchedule, WriteSchedule
 from loom.stores.lanes import note_head
-from loom_event_store import audits, rows, schedules
-from loom_event_store.sqlite.lanes import SqliteLanes
+from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import Statements
+from loom_event_store.storage import rows, schedules
+from loom_event_store.storage.audit import audit_row, repair_row
 
 
 def apply(statements: Statements, writes: Iterable[k.Write]) -> None:
@@ -92,7 +93,7 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
         case k.WriteAudit(row=audit):
             write_audit(statements, audit, is_forced=True)
         case k.WriteRepair():
-            statements.run("write_repair", **audits.repair_row(write))
+            statements.run("write_repair", **repair_row(write))
         case k.RemoveRows():
             _remove_rows(statements, write)
         case k.WriteTombstones(heads=heads):
@@ -124,7 +125,7 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
 
 def write_audit(statements: Statements, audit: AuditRow, *, is_forced: bool) -> bool:
     """Write the row and its pin. Unless it `is_forced`, return False if it doesn't follow the stored version."""
-    if not statements.run("write_audit", **audits.audit_row(audit), is_forced=is_forced):
+    if not statements.run("write_audit", **audit_row(audit), is_forced=is_forced):
         return False
     if audit.pin is None:
         statements.run("remove_pin", head=audit.head, owner=AUDIT_OWNER)

@@ -10,7 +10,7 @@ from random import randint
 from starlette.responses import StreamingResponse
 from starlette.types import Send
 
-from loom_event_store.streams import HEARTBEAT_MS, MEDIA_TYPE
+from loom_event_store.api.streams import HEARTBEAT_MS, MEDIA_TYPE
 from loom_servicekit.http.headers import STREAM_HEADERS
 from loom_servicekit.http.long_responses import PIECE_BYTES
 

@@ -10,16 +10,16 @@ from random import uniform
 from loom.client.runs import Page, Place
 from loom.errors import LoomError, NotFound
 from loom.kernel.heads import Status
+from loom_event_store.api.streams import STREAM_S
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.capacity import SMALL_BYTES, Share
-from loom_event_store.clients.requests import ClientRequest
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.results import describe_end
 from loom_event_store.clients.updates import messages as m
 from loom_event_store.clients.updates.connection import Connection
 from loom_event_store.clients.updates.pages import list_messages, size_of_page
 from loom_event_store.clients.updates.reader import Reader, may_have_more
-from loom_event_store.longpolls import LOOK_AGAIN_S
-from loom_event_store.streams import STREAM_S
+from loom_event_store.polls.long_polls import LOOK_AGAIN_S
 from loom_servicekit.http.problems import problem_of
 
 GAP_S = 0.05  # between two reads, so that a step that reports without a pause costs each stream 20 reads a second

@@ -9,7 +9,7 @@ from loom.client.runs import Place
 from loom.ids import Chain, Incarnation, Sequence, lenient_dataclass
 from loom.kernel.forms import GREATEST
 from loom.kernel.raw_json import RawJson, encode
-from loom_event_store.streams import ONE_LINE
+from loom_event_store.api.streams import ONE_LINE
 
 LAST_ID = "end"
 PLACE_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}"

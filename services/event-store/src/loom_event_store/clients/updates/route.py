@@ -10,14 +10,14 @@ from starlette.responses import Response
 from loom.errors import Contended
 from loom.kernel.forms import TextForm
 from loom.wire.scopes import Scope
+from loom_event_store.api.streams import MEDIA_TYPE, STREAM_S
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to
 from loom_event_store.clients.parameters import duration, flag, text
-from loom_event_store.clients.requests import ClientRequest
 from loom_event_store.clients.updates import messages as m
 from loom_event_store.clients.updates.connection import StreamResponse
 from loom_event_store.clients.updates.feed import Feed, Options
-from loom_event_store.streams import MEDIA_TYPE, STREAM_S
 from loom_servicekit.api.schemas import schema_of
 
 _MESSAGES = get_args(m.Message)

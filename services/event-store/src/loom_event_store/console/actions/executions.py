@@ -11,7 +11,7 @@ from loom.errors import Invalid, Refused
 from loom.kernel.heads import Head
 from loom.kernel.raw_json import encode
 from loom.wire.codec import decode_answer
-from loom_event_store.console.actions import groups
+from loom_event_store.console.actions import bulk
 from loom_event_store.console.actions.press import SEEN, Press
 from loom_event_store.console.actions.questions import Action, Choice, Question, pin
 from loom_event_store.console.actions.reports import Report, show_report
@@ -23,7 +23,7 @@ from loom_servicekit.pages.parts import show_status
 
 async def _ask(treatment: Treatment, press: Press) -> Question:
     if "group" in press.query:
-        return await groups.ask(treatment, press)
+        return await bulk.ask(treatment, press)
     head = await press.read_head(press.require("id"))
     title, back = treatment.title.format(head.execution_id), address_of(head)
     try:
@@ -56,7 +56,7 @@ async def _act(treatment: Treatment, press: Press) -> Response:
         read_value(field, press.form)
     runs = [decode_answer(Seen, text.encode()) for text in press.form.getlist(SEEN)]
     if "group" in press.query:
-        return await groups.act(treatment, press, runs)
+        return await bulk.act(treatment, press, runs)
     if len(runs) != 1:
         raise Invalid("the form doesn't name the run that you saw")
     await treatment.apply(press, runs[0])

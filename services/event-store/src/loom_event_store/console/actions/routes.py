@@ -13,7 +13,7 @@ from starlette.responses import HTMLResponse, Response
 from loom.errors import LoomError
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
-from loom_event_store.console.actions import deciding, executions, queueing, scheduling, starting
+from loom_event_store.console.actions import approvals, executions, flow_control, schedules, start
 from loom_event_store.console.actions.press import Press
 from loom_event_store.console.actions.questions import Action, show_question
 from loom_event_store.console.buttons import ACTIONS
@@ -22,7 +22,7 @@ from loom_servicekit.pages.errors import show_error
 from loom_servicekit.pages.frame import HEADERS
 from loom_servicekit.pages.parts import show_command
 
-ALL = (starting.ACTION, deciding.ACTION, *executions.ACTIONS, *queueing.ACTIONS, *scheduling.ACTIONS)
+ALL = (start.ACTION, approvals.ACTION, *executions.ACTIONS, *flow_control.ACTIONS, *schedules.ACTIONS)
 
 
 def router(backend: Backend) -> APIRouter:

@@ -12,9 +12,9 @@ from loom.kernel.forms import text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond
 from loom_event_store.clients.parameters import idempotency_key, text
-from loom_event_store.clients.requests import ClientRequest
 from loom_event_store.clients.values import write_value
 
 NAME = text("name", "The name by which the workflow receives the message.", text_form(c.Send, "name"), "path")

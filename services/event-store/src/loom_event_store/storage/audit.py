@@ -30,8 +30,8 @@ from loom.kernel.pages import size_of_event
 from loom.kernel.parks import stored_form
 from loom.kernel.pins import AUDIT_OWNER
 from loom.kernel.raw_json import Encoders, RawJson, encode
-from loom_event_store import rows
-from loom_event_store.rows import Parameters, Row
+from loom_event_store.storage import rows
+from loom_event_store.storage.rows import Parameters, Row
 
 T = TypeVar("T")
 

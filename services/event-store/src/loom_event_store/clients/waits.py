@@ -11,8 +11,8 @@ from starlette.types import Message
 
 from loom.kernel import calls as c
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.parameters import WAIT_MAX_MS
-from loom_event_store.clients.requests import ClientRequest
 
 A = TypeVar("A")
 

@@ -10,9 +10,9 @@ from loom.kernel.heads import Head, Status
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to
 from loom_event_store.clients.parameters import Parameter, text
-from loom_event_store.clients.requests import ClientRequest
 
 LIMIT_MAX = 1_000
 

@@ -15,7 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.hints import REPLIED, ChildDone, Hint, NotifyResume
 from loom.kernel.kinds import REPLY_KINDS, TERMINAL_KINDS
 from loom.stores.event_store import EventStore, is_enough
-from loom_event_store.offers import HandsOver, Offers
+from loom_event_store.polls.waiting_claims import HandsOver, Offers
 from loom_servicekit.bus.port import MessageBus, Subscription
 
 HELD_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s

@@ -13,8 +13,8 @@ from loom.errors import Contended
 from loom.ids import Incarnation, Instant, Sequence
 from loom.kernel.calls import ListDue, ListDueSchedules
 from loom.stores.event_store import EventStore
-from loom_event_store.rows import Row
 from loom_event_store.settings import EventStoreSettings
+from loom_event_store.storage.rows import Row
 from loom_servicekit.observing.metric_export import is_read
 from loom_servicekit.replicas.surveys import Survey
 from loom_servicekit.service import Service

@@ -21,11 +21,11 @@ from loom.kernel.rates import RateRow
 from loom.kernel.raw_json import RawJson
 from loom.kernel.records import Meta, StepReport, Transcript
 from loom.kernel.view import PendingItems, StoreRow, Ts, UncheckedEdge, View
-from loom_event_store import rows
-from loom_event_store.lanes import SqlFlowView
-from loom_event_store.rows import GREATEST, Row
-from loom_event_store.schedules import SqlScheduleView
-from loom_event_store.troubles import SqlTroubleView, range_of
+from loom_event_store.storage import rows
+from loom_event_store.storage.failures import SqlTroubleView, range_of
+from loom_event_store.storage.flow_control import SqlFlowView
+from loom_event_store.storage.rows import GREATEST, Row
+from loom_event_store.storage.schedules import SqlScheduleView
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
 

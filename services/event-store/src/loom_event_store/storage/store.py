@@ -19,8 +19,8 @@ from loom.kernel.limits import Limits
 from loom.kernel.troubles import SORTED_AT_ONCE, Sorted, Trouble, sort_troubles
 from loom.kernel.view import View
 from loom.kernel.wellformed import check_wellformed
-from loom_event_store.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
-from loom_event_store.tallies import Tallies
+from loom_event_store.storage.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
+from loom_event_store.storage.stats import Tallies
 
 RECORD_WAIT_S = 0.2
 AUDIT_ATTEMPTS = 5

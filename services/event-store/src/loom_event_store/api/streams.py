@@ -14,7 +14,7 @@ from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.heads import ENDED, Status
 from loom.kernel.raw_json import encode
-from loom_event_store.longpolls import LongPolls
+from loom_event_store.polls.long_polls import LongPolls
 from loom_servicekit.api.routes import Request
 from loom_servicekit.http.headers import STREAM_HEADERS, read_header
 

@@ -16,8 +16,8 @@ from loom.kernel.heads import Head
 from loom.kernel.raw_json import NULL, RawJson, encode
 from loom.kernel.schedules import FIRINGS_KEPT, WriteSchedule, trouble_at
 from loom.wire.shapes import parser_of
-from loom_event_store import rows
-from loom_event_store.rows import Parameters, Row
+from loom_event_store.storage import rows
+from loom_event_store.storage.rows import Parameters, Row
 
 T = TypeVar("T")
 

@@ -12,8 +12,8 @@ from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.heads import Head
 from loom.kernel.lanes import Place, Room, Slot, Waiter
-from loom_event_store import rows
-from loom_event_store.rows import Parameters, Row
+from loom_event_store.storage import rows
+from loom_event_store.storage.rows import Parameters, Row
 
 T = TypeVar("T")
 

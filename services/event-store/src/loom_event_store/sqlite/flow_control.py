@@ -12,9 +12,9 @@ from loom.kernel.groups import EVERY_GROUP
 from loom.kernel.heads import Head
 from loom.kernel.lanes import Lane, Place, Slot, WriteLimits, track_of
 from loom.stores.lanes import LaneChange
-from loom_event_store import rows
-from loom_event_store.lanes import limit_from, name_place
 from loom_event_store.sqlite.statements import Statements
+from loom_event_store.storage import rows
+from loom_event_store.storage.flow_control import limit_from, name_place
 
 _ALL_GROUPS = {"first": "", "last": b""}  # SQLite sorts bytes after every text
 

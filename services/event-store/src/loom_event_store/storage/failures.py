@@ -11,9 +11,9 @@ from loom.kernel.events import Event
 from loom.kernel.heads import Head, Status
 from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ
 from loom.kernel.troubles import InProgress, Trouble, TroubleGroup, is_troubled
-from loom_event_store import rows
-from loom_event_store.audits import SqlAuditView
-from loom_event_store.rows import Parameters, Row
+from loom_event_store.storage import rows
+from loom_event_store.storage.audit import SqlAuditView
+from loom_event_store.storage.rows import Parameters, Row
 
 FIRST_NAME, LAST_NAME = "", "\x7f"  # all namespaces lie between them
 

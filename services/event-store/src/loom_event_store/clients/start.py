@@ -20,11 +20,11 @@ from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.checks import check_start
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.parameters import WAIT, duration, flag, idempotency_key, number, text
-from loom_event_store.clients.requests import ClientRequest
 from loom_event_store.clients.values import write_value
-from loom_event_store.clients.waiting import Wait
+from loom_event_store.clients.waits import Wait
 
 FIRST_POLL_MS = 1_000  # each further one takes twice as long; a blocked execution is noticed when one ends
 

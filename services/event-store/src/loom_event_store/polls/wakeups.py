@@ -7,9 +7,9 @@ from typing import Any
 
 from loom.kernel import calls as c
 from loom.kernel.parks import TimerWait
-from loom_event_store.end_hints import EndHints
-from loom_event_store.longpolls import LongPolls, list_replied, may_end
-from loom_event_store.relay import Relay
+from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.long_polls import LongPolls, list_replied, may_end
+from loom_event_store.polls.relay import Relay
 
 _OF_SERVICES = frozenset({c.Heartbeat, c.AcquireLeadership, c.ResignLeadership, c.AuditNext, c.Purge})
 """Frequent calls that change no execution. Even an idle service makes them, so they don't wake anything."""

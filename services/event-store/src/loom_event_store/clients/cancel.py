@@ -12,8 +12,8 @@ from loom.kernel import calls as c
 from loom.kernel.limits import Limits
 from loom.wire.paths import BY_CALL
 from loom.wire.scanner import scan
+from loom_event_store.clients.client_request import as_json
 from loom_event_store.clients.operations import TAG
-from loom_event_store.clients.requests import as_json
 from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.http.origins import refuse_other_origins
 

@@ -15,9 +15,9 @@ from loom.kernel.raw_json import RawJson, split_members
 from loom.kernel.wellformed import check_wellformed
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text
 from loom_event_store.clients.parameters import flag, text
-from loom_event_store.clients.requests import ClientRequest
 from loom_event_store.clients.values import write_value
 
 NAME = text("name", "The schedule's name.", SCHEDULE_NAME, "path")

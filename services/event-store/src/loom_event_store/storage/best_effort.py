@@ -11,7 +11,7 @@ from loom.ids import Token
 from loom.kernel import calls as c
 from loom.kernel.change import Refusal
 from loom.kernel.heads import RefusalRow
-from loom_event_store.rows import GREATEST
+from loom_event_store.storage.rows import GREATEST
 
 RECORD_S = 1.0
 POLLS_KEPT_MS = 3600 * 1000

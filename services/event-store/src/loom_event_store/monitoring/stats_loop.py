@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from loom.stores.event_store import EventStore
-from loom_event_store.sql_store import SqlEventStore
-from loom_event_store.tallies import Tallies
+from loom_event_store.storage.stats import Tallies
+from loom_event_store.storage.store import SqlEventStore
 from loom_servicekit.background.loops import Loop
 
 EVERY_MS = 10_000  # more than SETTLE_MS, so that the second round after a write counts it

@@ -11,9 +11,9 @@ from loom.kernel.forms import text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to
 from loom_event_store.clients.parameters import idempotency_key, text
-from loom_event_store.clients.requests import ClientRequest
 
 KEY = text("key", "The key of the approval, as `GET /approvals` lists it.", text_form(c.Decide, "key"), "path")
 NAME = text("decided_by", "Your name, if the server has no access control.", text_form(c.Decide, "decided_by"))

@@ -1,0 +1,1 @@
+"""The backgrounds that measure the store: gauges, stats and warnings about backlogs."""

@@ -1,0 +1,1 @@
+"""Long polls, and everything that wakes them after a write."""

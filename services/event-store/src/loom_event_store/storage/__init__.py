@@ -1,0 +1,1 @@
+"""The part of the event store that SQLite and Postgres share."""
