@@ -6,8 +6,9 @@ import pytest
 from loom.kernel import calls as c
 from loom.retention.policies import RetentionPolicy
 from loom_retention.app import build_service
-from loom_retention.settings import DEFAULT_DATA, RetentionSettings
+from loom_retention.settings import RetentionSettings
 from loom_servicekit.process.app import create_app
+from loom_servicekit.process.settings import DEFAULT_DATA
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.executions import end_execution
 from tests.fixtures.stores import on_postgres

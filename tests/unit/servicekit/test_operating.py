@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import re
-from dataclasses import fields
 
 from loom.instruments import Metric
 from loom.metrics import CATALOGUE
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.database.migrations import MigrationFault
 from loom_servicekit.database.roles import ROLE_SETTINGS
-from loom_servicekit.observing.metric_export import MetricsSettings
+from loom_servicekit.observing.metric_export import MetricsSettings, metrics_settings
+from loom_servicekit.settings import list_variables, read_settings
 from tests.fixtures.paths import ROOT
 from tests.fixtures.replicas import ROLES
-from tests.fixtures.variables import SETTINGS, format_default, variables_of
+from tests.fixtures.variables import SETTINGS
 
 
 def read_page(name: str) -> str:
@@ -38,49 +38,42 @@ def test_every_exit_code_of_migrate_is_documented() -> None:
     assert documented == {0, 2, *(fault.exit_code for fault in MigrationFault.__subclasses__())}
 
 
-def test_every_setting_is_documented_with_its_default_and_services() -> None:
-    """An undocumented setting would never be found. A documented one that no service reads would have no effect."""
-    read: dict[str, dict[str, str]] = {}
-    for service, cls in SETTINGS.items():
-        for name, default in variables_of(cls).items():
-            if not name.startswith(("LOOM_KAFKA_", "LOOM_TRACING_", "LOOM_METRICS_")):  # these have pages of their own
-                read.setdefault(name, {})[service] = format_default(default)
-    documented = {cells[0]: (cells[1].replace("`", ""), cells[2]) for cells in rows_of("settings.md", "All settings")}
+def list_documented(section: str, service: str) -> dict[str, str]:
+    """Return the variables of a service in a section of the settings, with their defaults. An unset one is empty."""
+    rows = [cells for cells in rows_of("settings.md", section) if cells[2] == "all" or service in cells[2]]
+    own = {name: re.search(rf"(\d+)` \({service}\)", default) for name, default, *_ in rows}
+    return {name: own[name][1] if own[name] else default.removeprefix("none") for name, default, *_ in rows}
 
-    assert documented == {
-        name: (
-            ", ".join(dict.fromkeys(by.values())),
-            "all" if len(by) == len(SETTINGS) else ", ".join(by),
-        )
-        for name, by in read.items()
-    }
+
+def test_every_setting_is_documented_with_its_default_and_services() -> None:
+    """A default that is copied from the page into its variable changes nothing."""
+    sections = ("Services", "Databases", "Access", "Logs, metrics and traces", "Retention", "Kafka", "Limits")
+    for service, cls in SETTINGS.items():
+        documented = {name: text for section in sections for name, text in list_documented(section, service).items()}
+
+        assert documented.keys() == set(list_variables(cls))
+        assert read_settings(cls, documented | {"LOOM_DEV": "1"}) == cls(dev=True)
 
 
 def test_every_setting_of_kafka_is_documented_with_its_default() -> None:
-    """An undocumented setting would never be found."""
-    documented = {cells[0]: cells[1] for cells in rows_of("kafka.md", "Settings") if cells[0].startswith("LOOM_KAFKA_")}
+    """Other pages link to this section for all of them."""
+    documented = list_documented("Kafka", "timers")
 
-    assert documented == {
-        f"LOOM_KAFKA_{field.name.upper()}": _format_default(field.default) for field in fields(KafkaSettings)
-    }
+    assert documented.keys() == set(list_variables(KafkaSettings, "LOOM_KAFKA_"))
+    assert read_settings(KafkaSettings, documented, "LOOM_KAFKA_") == KafkaSettings()
 
 
 def test_every_setting_of_metrics_is_documented_with_its_default() -> None:
-    """An undocumented setting would never be found."""
-    documented = {cells[0]: cells[1] for cells in rows_of("metrics.md", "Collecting metrics")}
+    """Other pages link to this section for all of them."""
+    documented = list_documented("Logs, metrics and traces", "timers")
 
-    assert documented == {
-        f"LOOM_METRICS_{field.name.upper()}": _format_default(field.default) for field in fields(MetricsSettings)
-    }
+    assert documented.keys() >= set(list_variables(MetricsSettings, "LOOM_METRICS_"))
+    assert metrics_settings(documented) == MetricsSettings()
 
 
 def test_every_metric_is_documented_as_the_catalogue_defines_it() -> None:
     """Name, kind, labels, exporting services and help text."""
-    documented = [
-        cells for cells in rows_of("metrics.md", "All metrics") if cells[0] in {metric.name for metric in CATALOGUE}
-    ]
-
-    assert documented == [row_of(metric) for metric in CATALOGUE]
+    assert rows_of("metrics.md", "All metrics") == [row_of(metric) for metric in CATALOGUE]
 
 
 def row_of(metric: Metric) -> list[str]:
@@ -98,12 +91,6 @@ def test_every_metric_recommended_for_alerts_exists() -> None:
 
     assert watched
     assert watched <= {metric.name for metric in CATALOGUE}
-
-
-def _format_default(default: object) -> str:
-    if isinstance(default, bool):
-        return str(default).lower()
-    return "none" if default in (None, (), "") else str(default)
 
 
 def test_documented_role_settings_are_those_that_migrate_sets() -> None:

@@ -83,6 +83,11 @@ def list_variables(cls: type[Any], prefix: str = "LOOM_") -> Iterator[str]:
         yield from list_variables(kind, f"{variable}_") if isinstance(kind, type) and is_dataclass(kind) else [variable]
 
 
+def unit_of(field: Member[Any]) -> str | None:
+    """Return the unit of a bare number in this field, or None if the field isn't a duration."""
+    return field.metadata.get("unit") or _UNITS.get(field.name.rpartition("_")[2])
+
+
 class Variables:
     """The environment, in which `LOOM_DB_URL_FILE` may name a file that contains the value of LOOM_DB_URL.
 
@@ -153,7 +158,7 @@ def _value(field: Member[Any], hint: Any, variables: Variables, prefix: str) -> 
     if is_dataclass(kind):
         assert isinstance(kind, type)
         return _read(kind, variables, variable + "_")
-    unit = field.metadata.get("unit") or _UNITS.get(field.name.rpartition("_")[2])
+    unit = unit_of(field)
     text = variables.read_duration(variable, unit) if unit else variables.read(variable)
     if not text:
         return None

@@ -28,12 +28,16 @@ Location = Annotated[str, AfterValidator(_check_location)]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class S3Settings:
-    """The way to a bucket. What isn't set here comes from the variables `AWS_*`, or from the role of the machine."""
+    """The way to the archive's bucket."""
 
     endpoint: ServiceUrl | None = None
+    """URL of the server with the archive's bucket. If unset, it is Amazon's."""
     region: str | None = None
+    """Region of the bucket. If unset, `AWS_REGION` applies."""
     access_key_id: str | None = None
+    """ID of the access key for the bucket. If unset, the variables `AWS_*` or the machine's role apply."""
     secret_access_key: str | None = field(default=None, repr=False)
+    """Secret of the access key for the bucket."""
 
     def __post_init__(self) -> None:
         if (self.access_key_id is None) != (self.secret_access_key is None):

@@ -17,7 +17,7 @@ from loom_cli.frame.command import Command, Session, declare_server
 from loom_cli.frame.output import Output, TableBlock
 
 if TYPE_CHECKING:
-    from loom_servicekit.process.standalone import Listening
+    from loom_servicekit.process.settings import ServiceSettings
 
 PORTS = {"event-store": 7300, "supervisor": 7301, "timers": 7302, "retention": 7303}
 """Where each service listens unless LOOM_PORT names another port."""
@@ -26,7 +26,7 @@ PORTS = {"event-store": 7300, "supervisor": 7301, "timers": 7302, "retention": 7
 # --- event-store, supervisor, timers, retention -----------------------------------------------------------------------
 
 
-Settings = TypeVar("Settings", bound="Listening")
+Settings = TypeVar("Settings", bound="ServiceSettings")
 
 
 def _declare_service(parser: ArgumentParser) -> None:

@@ -15,15 +15,18 @@ _HOW_TO_FIX = "set LOOM_ACCESS_KEYS to a file that `loom key create` wrote, or L
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccessSettings:
-    """`keys`: the file of API keys. `jwks`: the file or https URL with the public keys of an identity provider, whose
-    tokens name `issuer` and `audience`. `rate`: requests per second that a key may make of one process.
-    """
+    """The keys and tokens that a service accepts."""
 
     keys: Path | None = None
+    """File of API keys."""
     jwks: str | None = None
+    """File or https URL with the public keys of an identity provider (JWKS)."""
     issuer: str | None = None
+    """Issuer of the identity provider's tokens (`iss`)."""
     audience: str | None = None
+    """Audience of the identity provider's tokens (`aud`)."""
     rate: Annotated[int, Field(ge=1)] = 2_000
+    """Requests per second that one process accepts from a caller."""
 
     def __post_init__(self) -> None:
         if self.jwks and not (self.issuer and self.audience):

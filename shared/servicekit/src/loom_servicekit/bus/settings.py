@@ -31,39 +31,52 @@ Prefix = Annotated[str, Field(pattern=r"^[A-Za-z0-9._-]{0,200}$")]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KafkaSettings:
-    """`bootstrap`: HOST:PORT of one or more brokers; none selects the bus in memory.
-
-    `ca_file`: the CA certificates to check the brokers by, if not the system's. `cert_file`: a client certificate.
-    `key_file`: its key, unless that is in the same file. `cluster`: the name of this installation in the source of its
-    messages. `topic_prefix`: put before every topic and group, to share brokers.
-
-    `session_ms`: how long a member without heartbeats keeps its partitions. `poll_max_ms`: how long one that doesn't
-    poll keeps them. `rebalance_ms`: how long a rebalance waits for its members. `drain_ms`: how long a member may
-    finish its work before it gives up partitions, less than `rebalance_ms`. `in_flight_max`: hints that are queued or
-    being handled before a consumer stops fetching; at most 16 x drain_ms / (4 x the time of a slow handler).
-    `request_ms`: how long a producer tries to send a message; longer than any publisher waits. `linger_ms`: how long a
-    message waits for others to be sent with.
-    """
+    """The way to the brokers, and the times of consumers and producers."""
 
     bootstrap: tuple[Broker, ...] = ()
+    """Brokers as HOST:PORT, separated by commas. If unset, the services don't notify each other."""
     security: Security = "plaintext"
+    """Protocol: `plaintext`, `ssl`, `sasl_plaintext` or `sasl_ssl`."""
     mechanism: Mechanism = "SCRAM-SHA-512"
+    """SASL mechanism: `SCRAM-SHA-512`, `SCRAM-SHA-256` or `PLAIN`. OAUTHBEARER isn't supported, because brokers
+    disconnect such clients when the token expires.
+    """
     username: str | None = None
+    """User name for SASL."""
     password: str | None = field(default=None, repr=False)
+    """Password for SASL. It is never logged."""
     ca_file: FilePath | None = None
+    """Certificate of the authority that signed the brokers'. If unset, the system's authorities are trusted. Host names
+    are verified.
+    """
     cert_file: FilePath | None = None
+    """Client certificate, followed by those of any intermediate authorities."""
     key_file: FilePath | None = None
+    """Private key of the client certificate. If unset, the key must be in the certificate's file."""
     key_password: str | None = field(default=None, repr=False)
+    """Password of the private key, if it is encrypted. It is never logged."""
     cluster: str = "loom"
+    """Name of this installation in the source of its messages."""
     topic_prefix: Prefix = ""
+    """Prefix of all topics and groups, for several installations on the same brokers."""
     session_ms: Milliseconds = 20_000
+    """Time without a heartbeat after which a consumer's partitions go to another one."""
     poll_max_ms: Milliseconds = 60_000
+    """Time without a poll after which a consumer counts as dead."""
     rebalance_ms: Milliseconds = 30_000
+    """How long a rebalance waits for the members of the group."""
     drain_ms: Milliseconds = 10_000
+    """How long a consumer finishes its work before it gives up partitions. Must be shorter than a rebalance."""
     in_flight_max: int = 100
+    """Messages in progress after which a consumer stops fetching. So that it can finish them in time, use at most 4
+    x `LOOM_KAFKA_DRAIN_MS` / the time of a slow handler.
+    """
     request_ms: Milliseconds = 60_000
+    """Time after which a producer gives up a message. Must be longer than the relay's 30 seconds."""
     idempotent: bool = True
+    """Whether the brokers store a retried message once."""
     linger_ms: Annotated[int, Field(ge=0)] = 0
+    """How long a message waits for others, to share a request."""
 
     def __post_init__(self) -> None:
         if faults := self._faults():

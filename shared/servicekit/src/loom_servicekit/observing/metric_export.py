@@ -34,10 +34,12 @@ _TIMEOUTS = ("OTEL_EXPORTER_OTLP_METRICS_TIMEOUT", "OTEL_EXPORTER_OTLP_TIMEOUT")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MetricsSettings:
-    """The address of this process's metrics for Prometheus. `port`: 0 takes a free one, None turns this off."""
+    """The address of this process's metrics."""
 
     host: str = "127.0.0.1"
+    """Address of the port for Prometheus. The port has no access control: let only Prometheus reach it."""
     port: Port | None = None
+    """Port for Prometheus. 0 picks a free one. If unset, the process serves no metrics."""
 
 
 def metrics_settings(environ: Mapping[str, str]) -> MetricsSettings:

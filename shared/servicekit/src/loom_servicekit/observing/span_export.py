@@ -39,12 +39,14 @@ _TIMEOUTS = ("OTEL_EXPORTER_OTLP_TRACES_TIMEOUT", "OTEL_EXPORTER_OTLP_TIMEOUT")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TracingSettings:
-    """`ratio`: the share of traces that is recorded, decided when a trace begins. `continue_ms`: work that begins later
-    than this after its cause gets a trace of its own, with a link to the cause.
-    """
+    """The traces that a process records."""
 
     ratio: float = 0.1
+    """Share of traces to record. The first span decides for the whole trace. `loom dev`, the demo and commands record
+    all of theirs. Use the same value for all services and workers.
+    """
     continue_ms: int = CONTINUE_MS
+    """Time after which an execution that resumes starts a new trace, with links to the previous one."""
 
     def __post_init__(self) -> None:
         if not 0 <= self.ratio <= 1:

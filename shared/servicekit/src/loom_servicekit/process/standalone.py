@@ -7,47 +7,24 @@ import gc
 import logging
 import os
 from collections.abc import Callable, Coroutine, Sequence
-from typing import Any, Protocol, TypeVar
+from typing import Any, TypeVar
 
 import uvloop
 
 from loom_servicekit.access.gate import open_gate
-from loom_servicekit.access.settings import AccessSettings
-from loom_servicekit.observing.logs import LogFormat, log_to_stderr
-from loom_servicekit.observing.metric_export import MetricsSettings, export_metrics
-from loom_servicekit.observing.span_export import TracingSettings, export_spans
+from loom_servicekit.observing.logs import log_to_stderr
+from loom_servicekit.observing.metric_export import export_metrics
+from loom_servicekit.observing.span_export import export_spans
 from loom_servicekit.process.app import create_app
 from loom_servicekit.process.server import server
+from loom_servicekit.process.settings import ServiceSettings
 from loom_servicekit.process.slips import list_slips
 from loom_servicekit.service import Service
 from loom_servicekit.settings import exit_on_faults, list_variables, read_settings
 
 log = logging.getLogger(__name__)
 
-
-class Listening(Protocol):
-    """The settings that every service has."""
-
-    @property
-    def host(self) -> str: ...
-
-    @property
-    def port(self) -> int: ...
-
-    @property
-    def access(self) -> AccessSettings: ...
-
-    @property
-    def tracing(self) -> TracingSettings: ...
-
-    @property
-    def metrics(self) -> MetricsSettings: ...
-
-    @property
-    def log(self) -> LogFormat | None: ...
-
-
-Settings = TypeVar("Settings", bound=Listening)
+Settings = TypeVar("Settings", bound=ServiceSettings)
 
 
 def run_service(cls: type[Settings], serve: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
@@ -67,7 +44,7 @@ def configure_process(cls: type[Settings]) -> Settings:
     return settings
 
 
-async def serve_until_stopped(services: Sequence[Service], settings: Listening, *, title: str) -> None:
+async def serve_until_stopped(services: Sequence[Service], settings: ServiceSettings, *, title: str) -> None:
     """Serve these services until SIGINT or SIGTERM. The caller closes their storage and bus afterwards.
 
     Spans and metrics carry the name of the last service. Raises SettingsError if the file of keys can't be read.

@@ -1,0 +1,14 @@
+"""The reference pages, each with the function that returns the texts of its generated sections by name."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+from tests.fixtures.paths import ROOT
+from tools.generate.reference import metrics, settings
+
+PAGES: dict[Path, Callable[[], Mapping[str, str]]] = {
+    ROOT / "docs" / "settings.md": settings.render_sections,
+    ROOT / "docs" / "metrics.md": metrics.render_sections,
+}
