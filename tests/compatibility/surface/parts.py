@@ -25,11 +25,10 @@ from pydantic import TypeAdapter
 
 import loom
 from loom.instruments import Metric
-from loom.kernel.kinds import EventKind
 from loom.metrics import CATALOGUE
 from loom_cli.__main__ import COMMANDS, parser_of
-from loom_cli.exits import Exit
 from tests.compatibility.surface.facts import Facts, collect, write_surface
+from tests.compatibility.surface.finding import find_class
 from tests.compatibility.surface.python import plain, read_python
 from tests.compatibility.surface.schemas import read_input, read_openapi
 from tests.fixtures.cli.processes import environ, loom_dev
@@ -43,7 +42,10 @@ SETTINGS = {
     "timers": "loom_timers.settings:TimersSettings",
     "retention": "loom_retention.settings:RetentionSettings",
 }
-VARIABLES = ("LOOM_API_KEY", "LOOM_API_KEY_FILE", "LOOM_DB_OWNER_URL", "LOOM_NAMESPACE", "LOOM_TRIAL", "LOOM_URL")
+VARIABLES = (
+    "LOOM_API_KEY", "LOOM_API_KEY_FILE", "LOOM_DB_OWNER_URL", "LOOM_NAMESPACE", "LOOM_OUTBOX_URL", "LOOM_TRIAL",
+    "LOOM_URL",
+)  # fmt: skip
 """Settings of clients, workers and commands. No class declares them, so they are looked for in the source."""
 
 COUNTS = {None: ["one"], 0: ["none"], "?": ["none", "one"], "+": ["one", "many"], "*": ["none", "one", "many"]}
@@ -56,9 +58,8 @@ def read_commands() -> Facts:
         parsers = {command.name: parser_of(command) for command in COMMANDS}
     for name, parser in parsers.items():
         yield from read_parser(f"loom {name}", parser)
-    yield from ((f"exit code {code.name}", {"is": code.value}) for code in Exit)
-    migrate = next(command for command in COMMANDS if command.name == "migrate")  # its module differs between releases
-    for fault in inspect.getmodule(migrate.run).MigrationFault.__subclasses__():
+    yield from ((f"exit code {code.name}", {"is": code.value}) for code in find_class("loom_cli", "Exit"))
+    for fault in find_class("loom_servicekit", "MigrationFault").__subclasses__():
         yield f"exit code {fault.__name__}", {"is": fault.exit_code}
 
 
@@ -110,7 +111,7 @@ def read_routes() -> Facts:
     with tempfile.TemporaryDirectory() as folder, loom_dev(Path(folder)) as (_, announced):
         document = httpx.get(f"{announced['url']}/openapi.json", timeout=60, trust_env=False).json()
     yield from read_openapi(document)
-    yield from ((f"event {kind.value}", {}) for kind in EventKind)
+    yield from ((f"event {kind.value}", {}) for kind in find_class("loom.kernel", "EventKind"))
 
 
 def read_metrics(catalogue: Iterable[Metric] = CATALOGUE) -> Facts:

@@ -16,6 +16,7 @@ from types import ModuleType, UnionType
 from typing import Any, Literal
 
 from tests.compatibility.surface.facts import Facts, Traits
+from tests.compatibility.surface.finding import find_class
 
 EXPORTING = ("loom", "loom.testing", "loom_conformance", "loom_conformance.soak")
 """Packages whose `__all__` is public."""
@@ -32,38 +33,63 @@ NAMED = {
     "loom.stores.memory": ("MemoryEventStore",),
     "loom.reruns": ("DryReplay",),
     "loom.flow": ("Limit",),
-    "loom.subjects": ("KeyedCodec",),
+    "loom.subjects": ("KeyedCodec", "Shredded"),
     "loom.testing.fixtures": ("local_loom",),
     "loom_conformance.pytest_plugin": ("assert_passes", "each_case"),
 }
 """Other names that the manual uses."""
 
-RETURNED = (
-    "CancelRequested", "Cause", "Checkpoint", "Ended", "Execution", "ExecutionRef", "Head", "LogEvent", "Outcome",
-    "Reason", "Resumed", "Sent", "StartOptions", "Status", "Step", "StepUpdate", "ThisStep", "Why", "Workflow",
-    "WorkflowRef",
-)  # fmt: skip
-"""Classes that programs get from public calls. Nobody imports them, so they may move to any module of `loom`."""
+RETURNED = {
+    "loom.worker": ("Checkpoint", "Received", "Request", "Step", "ThisStep", "Workflow"),
+    "loom.client": (
+        "DecidedApproval", "Execution", "Firing", "LogEvent", "OpenApproval", "Outcome", "Schedule", "StartOptions",
+        "StepUpdate", "WorkflowRef",
+    ),
+    "loom.kernel": (
+        "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "Reason", "Repaired", "Resumed", "Sent", "Status",
+        "Why",
+    ),
+    "loom": ("ExecutionRef",),
+}  # fmt: skip
+"""Classes that programs get from public calls. Nobody imports them, so they may move to any module of their package."""
 
-NOT_CONSTRUCTED = {"ChildHandle", "Context", *RETURNED}
+NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided", *(name for names in RETURNED.values() for name in names)}
 
 INTERNAL = {
     "Checkpoint": {"ref", "used"},
-    "Context": {"add_outcome", "advance_time", "arrivals_of", "board", "forget_children", "own_keys", "take_schedule"},
-    "Head": {"JSON_PROPERTIES", "delay_ms", "grant_hash", "lease_ms", "parent_head", "row_id"},
+    "Client": {"codec"},
+    "Context": {
+        "add_outcome", "advance_time", "arrivals_of", "board", "forget_children", "maps", "own_keys", "patches",
+        "replay", "take_origin", "take_over", "take_schedule",
+    },
+    "Continuation": {"types"},
+    "DryReplay": {"list_kept", "locate_version"},
+    "ExecutionRef": {"decode"},
+    "Firing": {"of"},
+    "Head": {
+        "JSON_PROPERTIES", "delay_ms", "grant_hash", "is_rerunnable", "lease_ms", "parent_head", "postponed_until",
+        "replay_rules", "row_id", "shares_slot",
+    },
+    "KeyedCodec": {"decode", "encode"},
     "LoomDurability": {
         "durable_sleep", "engine_spec", "get_default_conversation_id", "get_default_run_id",
         "get_durable_operation_backend", "get_run_clock", "get_wrapper_model", "handle_deferred_tool_calls",
         "in_durable_context", "wrap_run",
     },
-    "MemoryEventStore": {"commit", "rows", "tx"},
+    "MemoryEventStore": {"commit", "overwrite", "rows", "tx"},
+    "OpenApproval": {"of"},
+    "Schedule": {"of"},
     "ThisStep": {"end", "finish_reports", "has_traces"},
+    "UnsupportedValue": {"about", "subject"},
+    "When": {"timing"},
+    "Worker": {"cache"},
+    "Workflow": {"limits", "timing"},
     "WorkflowRef": {
-        "arrange_input", "check_arguments", "chosen", "encode_input", "is_exact", "pack_input", "read_options",
-        "read_result_type",
+        "arrange_input", "check_arguments", "chosen", "describe_start", "encode_input", "is_exact", "pack_input",
+        "read_options", "read_result_type",
     },
 }  # fmt: skip
-"""Members without an underscore that only Loom itself or an agent framework uses."""
+"""Members without an underscore that only Loom itself or an agent framework uses, by the class that defines them."""
 
 SPECIAL = {"__aenter__", "__aexit__", "__await__", "__call__", "__iter__"}
 
@@ -77,9 +103,18 @@ def read_python() -> Facts:
         yield from read_names(_import_without_framework(name), names)
     errors, calls = import_module("loom.errors"), import_module("loom.kernel.calls")
     yield from read_names(errors, _list_subclasses(errors, BaseException))
-    yield from ((f"{calls.__name__}.{name}", {}) for name in _list_subclasses(calls, calls.Call))
-    for cls in _find_returned():
+    yield from _read_calls(calls)
+    for cls in find_returned():
         yield from read_class(cls.__name__, cls)
+
+
+def _read_calls(calls: ModuleType) -> Facts:
+    """Yield the calls and responses with their fields, which an event store of another author reads and fills."""
+    for name, cls in inspect.getmembers(calls, inspect.isclass):
+        if cls.__module__.startswith(calls.__name__) and not name.startswith("_"):
+            fields = dataclasses.fields(cls) if dataclasses.is_dataclass(cls) else ()
+            yield f"{calls.__name__}.{name}", {}
+            yield from ((f"{calls.__name__}.{name} > {f.name}", {}) for f in fields if not f.metadata.get("hidden"))
 
 
 def _list_subclasses(module: ModuleType, base: type) -> list[str]:
@@ -87,11 +122,9 @@ def _list_subclasses(module: ModuleType, base: type) -> list[str]:
     return [name for name, cls in classes if issubclass(cls, base) and not name.startswith("_")]
 
 
-def _find_returned() -> Iterator[type]:
-    for name, module in list(sys.modules.items()):
-        if name.startswith("loom.") and name != "loom.kernel.execution":  # it has another class `Execution`
-            found = (vars(module).get(returned) for returned in RETURNED)
-            yield from (cls for cls in found if inspect.isclass(cls) and cls.__module__ == name)
+def find_returned() -> list[type]:
+    """Return those classes of `RETURNED` that the imported Loom has."""
+    return [cls for package, names in RETURNED.items() for name in names if (cls := find_class(package, name))]
 
 
 def _import_without_framework(name: str) -> ModuleType:
@@ -133,18 +166,26 @@ def read_class(path: str, cls: type) -> Facts:
         yield from _read_members(path, cls)
 
 
-def _read_members(path: str, cls: type) -> Facts:
+def list_members(cls: type) -> list[str]:
+    """Return the names of the public members, also inherited ones. `__init__` is first, if programs may call it."""
     own = [base for base in cls.__mro__ if base.__module__.startswith("loom")]
-    is_protocol = typing.Protocol in cls.__bases__  # programs implement it, so each of its methods is required
-    if not is_protocol and cls.__name__ not in NOT_CONSTRUCTED and any("__init__" in vars(base) for base in own):
-        yield from _read_function(f"{path} > __init__", cls.__init__, is_method=True)
     internal = {name for base in own for name in INTERNAL.get(base.__name__, ())}
-    for name in {name for base in own for name in _list_attributes(base)} - internal:
+    names = dict.fromkeys(name for base in own for name in _list_attributes(base) if name not in internal)
+    is_constructed = "__init__" in names and cls.__name__ not in NOT_CONSTRUCTED and not _is_protocol(cls)
+    return ["__init__"] * is_constructed + [name for name in names if not name.startswith("_") or name in SPECIAL]
+
+
+def _is_protocol(cls: type) -> bool:
+    """Return whether programs implement the class, so that each of its methods is required."""
+    return typing.Protocol in cls.__bases__
+
+
+def _read_members(path: str, cls: type) -> Facts:
+    for name in list_members(cls):
         member = inspect.getattr_static(cls, name, None)
-        if name.startswith("_") and name not in SPECIAL:
-            continue
         if inspect.isfunction(member):
-            yield from _read_function(f"{path} > {name}", member, is_method=True, required=is_protocol)
+            is_required = _is_protocol(cls) or getattr(member, "__isabstractmethod__", False)
+            yield from _read_function(f"{path} > {name}", member, is_method=True, required=is_required)
         elif issubclass(cls, BaseException) and name in ("code", "status", "retryable"):
             yield f"{path} > {name}", {"is": member}
         else:
