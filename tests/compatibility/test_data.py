@@ -57,7 +57,7 @@ class Data:
 
 
 @pytest.fixture(
-    params=[record / f"{store}.tar.xz" for record in RECORDS for store in ("sqlite", "postgres")],
+    params=[packed for record in RECORDS for packed in sorted(record.glob("*.tar.xz"))],
     ids=lambda path: f"{path.parent.name}-{path.name.partition('.')[0]}",
 )
 async def data(request: pytest.FixtureRequest, postgres: Postgres, tmp_path: Path) -> AsyncIterator[Data]:
