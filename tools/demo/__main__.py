@@ -14,8 +14,8 @@ from pathlib import Path
 from loom.kernel import calls as c
 from loom.kernel.token_records import list_token_records
 from loom.tracing import trace_of
-from loom_cli.commands.list import format_head
 from loom_cli.commands.ownership import token_table
+from loom_cli.commands.show import format_head
 from loom_cli.frame.logs import events_table
 from loom_cli.frame.output import Output, TableBlock
 from loom_servicekit.observing.span_export import export_spans, tracing_settings

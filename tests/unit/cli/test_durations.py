@@ -2,7 +2,7 @@ import pytest
 
 from loom.ids import Instant
 from loom.kernel.prose.times import show_duration, show_instant
-from loom_cli.frame.command import read_duration
+from loom_cli.frame.arguments import read_duration
 
 
 @pytest.mark.parametrize(

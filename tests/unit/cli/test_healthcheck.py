@@ -1,6 +1,7 @@
 import pytest
 
-from loom_cli.commands.services import PORTS, service_url
+from loom_cli.commands.healthcheck import service_url
+from loom_cli.commands.services import PORTS
 from tests.fixtures.variables import SETTINGS, variables_of
 
 

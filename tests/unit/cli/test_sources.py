@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from loom_cli.loading.sources import Sources, list_failed
+from loom_cli.loading.reload import Sources, list_failed
 
 
 async def look(sources: Sources, *more: Path) -> str | None:

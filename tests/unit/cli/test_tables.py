@@ -3,7 +3,8 @@ from loom.kernel import parks as p
 from loom.kernel.calls import Counts
 from loom.kernel.heads import Status
 from loom.kernel.prose.events import format_wait, why_blocked
-from loom_cli.commands.list import children_table, counts_table, format_head, heads_table
+from loom_cli.commands.list import counts_table, heads_table
+from loom_cli.commands.show import children_table, format_head
 from loom_cli.frame.logs import events_table
 from tests.fixtures.cli.nouns import BEGAN_AT, a_head, an_event
 

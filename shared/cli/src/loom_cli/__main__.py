@@ -21,83 +21,17 @@ from loom.errors import LoomError, Shredded
 from loom.kernel.prose.commands import Commands
 from loom.old_spellings import show_warnings
 from loom.worker.isolation.trial import is_trial
-from loom_cli.commands import (
-    approvals,
-    archive,
-    ask,
-    audit,
-    conformance,
-    key,
-    limit,
-    migrate,
-    needs,
-    new,
-    outbox,
-    ownership,
-    pin,
-    policy,
-    queues,
-    result,
-    resume,
-    schedule,
-    services,
-    soak,
-    start,
-    topics,
-    trace,
-    why,
-    workflows,
-)
-from loom_cli.commands import list as list_
-from loom_cli.commands import run as run_
-from loom_cli.commands.dev import command as dev
-from loom_cli.commands.doctor import command as doctor
-from loom_cli.commands.replay import command as replay
-from loom_cli.commands.rerun import command as rerun
+from loom_cli.commands import services
 from loom_cli.exits import Exit, exit_of_error
 from loom_cli.frame.command import Command, Connect, Session, connect, point_at
 from loom_cli.frame.env_files import load_env_files
 from loom_cli.frame.output import Output, TextBlock
 from loom_cli.frame.parsing import list_env_files, parse_words
 from loom_cli.frame.parsing import parser_of as parser_of
+from loom_cli.menu import COMMANDS as COMMANDS
+from loom_cli.menu import format_menu
 from loom_servicekit.observing.span_export import export_spans, is_wanted, tracing_settings
 from loom_servicekit.settings import SettingsError
-
-COMMANDS: tuple[Command, ...] = (
-    dev.COMMAND,
-    new.COMMAND,
-    run_.COMMAND,
-    *start.COMMANDS,
-    schedule.COMMAND,
-    ask.COMMAND,
-    *approvals.COMMANDS,
-    resume.COMMAND,
-    rerun.COMMAND,
-    replay.COMMAND,
-    *list_.COMMANDS,
-    result.COMMAND,
-    why.COMMAND,
-    archive.COMMAND,
-    policy.COMMAND,
-    *pin.COMMANDS,
-    queues.COMMAND,
-    limit.COMMAND,
-    workflows.COMMAND,
-    needs.COMMAND,
-    outbox.COMMAND,
-    ownership.COMMAND,
-    trace.COMMAND,
-    conformance.COMMAND,
-    soak.COMMAND,
-    *migrate.COMMANDS,
-    key.COMMAND,
-    services.FLEET,
-    doctor.COMMAND,
-    audit.COMMAND,
-    *topics.COMMANDS,
-    *services.COMMANDS,
-)
-
 
 GC_THRESHOLDS = (50_000, 20, 100)
 """How many new objects make Python look for cyclic garbage. Calls leave almost none, and by default it looks after 700,
@@ -202,7 +136,7 @@ def _report(command: Command, args: Namespace, output: Output, error: Exception)
 
 def _answer_without_command(word: str, output: Output) -> Exit:
     if word in ("-h", "--help", "help"):
-        output.result(None, TextBlock(_overview()))
+        output.result(None, TextBlock(format_menu()))
     elif word in ("-V", "--version", "version"):
         output.result(None, TextBlock(f"loom {version('loom-durable')}"))
     else:
@@ -225,23 +159,6 @@ def _trace_command(command: Command) -> AbstractContextManager[None]:
 def _suggest(name: str) -> str:
     near = get_close_matches(name, [command.name for command in COMMANDS], 1)
     return f"did you mean {near[0]}?" if near else "loom --help lists them"
-
-
-def _overview() -> str:
-    width = max(len(command.name) for command in COMMANDS)
-    commands = [f"  {command.name:{width}}  {command.summary}" for command in COMMANDS]
-    exits = [f"  {exit:d}  {exit.meaning}" for exit in Exit]
-    return "\n".join(
-        [
-            "loom: durable execution for Python",
-            "",
-            "commands (see loom COMMAND --help, and loom --version):",
-            *commands,
-            "",
-            "exit codes:",
-            *exits,
-        ]
-    )
 
 
 if __name__ == "__main__":

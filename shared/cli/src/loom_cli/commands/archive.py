@@ -16,7 +16,8 @@ from loom.retention.archives import Manifest, ReadArchives
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.archived import ArchivedExecution, locate_head, locate_manifest, read_pages, warn_of_reuse
-from loom_cli.frame.command import Command, Session, declare_execution
+from loom_cli.frame.arguments import declare_execution
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock
 
 

@@ -11,9 +11,10 @@ from loom.errors import LoomError, ReplyTimeout, Shredded
 from loom.ids import ANY
 from loom.kernel import calls as c
 from loom.kernel.raw_json import NULL, RawJson
-from loom_cli.commands.start import choose_payload
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_execution, duration, filled_text
+from loom_cli.frame.arguments import declare_execution, duration, filled_text
+from loom_cli.frame.command import Command, Session
+from loom_cli.frame.inputs import choose_payload
 from loom_cli.frame.output import Output
 from loom_cli.loading.targets import declare_codec, load_codec
 

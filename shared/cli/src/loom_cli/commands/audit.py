@@ -17,7 +17,8 @@ from loom.kernel import calls as c
 from loom.kernel.prose.times import show_duration, show_instant
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, filled_text
+from loom_cli.frame.arguments import declare_server, filled_text
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TextBlock, visible
 
 REPAIRS_MAX = 100

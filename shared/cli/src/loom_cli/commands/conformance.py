@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server
+from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock
 
 if TYPE_CHECKING:

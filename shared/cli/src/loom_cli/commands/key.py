@@ -11,7 +11,8 @@ from loom.ids import Instant
 from loom.kernel.forms import NEW_ID
 from loom.kernel.prose.times import show_instant
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, duration
+from loom_cli.frame.arguments import duration
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import Key, change_keys, new_key, read_key_file

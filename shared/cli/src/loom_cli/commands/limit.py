@@ -12,7 +12,8 @@ from loom.kernel.prose.queues import format_setter
 from loom.stores.event_store import EventStore
 from loom_cli.commands.queues import warn_if_unknown
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, filled_text
+from loom_cli.frame.arguments import declare_server, filled_text
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 
 

@@ -1,4 +1,4 @@
-"""`loom list` prints a line for each execution. `loom show` prints one with its children and timeline."""
+"""`loom list` prints a line for each execution."""
 
 from __future__ import annotations
 
@@ -10,36 +10,22 @@ from typing import Any
 
 from loom import ids
 from loom.client.listing import read_page
-from loom.client.status import read_status
 from loom.kernel import calls as c
-from loom.kernel.digests import chain_id
 from loom.kernel.heads import Head, Status
 from loom.kernel.moments import read_moment
-from loom.kernel.parks import Edge
-from loom.kernel.prose.events import format_wait
-from loom.kernel.prose.times import show_duration, show_instant, show_second
-from loom.kernel.raw_json import encode
+from loom.kernel.prose.times import show_duration, show_second
 from loom.kernel.records import Meta
-from loom.kernel.timeline.folding import Timeline
-from loom.kernel.timeline.groups import Group, arrange, sort_by_task
-from loom.kernel.timeline.present import list_rows
-from loom.kernel.timeline.rows import Row
 from loom.stores.event_store import EventStore
-from loom_cli.commands.result import WaitResult
 from loom_cli.exits import Exit
-from loom_cli.frame.archived import choose_source
-from loom_cli.frame.command import Command, Session, declare_execution, declare_server
-from loom_cli.frame.logs import events_table, iterate_slice, read_ending, read_slice, timeline_table
-from loom_cli.frame.output import Block, FieldsBlock, TableBlock
-
-# --- list -------------------------------------------------------------------------------------------------------------
-
+from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.command import Command, Session
+from loom_cli.frame.output import TableBlock
 
 _STORED = {"runnable": Status.RUNNING, "blocked": Status.PARKED}  # display statuses, and the stored ones to search for
 PAGE_MAX = 500
 
 
-def _declare_list(parser: ArgumentParser) -> None:
+def _declare(parser: ArgumentParser) -> None:
     names = (*(status.value for status in Status), *_STORED)
     parser.add_argument(
         "--status", action="append", choices=names, metavar="STATUS", help=f"{', '.join(names)}; repeatable"
@@ -133,7 +119,7 @@ def heads_table(heads: Iterable[Head], metas: Iterable[Meta | None] = ()) -> Tab
             head.workflow_key,
             str(head.last_seq),
             show_second(head.created_at),
-            _lifetime(head) if head.ended_at else "-",
+            format_lifetime(head) if head.ended_at else "-",
             (meta and meta.state) or "-",
         )
         for head, meta in zip_longest(heads, metas)
@@ -147,134 +133,9 @@ def counts_table(found: c.Counts) -> TableBlock:
     return TableBlock(("status", "executions"), rows)
 
 
-# --- show -------------------------------------------------------------------------------------------------------------
-
-
-CHILDREN_SHOWN = 100
-
-
-def _declare_show(parser: ArgumentParser) -> None:
-    declare_execution(parser)
-    parser.add_argument("--last", type=int, default=100, metavar="N", help="show the newest N events (default: 100)")
-    parser.add_argument("--all", action="store_true", help="show all steps, children and events")
-
-
-async def _show(args: Namespace, session: Session) -> Exit:
-    async with session.connect(args.url) as server:
-        store = await choose_source(server.store, args.namespace, args.execution, session.output)
-        head = await store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.execution))
-        if head.status is Status.DELETED:
-            session.output.result({"head": head, "children": (), "events": ()}, format_head(head))
-            return Exit.NOT_FOUND
-        first = 1 if args.all else max(1, head.last_seq - args.last + 1)
-        events = await read_slice(store, head, first, head.last_seq)
-        children = await _read_children(store, head)
-        ending = await read_ending(store, head)
-        meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
-        rows, now = ([], 0) if session.output.json else await _read_rows(store, head, children)
-    lines = sort_by_task(rows) if args.all else arrange(rows)
-    blocks: list[Block] = [format_head(head, meta)]
-    if children:
-        blocks.append(children_table(children if args.all else _choose_children(children)))
-    if rows:
-        blocks.append(timeline_table(lines, min(head.created_at, rows[0].began_at), now))
-    blocks.append(events_table(events, head.created_at))
-    session.output.result({"head": head, "meta": meta, "children": children, "events": events}, *blocks)
-    if any(isinstance(line, Group) for line in lines):
-        session.output.note("similar steps and children are folded; use --all to see each")
-    if first > 1:
-        session.output.note(f"{first - 1} earlier events not shown; use --all to see them")
-    return WaitResult(head=head, last_event=ending).exit
-
-
-async def _read_children(store: EventStore, head: Head) -> tuple[Edge, ...]:
-    call = c.ReadChildren(namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation)
-    edges: list[Edge] = []
-    while page := (await store.ask(replace(call, after=edges[-1].child_key if edges else None))).items:
-        edges += page
-    return tuple(edges)
-
-
-def _choose_children(edges: tuple[Edge, ...]) -> Iterable[Edge]:
-    """Return all children if they are few, and otherwise the first ones, beginning with those that have failed."""
-    if len(edges) <= CHILDREN_SHOWN:
-        return edges
-    return sorted(edges, key=lambda edge: (edge.status != "failed", edge.status == "completed"))[:CHILDREN_SHOWN]
-
-
-async def _read_rows(store: EventStore, head: Head, children: Iterable[Edge]) -> tuple[list[Row], int]:
-    """Return the rows of the whole log, and the time at which open ones end."""
-    timeline = Timeline()
-    async for event in iterate_slice(store, head, 1, head.last_seq):
-        timeline.add(event)
-    now = head.ended_at or (await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))).now
-    return list_rows(timeline, head, now, children), now
-
-
-def format_head(head: Head, meta: Meta | None = None) -> FieldsBlock:
-    """Return the main fields of an execution. Fields that don't apply are left out."""
-    fields = (
-        ("execution", f"{head.namespace}/{head.execution_id}"),
-        ("incarnation", str(int(head.incarnation))),
-        ("status", head.display_status),
-        ("rerun as", head.rerun_as and f"{chain_id(head.ref)}, incarnation {int(head.rerun_as)}"),
-        ("rerun of", head.rerun_of),
-        ("own status", meta and meta.meta and str(encode(read_status(meta.meta)))),
-        ("tags", meta and ", ".join(meta.tags)),
-        ("note", head.note),
-        ("subject", head.subject),
-        ("workflow", head.workflow_key),
-        ("queue", head.queue or "none; workers never get it"),
-        ("group", head.group),
-        ("priority", head.priority and str(head.priority)),
-        ("token", head.token.display),
-        ("owner", head.owner and f"{head.owner} until {show_instant(head.lease_until)}"),
-        ("parent", head.parent_incarnation and f"@{int(head.parent_incarnation)} under key {head.parent_key}"),
-        ("started", show_instant(head.created_at)),
-        ("not before", head.not_before and show_instant(head.not_before)),
-        ("deadline", head.deadline_at and show_instant(head.deadline_at)),
-        ("cancel requested", head.cancel_requested_at and _format_cancel(head)),
-        ("waits for", "; ".join(map(format_wait, head.waits)) or None),
-        (
-            "unknown tail",
-            "a newer server answered the park with an event that this one doesn't know" if head.unknown_tail else None,
-        ),
-        (
-            "claims without progress",
-            None if head.ended or not head.claims_without_progress else str(head.claims_without_progress),
-        ),
-        ("final status", head.status is Status.DELETED and f"{head.final_status}, result digest {head.result_digest}"),
-        ("ended", head.ended_at and f"{show_instant(head.ended_at)} after {_lifetime(head)}"),
-        ("archived up to", head.archived_seq and str(head.archived_seq)),
-        ("log", f"{head.last_seq} events, {head.log_bytes} bytes"),
-    )
-    return FieldsBlock(tuple((name, value) for name, value in fields if value))
-
-
-def _format_cancel(head: Head) -> str:
-    requested = show_instant(head.cancel_requested_at)
-    if head.ended:
-        return requested
-    return f"{requested}, to be terminated at {show_instant(head.cancel_deadline)} if still running"
-
-
-def _lifetime(head: Head) -> str:
+def format_lifetime(head: Head) -> str:
+    """Return the time from the start of an execution to its end."""
     return show_duration((head.ended_at or head.created_at) - head.created_at)
 
 
-def children_table(edges: Iterable[Edge]) -> TableBlock:
-    """Return a table with the children of an execution."""
-    rows = tuple((edge.child_key, edge.child.execution_id, _format_edge(edge)) for edge in edges)
-    return TableBlock(("key", "child", "status"), rows)
-
-
-def _format_edge(edge: Edge) -> str:
-    if edge.consumed_at_seq is not None:
-        return f"{edge.status}, taken at event {edge.consumed_at_seq}"
-    return f"{edge.status}, outcome ignored" if edge.ignored else edge.status
-
-
-COMMANDS = (
-    Command("list", "list executions, newest first", _declare_list, _list),
-    Command("show", "show an execution's status, children and timeline", _declare_show, _show),
-)
+COMMAND = Command("list", "list executions, newest first", _declare, _list)

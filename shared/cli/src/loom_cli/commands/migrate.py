@@ -1,4 +1,4 @@
-"""`loom migrate` and `loom restore`, which change the services' Postgres database as its owner."""
+"""`loom migrate` creates or upgrades Loom's tables in Postgres, as the owner of the database."""
 
 from __future__ import annotations
 
@@ -8,7 +8,8 @@ from collections.abc import Sequence
 from functools import partial
 
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, duration
+from loom_cli.frame.arguments import duration
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import TableBlock
 from loom_event_store.postgres.schema import SCHEMA as EVENT_STORE
 from loom_retention.schema import SCHEMA as RETENTION
@@ -24,7 +25,8 @@ HIDDEN_HISTORY = (
 )
 
 
-def _declare_database(parser: ArgumentParser) -> None:
+def declare_owner_url(parser: ArgumentParser) -> None:
+    """Add --database, for commands that connect as the owner of Loom's database."""
     declare_database(parser, "LOOM_DB_OWNER_URL", "URL of the database's owner", required=True)
 
 
@@ -52,8 +54,8 @@ def _check_database(faults: Sequence[str], url: str) -> str:
         raise ArgumentTypeError(str(error)) from None
 
 
-def _declare_migrate(parser: ArgumentParser) -> None:
-    _declare_database(parser)
+def _declare(parser: ArgumentParser) -> None:
+    declare_owner_url(parser)
     parser.add_argument(
         "--application", metavar="ROLE", default=APPLICATION, help="database role of the services (default: loom_app)"
     )
@@ -84,23 +86,4 @@ async def _migrate(args: Namespace, session: Session) -> int:
     return Exit.COMPLETED
 
 
-def _declare_restore(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "act", metavar="ACT", choices=("finish",), help="finish: lock out workers from before the restore"
-    )
-    parser.add_argument("--reason", required=True, metavar="TEXT", help="reason to record in the database")
-    _declare_database(parser)
-
-
-async def _restore(args: Namespace, session: Session) -> Exit:
-    from loom_event_store.postgres.epochs import finish_restore
-
-    epoch = await finish_restore(args.database, args.reason)
-    session.output.value({"epoch": epoch}, f"epoch is now {epoch}: workers from before the restore can no longer write")
-    return Exit.COMPLETED
-
-
-COMMANDS = (
-    Command("migrate", "create or upgrade Loom's tables in a Postgres database", _declare_migrate, _migrate),
-    Command("restore", "make a restored database safe to use", _declare_restore, _restore),
-)
+COMMAND = Command("migrate", "create or upgrade Loom's tables in a Postgres database", _declare, _migrate)

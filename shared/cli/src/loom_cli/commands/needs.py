@@ -11,7 +11,8 @@ from loom.kernel.prose.commands import Commands
 from loom.kernel.prose.needs import PARTIAL, format_headline
 from loom.kernel.prose.times import show_duration
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server
+from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Block, FieldsBlock, TextBlock
 
 

@@ -12,7 +12,8 @@ from loom.outbox.relay import Relay, explain_failure
 from loom.outbox.table import CREATE
 from loom_cli.commands.migrate import declare_database
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, start_logging
+from loom_cli.frame.arguments import declare_server, start_logging
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import TableBlock, TextBlock
 
 LISTED_MAX = 100

@@ -13,7 +13,8 @@ from loom.kernel.prose.times import show_instant
 from loom.kernel.token_records import list_token_records
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_execution
+from loom_cli.frame.arguments import declare_execution
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_slice
 from loom_cli.frame.output import FieldsBlock, TableBlock
 

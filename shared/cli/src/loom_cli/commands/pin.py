@@ -1,4 +1,4 @@
-"""`loom pin` and `loom unpin`: keep an execution beyond its retention time."""
+"""`loom pin` keeps an execution beyond its retention time."""
 
 from __future__ import annotations
 
@@ -11,15 +11,16 @@ from loom.kernel.heads import Head, Status
 from loom.kernel.pins import AUDIT_OWNER
 from loom.kernel.prose.times import show_second
 from loom_cli.commands.policy import read_span
-from loom_cli.commands.start import declare_incarnation
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_execution, filled_text
+from loom_cli.frame.arguments import declare_execution, declare_incarnation, filled_text
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Block, TableBlock, TextBlock
 
 OWNER = "operator"
 
 
-def _declare_unpin(parser: ArgumentParser) -> None:
+def declare_owner(parser: ArgumentParser) -> None:
+    """Add the arguments that name a pin: its execution and its owner."""
     declare_execution(parser)
     parser.add_argument(
         "--owner",
@@ -31,8 +32,8 @@ def _declare_unpin(parser: ArgumentParser) -> None:
     declare_incarnation(parser)
 
 
-def _declare_pin(parser: ArgumentParser) -> None:
-    _declare_unpin(parser)
+def _declare(parser: ArgumentParser) -> None:
+    declare_owner(parser)
     parser.add_argument(
         "--reason", type=filled_text, default="no reason given", metavar="TEXT", help="why it must be kept"
     )
@@ -42,7 +43,7 @@ def _declare_pin(parser: ArgumentParser) -> None:
 
 
 async def _pin(args: Namespace, session: Session) -> Exit:
-    _check_owner(args.owner)
+    check_owner(args.owner)
     call = c.SetPin(
         namespace=args.namespace,
         execution_id=args.execution,
@@ -53,7 +54,7 @@ async def _pin(args: Namespace, session: Session) -> Exit:
     )
     async with session.connect(args.url) as server:
         pins = await server.store.ask(call)
-        session.output.result(pins, _format_pins(pins))
+        session.output.result(pins, format_pins(pins))
         with suppress(LoomError):  # the pin is set, even if this key may not read
             head = await server.store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.execution))
             if others := _name_other_runs(head):
@@ -72,32 +73,16 @@ def _name_other_runs(head: Head) -> str | None:
     return f"{', nor '.join(others)}: {remedy}" if others else None
 
 
-async def _unpin(args: Namespace, session: Session) -> Exit:
-    _check_owner(args.owner)
-    call = c.RemovePin(
-        namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation, owner=args.owner
-    )
-    async with session.connect(args.url) as server:
-        before = await server.store.ask(c.ReadPins(namespace=args.namespace, execution_id=args.execution))
-        pins = await server.store.ask(call)
-    session.output.result(pins, _format_pins(pins))
-    if pins.items and pins == before:
-        session.output.note(f"loom: {args.owner} has no pin on {args.execution}, so nothing was removed: pass --owner")
-        return Exit.NOT_FOUND
-    return Exit.COMPLETED
-
-
-def _check_owner(owner: str) -> None:
+def check_owner(owner: str) -> None:
+    """Raise Invalid for the pins of the audit."""
     if owner == AUDIT_OWNER:
         raise Invalid(f"the pin of {AUDIT_OWNER} belongs to an open finding: close that with `loom audit`")
 
 
-def _format_pins(pins: c.Pins) -> Block:
+def format_pins(pins: c.Pins) -> Block:
+    """Return a table of the pins, or a line if there are none."""
     rows = tuple((pin.owner, show_second(pin.expiry) if pin.expiry else "no end", pin.reason) for pin in pins.items)
     return TableBlock(("pinned by", "until", "reason"), rows) if rows else TextBlock("no pins")
 
 
-COMMANDS = (
-    Command("pin", "keep an execution beyond its retention time", _declare_pin, _pin),
-    Command("unpin", "remove a pin", _declare_unpin, _unpin),
-)
+COMMAND = Command("pin", "keep an execution beyond its retention time", _declare, _pin)

@@ -17,7 +17,8 @@ from loom.retention.policies import DAY_MS, ENDINGS, INHERIT, OwnPolicy, PolicyT
 from loom.retention.sweeps import Report, SweepNow
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, filled_text
+from loom_cli.frame.arguments import declare_server, filled_text
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 
 SWEEP_ATTEMPTS = 20

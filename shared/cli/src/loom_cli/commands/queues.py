@@ -12,7 +12,8 @@ from loom.kernel.prose.queues import format_pause
 from loom.kernel.prose.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, filled_text
+from loom_cli.frame.arguments import declare_server, filled_text
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 
 HINT_LATE_MS = 10_000

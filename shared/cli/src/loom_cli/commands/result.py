@@ -21,7 +21,8 @@ from loom.kernel.raw_json import NULL, RawJson
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit, exit_of_status
 from loom_cli.frame.archived import choose_source
-from loom_cli.frame.command import Command, Session, declare_execution, duration
+from loom_cli.frame.arguments import declare_execution, duration
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_ending
 from loom_cli.frame.output import Output
 from loom_cli.loading.targets import declare_codec, load_codec
@@ -30,7 +31,7 @@ _POLL_MS = 10_000
 _PAUSE_S = 0.1  # between two reads, if the store does not hold long polls open
 
 
-def _declare_result(parser: ArgumentParser) -> None:
+def _declare(parser: ArgumentParser) -> None:
     declare_execution(parser)
     parser.add_argument(
         "--timeout",
@@ -180,4 +181,4 @@ def format_progress(head: Head) -> str:
     return f"{head.execution_id} {head.display_status}, {head.last_seq} events: {doing}"
 
 
-COMMAND = Command("result", "wait for an execution to end and print its result", _declare_result, _result)
+COMMAND = Command("result", "wait for an execution to end and print its result", _declare, _result)

@@ -14,9 +14,9 @@ from loom.kernel.heads import Head
 from loom.kernel.prose.events import why_blocked
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import iterate_heads
-from loom_cli.commands.start import declare_incarnation
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server
+from loom_cli.frame.arguments import declare_incarnation, declare_server
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock
 
 

@@ -25,14 +25,13 @@ from loom.worker.warm import DEFAULT_WARM, Warm
 from loom_cli.commands.result import report_end
 from loom_cli.commands.start import make_id
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_log_level, declare_server, duration, start_logging
+from loom_cli.frame.arguments import declare_log_level, declare_server, duration, start_logging
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import ask_with_notes, read_arguments
 from loom_cli.frame.output import Output
-from loom_cli.loading.decorated import AnyWorkflow
 from loom_cli.loading.modules import NoTarget
-from loom_cli.loading.reload import end_with_parent, run_until_change
-from loom_cli.loading.sources import Sources, list_failed
-from loom_cli.loading.targets import Targets, declare_codec, format_file_error, list_places, split_target
+from loom_cli.loading.reload import Sources, end_with_parent, list_failed, run_until_change
+from loom_cli.loading.targets import AnyWorkflow, Targets, declare_codec, format_file_error, list_places, split_target
 from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
 
 _PAUSE_S = 1.0  # between two attempts to reach the server
@@ -40,7 +39,7 @@ _POLL_MS = 5_000  # a worker that is stopped waits for the end of its poll
 _ONE_POLL_MS = 500  # of a worker that stops after one execution
 
 
-def _declare_run(parser: ArgumentParser) -> None:
+def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "target",
         metavar="TARGET",
@@ -309,4 +308,4 @@ def list_parameters(workflow: AnyWorkflow) -> tuple[str, ...] | None:
     return None if is_by_name else tuple(each.name.upper() for each in required)
 
 
-COMMAND = Command("run", "run a worker for the workflows of a file or module", _declare_run, _run, service="worker")
+COMMAND = Command("run", "run a worker for the workflows of a file or module", _declare, _run, service="worker")

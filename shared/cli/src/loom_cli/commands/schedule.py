@@ -20,9 +20,11 @@ from loom.kernel.prose import schedules as prose
 from loom.kernel.prose.events import shorten
 from loom.kernel.prose.times import show_duration
 from loom.stores.event_store import EventStore
-from loom_cli.commands.start import choose_input, declare_input, report_started
+from loom_cli.commands.start import report_started
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, duration, filled_text
+from loom_cli.frame.arguments import declare_server, duration, filled_text
+from loom_cli.frame.command import Command, Session
+from loom_cli.frame.inputs import choose_input, declare_input
 from loom_cli.frame.output import FieldsBlock, Output, TableBlock
 from loom_cli.loading.targets import declare_codec, load_codec
 

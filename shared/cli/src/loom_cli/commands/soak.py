@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING
 
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.command import DEFAULT_URL, Command, Session, server_url
+from loom_cli.frame.arguments import server_url
+from loom_cli.frame.command import DEFAULT_URL, Command, Session
 from loom_cli.frame.output import Output, TableBlock
 
 if TYPE_CHECKING:

@@ -17,7 +17,8 @@ from loom.kernel.kinds import AUDIT_KINDS, EventKind
 from loom.kernel.prose.times import show_instant
 from loom.tracing import trace_of
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_execution
+from loom_cli.frame.arguments import declare_execution
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_slice
 from loom_cli.frame.output import TableBlock
 

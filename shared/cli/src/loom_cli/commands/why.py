@@ -6,19 +6,23 @@ from argparse import Namespace
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from loom.errors import NotFound, StoreUnavailable
-from loom.ids import Incarnation
+from loom.errors import ExecutionGone, IllegalTransition, NotFound, StoreUnavailable
+from loom.ids import ExecutionId, Incarnation
+from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
+from loom.kernel.heads import Head, Status
 from loom.kernel.prose.commands import Commands
 from loom.kernel.prose.times import show_instant
 from loom.kernel.why import locate_culprit
+from loom.retention.archives import Manifest
+from loom.retention.policies import Keeping, ReadKeeping
+from loom.stores.event_store import EventStore
 from loom.stores.timer_store import WAKE, ReadTimers, TimerRow, TimerRows
-from loom_cli.commands.keeping import Whereabouts, locate_purged, read_whereabouts
 from loom_cli.commands.result import WaitResult
 from loom_cli.exits import Exit
-from loom_cli.frame.archived import warn_of_reuse
-from loom_cli.frame.command import Command, Session, declare_execution
+from loom_cli.frame.archived import locate_manifest, warn_of_reuse
+from loom_cli.frame.arguments import declare_execution
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_ending
 from loom_cli.frame.output import Block, FieldsBlock, TableBlock, TextBlock
 
@@ -28,12 +32,12 @@ async def _why(args: Namespace, session: Session) -> Exit:
         try:
             why = await server.store.ask(c.ReadWhy(namespace=args.namespace, execution_id=args.execution))
         except NotFound:
-            if purged := await locate_purged(server.store, args.namespace, args.execution):
+            if purged := await _locate_purged(server.store, args.namespace, args.execution):
                 if purged.archive is not None:
                     await warn_of_reuse(server.store, purged.archive, session.output)
                 return _print_purged(args.execution, purged, session)
             raise
-        kept = await read_whereabouts(server.store, why.head)
+        kept = await _read_whereabouts(server.store, why.head)
         causes = [await _ask_timers(server.timers, cause) for cause in why.explained]
         result = WaitResult(head=why.head, last_event=await read_ending(server.store, why.head))
     document = {
@@ -135,6 +139,47 @@ def format_timer(row: TimerRow) -> str:
     claimed = f", claimed until {show_instant(row.claimed_until)}" if row.claimed_until else ""
     does = "wakes" if row.key.kind == WAKE else "retries the resume"
     return f"{does} at {show_instant(row.wake_at)} ({row.key.wait_id}){tries}{claimed}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Whereabouts:
+    """Retention's response about an execution, and the `fields` that show it. All are empty for a live one."""
+
+    keeping: Keeping | None = None
+    archive: Manifest | None = None
+    fields: tuple[tuple[str, str], ...] = ()
+
+
+async def _read_whereabouts(store: EventStore, head: Head) -> Whereabouts:
+    """Ask retention about an execution that has ended or is deleted. An outage becomes the text of a field."""
+    try:
+        if head.status is Status.DELETED:
+            return await _read_archive(store, head.namespace, head.execution_id, head.incarnation)
+        if head.ended:
+            keeping = await store.ask(ReadKeeping(namespace=head.namespace, execution_id=head.execution_id))
+            return Whereabouts(keeping=keeping, fields=(("kept", keeping.text),))
+    except StoreUnavailable as error:
+        return Whereabouts(fields=(("kept" if head.ended else "archive", f"unknown: {error.detail}"),))
+    except (NotFound, ExecutionGone, IllegalTransition):  # an older server, or it has just been deleted
+        pass
+    return Whereabouts()
+
+
+async def _locate_purged(store: EventStore, namespace: NamespaceName, execution: ExecutionId) -> Whereabouts | None:
+    """Return where the archive has an execution whose tombstone is gone, too. None if it has none, or is down."""
+    try:
+        found = await _read_archive(store, namespace, execution, None)
+    except (NotFound, StoreUnavailable):
+        return None
+    return found if found.archive else None
+
+
+async def _read_archive(
+    store: EventStore, namespace: NamespaceName, execution: ExecutionId, incarnation: Incarnation | None
+) -> Whereabouts:
+    manifest = await locate_manifest(store, namespace, execution, incarnation)
+    place = "none: it was deleted without a copy" if manifest is None else manifest.location or manifest.file
+    return Whereabouts(archive=manifest, fields=(("archive", place),))
 
 
 COMMAND = Command("why", "explain what an execution is waiting for", declare_execution, _why)

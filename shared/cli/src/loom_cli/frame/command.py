@@ -1,16 +1,13 @@
-"""Definition of a `loom` command, its connection to the server, and shared argument types."""
+"""The definition of a `loom` command, and its connection to the server."""
 
 from __future__ import annotations
 
-import logging
 import os
-from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from argparse import ArgumentParser, Namespace
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass, replace
-from urllib.parse import urlsplit
 
-from loom.kernel.durations import FORMS, parse_duration
 from loom.kernel.prose.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import TimerRows
@@ -41,9 +38,6 @@ class Session:
 
     output: Output
     connect: Connect
-
-
-# --- the server -------------------------------------------------------------------------------------------------------
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,82 +80,3 @@ def point_at(commands: Commands, url: str | None, namespace: str | None = None) 
         url=None if is_implied else url,
         namespace=None if namespace == usual_namespace == "default" else namespace,
     )
-
-
-# --- arguments --------------------------------------------------------------------------------------------------------
-
-
-def declare_server(parser: ArgumentParser, without_namespace: str = "default") -> None:
-    """Add --url and --namespace. `without_namespace`: the help's words for the default."""
-    url = os.environ.get("LOOM_URL", DEFAULT_URL)
-    namespace = os.environ.get("LOOM_NAMESPACE", "default")
-    parser.add_argument(
-        "--url", type=server_url, default=url, help=f"URL of the server (default: LOOM_URL or {DEFAULT_URL})"
-    )
-    parser.add_argument(
-        "-n", "--namespace", default=namespace, help=f"namespace (default: LOOM_NAMESPACE or {without_namespace})"
-    )
-
-
-def declare_execution(parser: ArgumentParser) -> None:
-    """Add the execution's id, --url and --namespace."""
-    parser.add_argument("execution", metavar="ID", help="execution ID")
-    declare_server(parser)
-
-
-def server_url(text: str) -> str:
-    """Check an argument that is an http or https URL, with or without a port."""
-    try:
-        parts = urlsplit(text)
-        named = parts.scheme in ("http", "https") and bool(parts.hostname) and parts.port != 0
-    except ValueError:
-        named = False
-    if not named:
-        raise ArgumentTypeError(f"{text!r} is not a valid server URL; use the form {DEFAULT_URL}")
-    return text.rstrip("/")
-
-
-def duration(text: str) -> int:
-    """Read an argument such as `90s`, in milliseconds."""
-    try:
-        return read_duration(text)
-    except ValueError as error:
-        raise ArgumentTypeError(str(error)) from None
-
-
-def read_duration(text: str) -> int:
-    """Return the milliseconds of `500ms`, `90s`, `1.5h` or `2d`. A bare number means seconds.
-
-    Raises ValueError for anything else.
-    """
-    ms = parse_duration(f"{text}s" if text.replace(".", "").isdigit() else text)
-    if ms is None:
-        raise ValueError(f"{text!r} is not a valid duration; use the form {FORMS}")
-    return ms
-
-
-def filled_text(text: str) -> str:
-    """Refuse an empty argument. An unset shell variable must not mean the default."""
-    if not text:
-        raise ArgumentTypeError("the value is empty; check that your shell variable is set, or leave the option out")
-    return text
-
-
-def declare_log_level(parser: ArgumentParser) -> None:
-    """Add --log-level."""
-    parser.add_argument(
-        "--log-level",
-        type=str.lower,
-        choices=("debug", "info", "warning", "error", "critical"),
-        metavar="LEVEL",
-        help="lowest level to log: debug, info, warning, error or critical (default: warning)",
-    )
-
-
-def start_logging(level: str | None) -> None:
-    """Log to stderr, unless the user's code has configured logging. A `level` applies even then."""
-    from loom_servicekit.observing.logs import log_settings, log_to_stderr
-
-    log_to_stderr(log_settings(os.environ).log, logging.WARNING)
-    if level is not None:
-        logging.getLogger().setLevel(level.upper())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import sys
-from argparse import ArgumentTypeError
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -15,9 +15,10 @@ from loom.client.payloads.notes import Note
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.prose.events import shorten
-from loom.kernel.raw_json import RawJson
+from loom.kernel.raw_json import NULL, RawJson
 from loom.stores.event_store import EventStore
 from loom.text_files import decode_text
+from loom_cli.frame.output import Output
 
 A = TypeVar("A")
 
@@ -111,3 +112,31 @@ def _why_not_json(text: str) -> str | None:
 def _refuse_constant(name: str) -> NoReturn:
     """Refuse NaN, Infinity and -Infinity. Python's parser accepts them, but servers don't."""
     raise ValueError(f"{name} is not a JSON value")
+
+
+def declare_input(parser: ArgumentParser) -> None:
+    """Add the arguments that `choose_input` reads."""
+    parser.add_argument("args", metavar="ARG", nargs="*", default=[], help="argument, as JSON or text; repeatable")
+    parser.add_argument(
+        "--arg-file", action="append", metavar="FILE", help="JSON file with a further argument; - is stdin; repeatable"
+    )
+    parser.add_argument("--input", type=json_text, metavar="JSON", help="the whole input, instead of ARG")
+    parser.add_argument("--input-file", metavar="FILE", help="JSON file with the whole input; - is stdin")
+
+
+def choose_input(args: Namespace, output: Output) -> Packed:
+    """Return the input from ARG, --input or the files. Raises Invalid."""
+    if bool(args.args or args.arg_file) + (args.input is not None) + (args.input_file is not None) > 1:
+        raise Invalid("--input and --input-file are the whole input: pass one of them, or arguments")
+    if args.input_file is not None:
+        return read_input(read_file(args.input_file))
+    return read_arguments(args.args, args.arg_file, output.warn) if args.input is None else read_input(args.input)
+
+
+def choose_payload(args: Namespace, output: Output) -> Packed:
+    """Return the payload from PAYLOAD or its file. Raises Invalid."""
+    if args.payload_file is None:
+        return Packed(NULL) if args.payload is None else read_word(args.payload, output.warn)
+    if args.payload is not None:
+        raise Invalid("--payload-file is the payload: pass either that or PAYLOAD, not both")
+    return Packed(read_file(args.payload_file))

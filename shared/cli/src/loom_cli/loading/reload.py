@@ -1,83 +1,23 @@
-"""The workers of `loom dev`: a process for each file, started again when its source code changes or it crashes.
-
-A new process loads the changed code, and the server keeps running meanwhile.
-"""
+"""Reloading: a worker of `loom dev` ends when one of its source files changes, and is started again."""
 
 from __future__ import annotations
 
 import asyncio
-import hashlib
 import os
-import subprocess
 import sys
-from asyncio.subprocess import Process, create_subprocess_exec
-from collections.abc import Coroutine, Sequence
-from contextlib import suppress
+import time
+from collections.abc import Coroutine, Iterator, Sequence
+from pathlib import Path
+from traceback import walk_tb
 from typing import NoReturn
 
-from loom.kernel.prose.commands import list_words
 from loom_cli.exits import Exit
 from loom_cli.frame.output import Output
-from loom_cli.loading.sources import Sources
+from loom_cli.loading.modules import list_sources
 
-PAUSE_S = 1.0  # before a worker that crashed is started again
-DRAIN = "1s"  # steps that take longer start again in the next worker, so a change never waits for them
+POLL_S = 0.5
+TICK_NS = 10_000_000  # timestamps of files may be this much behind the clock
 CHECK_S = 0.5  # between two looks for the parent
-
-# --- in the process of `loom dev` -------------------------------------------------------------------------------------
-
-
-class DevWorkers:
-    """Runs a worker process for each target until `stop`. A target that is given twice has one process."""
-
-    def __init__(self, targets: Sequence[str], url: str, output: Output, log_level: str | None = None) -> None:
-        self._targets = tuple(dict.fromkeys(targets))
-        self._url = url
-        self._output = output
-        self._log_level = log_level
-        self._processes: dict[str, Process] = {}
-        self._is_stopping = False
-
-    async def run(self) -> None:
-        """Start the workers, and start each one again when it ends. Returns when all have ended after `stop`."""
-        await asyncio.gather(*map(self._keep, self._targets))
-
-    def stop(self) -> None:
-        """Let the workers release their executions and end. A second call ends them at once."""
-        self._is_stopping = True
-        for process in self._processes.values():
-            with suppress(ProcessLookupError):  # it has just ended
-                process.terminate()
-
-    async def _keep(self, target: str) -> None:
-        while not self._is_stopping:
-            process = self._processes[target] = await self._start(target)
-            if self._is_stopping:
-                process.terminate()
-            code = await process.wait()
-            del self._processes[target]
-            if code != Exit.COMPLETED and not self._is_stopping:
-                self._output.note(f"the worker for {target} exited with code {code}; restarting it")
-                await asyncio.sleep(PAUSE_S)
-
-    async def _start(self, target: str) -> Process:
-        """Start `loom run` in a process group of its own: Ctrl-C must not end it before its executions are released.
-
-        With the same name, the next worker doesn't wait for the leases of one that crashed.
-        """
-        port, digest = self._url.rpartition(":")[2], hashlib.sha256(os.fsencode(target)).hexdigest()
-        name = f"dev-{port}-{digest[:16]}"
-        options = {"url": self._url, "name": name, "drain": DRAIN, "dev": str(os.getpid())}
-        words = list_words(target, **options, log_level=self._log_level, env_file=self._output.commands.env_files)
-        return await create_subprocess_exec(
-            sys.executable,
-            *("-P", "-m", "loom_cli", "run", *words),  # -P: a file queue.py must not hide Python's module
-            stdin=subprocess.DEVNULL,
-            process_group=0,
-        )
-
-
-# --- in the worker's process ------------------------------------------------------------------------------------------
 
 
 async def run_until_change(working: Coroutine[None, None, Exit], sources: Sources, output: Output) -> Exit:
@@ -101,3 +41,60 @@ async def end_with_parent(pid: int) -> NoReturn:
     while os.getppid() == pid:  # noqa: ASYNC110 - there is no event to wait for
         await asyncio.sleep(CHECK_S)
     os._exit(Exit.FAILED)
+
+
+class Sources:
+    """The files of all imported modules. Create this before the user's modules are imported.
+
+    A file that is written during its import counts as changed, because the old text may have been read. `folders`:
+    those whose files count even if they aren't imported. The list may still grow.
+    """
+
+    def __init__(self, folders: Sequence[Path] = ()) -> None:
+        self._folders = folders
+        self._begun_ns = time.time_ns() - TICK_NS
+        self._versions: dict[str, int] = {}
+
+    async def await_change(self, *more: str) -> str:
+        """Wait until an imported file or one of `more` is written, created or deleted, and return its path."""
+        while True:
+            searched = (str(file) for folder in self._folders for file in list_sources(folder))
+            if changed := self._locate_change({*_list_imported(), *searched, *more}):
+                return changed
+            await asyncio.sleep(POLL_S)
+
+    def _locate_change(self, paths: set[str]) -> str | None:
+        for path in paths:
+            version = _read_version(path)
+            is_new = self._begun_ns < version <= time.time_ns()  # later times come from another clock
+            if self._versions.setdefault(path, 0 if is_new else version) != version:
+                return path
+        return None
+
+
+def list_failed(error: BaseException) -> Iterator[str]:
+    """Yield the files and folders whose change may repair a failed import.
+
+    These are the files in its traceback and the one with the syntax error. If a module is missing, the folders in which
+    it can be created are added.
+    """
+    for frame, _ in walk_tb(error.__traceback__):
+        yield frame.f_code.co_filename
+    if isinstance(error, SyntaxError) and error.filename:
+        yield error.filename
+    if isinstance(error, ModuleNotFoundError):
+        yield from sys.path
+
+
+def _list_imported() -> Iterator[str]:
+    for module in list(sys.modules.values()):
+        if file := getattr(module, "__dict__", {}).get("__file__"):
+            yield file
+
+
+def _read_version(path: str) -> int:
+    """Return the time of the last change in nanoseconds, or 0 if there is no such file."""
+    try:
+        return os.stat(path).st_mtime_ns
+    except OSError:
+        return 0

@@ -19,11 +19,12 @@ from typing import TYPE_CHECKING
 
 from loom.errors import Contended
 from loom.kernel.prose.commands import quote
+from loom_cli.commands.dev.workers import DevWorkers
 from loom_cli.commands.services import PORTS
 from loom_cli.exits import DEFAULT_PORT, Exit
-from loom_cli.frame.command import DEFAULT_URL, Command, Session, declare_log_level, point_at, start_logging
+from loom_cli.frame.arguments import declare_log_level, start_logging
+from loom_cli.frame.command import DEFAULT_URL, Command, Session, point_at
 from loom_cli.frame.output import FieldsBlock, Output
-from loom_cli.loading.reload import DevWorkers
 
 if TYPE_CHECKING:
     from loom_servicekit.access.gate import Gate

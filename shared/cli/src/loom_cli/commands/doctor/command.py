@@ -13,7 +13,8 @@ from loom.errors import StoreUnavailable
 from loom.kernel.prose.commands import Commands
 from loom.stores.event_store import EventStore
 from loom_cli.exits import CHECK_URL, Exit, is_server_absent
-from loom_cli.frame.command import Command, Session, declare_server
+from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import TableBlock
 
 if TYPE_CHECKING:

@@ -19,7 +19,8 @@ from loom_cli.commands.replay.rehearsing import Rehearsal, choose_workflow
 from loom_cli.commands.replay.report import Report
 from loom_cli.commands.replay.verdicts import Result
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, duration, filled_text
+from loom_cli.frame.arguments import declare_server, duration, filled_text
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TextBlock, visible
 from loom_cli.loading.targets import declare_codec, load_codec
 

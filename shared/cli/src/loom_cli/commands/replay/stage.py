@@ -19,9 +19,8 @@ from typing import BinaryIO
 from loom.worker.registry import register
 from loom_cli.commands.replay.frames import locate_innermost
 from loom_cli.commands.replay.verdicts import Result, Verdict, judge
-from loom_cli.loading.decorated import AnyWorkflow
 from loom_cli.loading.modules import NoTarget
-from loom_cli.loading.targets import Targets, format_file_error
+from loom_cli.loading.targets import AnyWorkflow, Targets, format_file_error
 
 SIZE_BYTES = 8  # each message begins with its size
 _PATCH = re.compile(r"""\.patched\(\s*(["'])([^"'\\\n]+)\1\s*\)""")

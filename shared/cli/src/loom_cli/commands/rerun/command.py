@@ -15,7 +15,8 @@ from loom.stores.event_store import EventStore
 from loom_cli.commands.rerun import plans
 from loom_cli.commands.resume import read_rate
 from loom_cli.exits import Exit
-from loom_cli.frame.command import Command, Session, declare_server, duration, filled_text
+from loom_cli.frame.arguments import declare_server, duration, filled_text
+from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import json_text
 from loom_cli.frame.output import Block, FieldsBlock, Output, TableBlock
 from loom_cli.loading.modules import NoTarget

@@ -1,0 +1,41 @@
+"""`loom decide` decides an approval."""
+
+from __future__ import annotations
+
+import secrets
+from argparse import ArgumentParser, Namespace
+
+from loom.client.payloads.plain import escape_look_alikes
+from loom.kernel import calls as c
+from loom_cli.exits import Exit
+from loom_cli.frame.arguments import declare_execution, filled_text
+from loom_cli.frame.command import Command, Session
+from loom_cli.frame.inputs import read_word
+
+
+def _declare(parser: ArgumentParser) -> None:
+    declare_execution(parser)
+    parser.add_argument("key", metavar="KEY", help="key of the approval, as loom approvals lists it")
+    parser.add_argument("decision", metavar="DECISION", help="the decision, as JSON or text, such as true or false")
+    parser.add_argument(
+        "--as", dest="name", type=filled_text, metavar="NAME", help="your name, if the server has no API keys"
+    )
+
+
+async def _decide(args: Namespace, session: Session) -> Exit:
+    call = c.Decide(
+        namespace=args.namespace,
+        execution_id=args.execution,
+        key=args.key,
+        decision=escape_look_alikes(read_word(args.decision, session.output.warn).json),
+        decided_by=args.name,
+        batch_id=secrets.token_hex(16),
+    )
+    async with session.connect(args.url) as server:
+        decided = await server.store.ask(call)
+    by = f" by {decided.decided_by}" if decided.decided_by else ""
+    session.output.value(decided, f"{decided.key} of {decided.execution_id} is decided{by}")
+    return Exit.COMPLETED
+
+
+COMMAND = Command("decide", "decide an approval", _declare, _decide)

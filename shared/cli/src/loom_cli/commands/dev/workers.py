@@ -1,0 +1,74 @@
+"""The workers of `loom dev`: a process for each file, started again when its source code changes or it crashes.
+
+A new process loads the changed code, and the server keeps running meanwhile.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import hashlib
+import os
+import subprocess
+import sys
+from asyncio.subprocess import Process, create_subprocess_exec
+from collections.abc import Sequence
+from contextlib import suppress
+
+from loom.kernel.prose.commands import list_words
+from loom_cli.exits import Exit
+from loom_cli.frame.output import Output
+
+PAUSE_S = 1.0  # before a worker that crashed is started again
+
+
+DRAIN = "1s"  # steps that take longer start again in the next worker, so a change never waits for them
+
+
+class DevWorkers:
+    """Runs a worker process for each target until `stop`. A target that is given twice has one process."""
+
+    def __init__(self, targets: Sequence[str], url: str, output: Output, log_level: str | None = None) -> None:
+        self._targets = tuple(dict.fromkeys(targets))
+        self._url = url
+        self._output = output
+        self._log_level = log_level
+        self._processes: dict[str, Process] = {}
+        self._is_stopping = False
+
+    async def run(self) -> None:
+        """Start the workers, and start each one again when it ends. Returns when all have ended after `stop`."""
+        await asyncio.gather(*map(self._keep, self._targets))
+
+    def stop(self) -> None:
+        """Let the workers release their executions and end. A second call ends them at once."""
+        self._is_stopping = True
+        for process in self._processes.values():
+            with suppress(ProcessLookupError):  # it has just ended
+                process.terminate()
+
+    async def _keep(self, target: str) -> None:
+        while not self._is_stopping:
+            process = self._processes[target] = await self._start(target)
+            if self._is_stopping:
+                process.terminate()
+            code = await process.wait()
+            del self._processes[target]
+            if code != Exit.COMPLETED and not self._is_stopping:
+                self._output.note(f"the worker for {target} exited with code {code}; restarting it")
+                await asyncio.sleep(PAUSE_S)
+
+    async def _start(self, target: str) -> Process:
+        """Start `loom run` in a process group of its own: Ctrl-C must not end it before its executions are released.
+
+        With the same name, the next worker doesn't wait for the leases of one that crashed.
+        """
+        port, digest = self._url.rpartition(":")[2], hashlib.sha256(os.fsencode(target)).hexdigest()
+        name = f"dev-{port}-{digest[:16]}"
+        options = {"url": self._url, "name": name, "drain": DRAIN, "dev": str(os.getpid())}
+        words = list_words(target, **options, log_level=self._log_level, env_file=self._output.commands.env_files)
+        return await create_subprocess_exec(
+            sys.executable,
+            *("-P", "-m", "loom_cli", "run", *words),  # -P: a file queue.py must not hide Python's module
+            stdin=subprocess.DEVNULL,
+            process_group=0,
+        )

@@ -1,0 +1,46 @@
+"""`loom terminate` ends an execution without cleanup."""
+
+from __future__ import annotations
+
+import secrets
+from argparse import ArgumentParser, Namespace
+
+from loom.kernel import calls as c
+from loom_cli.exits import Exit
+from loom_cli.frame.arguments import (
+    declare_execution,
+    declare_incarnation,
+    declare_reason,
+)
+from loom_cli.frame.command import Command, Session
+
+
+def _declare(parser: ArgumentParser) -> None:
+    declare_execution(parser)
+    declare_reason(parser)
+    declare_incarnation(parser)
+
+
+async def _terminate(args: Namespace, session: Session) -> Exit:
+    call = c.Terminate(
+        namespace=args.namespace,
+        execution_id=args.execution,
+        incarnation=args.incarnation,
+        reason=args.reason,
+        batch_id=secrets.token_hex(16),
+    )
+    async with session.connect(args.url) as server:
+        return report_ended(session, await server.store.ask(call))
+
+
+def report_ended(session: Session, ended: c.Ended) -> Exit:
+    """Print the status of an execution that a command has ended."""
+    session.output.value(ended, ended.status)
+    session.output.note(
+        f"ended at event {ended.seq}; "
+        f"late writes from its previous worker will be rejected (token {ended.token.display})"
+    )
+    return Exit.COMPLETED
+
+
+COMMAND = Command("terminate", "end an execution immediately, without cleanup", _declare, _terminate)
