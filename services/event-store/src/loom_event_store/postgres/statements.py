@@ -10,7 +10,7 @@ from loom_servicekit.database.postgres import Connection
 from loom_servicekit.database.tables import read_statements
 
 SCHEMA_NAME = "event_store"
-STATEMENTS = {**read_statements("loom_event_store", SCHEMA_NAME), **read_statements(__package__, SCHEMA_NAME)}
+STATEMENTS = read_statements("loom_event_store", SCHEMA_NAME)
 
 T = TypeVar("T")
 Parameters = Mapping[str, Any]

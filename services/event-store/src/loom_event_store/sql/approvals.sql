@@ -1,3 +1,5 @@
+-- Approvals, open and decided.
+
 -- name: approval
 SELECT * FROM own.approvals WHERE chain = :chain AND key = :key;
 
@@ -18,3 +20,25 @@ SELECT number, head, namespace, execution_id, incarnation, chain, workflow, key,
   FROM own.approvals WHERE status = 'open' AND (expires_at IS NULL OR expires_at > :now)
    AND namespace = coalesce(:namespace, namespace)
  ORDER BY number LIMIT :limit;
+
+-- name: open_approval (sqlite)
+-- in place of one from before a rerun
+INSERT OR REPLACE INTO approvals (
+    head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
+    requested_at, expires_at
+) VALUES (
+    :head, :namespace, :execution_id, :incarnation, :chain, :workflow, :key, :show, :schema, :by, :problem, :status,
+    :requested_at, :expires_at
+);
+
+-- name: close_approval (sqlite)
+UPDATE approvals
+   SET status = :status, closed_at = :closed_at, decision = :decision, decided_by = :decided_by, batch_id = :batch_id
+ WHERE chain = :chain AND key = :key;
+
+-- name: close_approvals (sqlite)
+-- those that are open when their run ends
+UPDATE approvals SET status = 'ended', closed_at = :at WHERE head = :head AND status = 'open';
+
+-- name: remove_approvals (sqlite)
+DELETE FROM approvals WHERE head = :head;

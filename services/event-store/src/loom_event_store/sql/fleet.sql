@@ -1,44 +1,70 @@
+-- The store's clock, epoch and feature gates, the replicas that are alive, and their leader leases.
+
 -- name: leader_lease
 SELECT * FROM own.leader_leases WHERE name = :name;
 
 -- name: fleet
 SELECT * FROM own.nodes;
 
--- name: busy
--- workers that know this workflow and its replay rules, and own an execution of the queue; reads up to 10000 executions
-SELECT count(*) FROM own.polls
- WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow AND (replay IS NULL OR replay >= :replay)
-   AND worker IN (
-        SELECT owner FROM (
-            SELECT owner FROM own.heads
-             WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND grant_hash IS NOT NULL
-               AND lease_until > :now
-             LIMIT 10000
-        ) AS owned
-   );
+-- name: clock (postgres)
+-- the store's clock, its epoch, and the feature gates that are on
+SELECT own.instant() AS now, own.epoch() AS epoch, features FROM own.store;
 
--- name: known_workflows
-SELECT DISTINCT workflow FROM own.polls
- WHERE namespace = :namespace AND queue = :queue AND seen_at > :since
- ORDER BY workflow LIMIT 100;
+-- name: generation (sqlite)
+SELECT epoch, features FROM store;
 
--- name: newest_version
--- the version that appeared last; versions for which a worker has polled lately go first
-SELECT code_version FROM own.versions AS known
- WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow
- ORDER BY EXISTS (
-        SELECT 1 FROM own.polls
-         WHERE namespace = known.namespace AND queue = known.queue
-           AND workflow = known.workflow || '@' || known.code_version AND seen_at > :since
-       ) DESC, first_seen_at DESC, length(code_version) DESC, code_version DESC
- LIMIT 1;
+-- name: instant (postgres)
+SELECT own.instant();
 
--- name: oldest_hint
-SELECT created_at FROM own.outbox WHERE dead_at IS NULL ORDER BY created_at LIMIT 1;
+-- name: store (postgres)
+SELECT own.epoch() AS epoch, features,
+       (SELECT max(number) FROM loom.migrations WHERE schema = 'event_store') AS schema_version,
+       'postgres' AS database
+  FROM own.store;
 
--- name: pollers
--- workers that can run this workflow and its replay rules; for a quarantined execution, those that ask for such ones
-SELECT count(*) FROM own.polls
- WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow 
-   AND CASE WHEN :quarantined THEN quarantine_seen_at ELSE seen_at END > :since
-   AND (replay IS NULL OR replay >= :replay);
+-- name: store (sqlite)
+SELECT epoch, features, (SELECT user_version FROM pragma_user_version) AS schema_version, 'sqlite' AS database
+FROM store;
+
+-- name: lock_store (postgres)
+-- waits for a transaction that turns a feature gate on or off
+SELECT one FROM own.store FOR UPDATE;
+
+-- name: raise_epoch (postgres)
+SELECT own.raise_epoch(:reason);
+
+-- name: raise_epoch (sqlite)
+UPDATE store SET epoch = epoch + 1;
+
+-- name: adopt_server (postgres)
+SELECT coalesce(own.adopt_server(), 0);
+
+-- name: is_history_hidden (postgres)
+SELECT own.timeline() IS NULL OR own.system_identifier() IS NULL;
+
+-- name: lock_leader_lease (postgres)
+-- creates the row if there is none, so that it can be locked; waits for a transaction that changes this leader lease
+INSERT INTO own.leader_leases AS there (name, term) VALUES (:name, 0)
+ON CONFLICT (name) DO UPDATE SET term = there.term;
+
+-- name: write_features (sqlite)
+UPDATE store SET features = :features;
+
+-- name: write_leader_lease (sqlite)
+INSERT INTO leader_leases (
+    name, owner, term, until, last_run, ttl_ms
+) VALUES (
+    :name, :owner, :term, :until, :last_run, :ttl_ms
+)
+ON CONFLICT (name) DO UPDATE SET
+    owner = excluded.owner, term = excluded.term, until = excluded.until, last_run = excluded.last_run,
+    ttl_ms = excluded.ttl_ms;
+
+-- name: write_node (sqlite)
+INSERT INTO nodes (instance, role, version, features, seen_at)
+VALUES (:instance, :role, :version, :features, :seen_at)
+ON CONFLICT (instance) DO UPDATE SET
+    role = excluded.role, version = excluded.version, features = excluded.features, seen_at = excluded.seen_at;
+
+-- name: forget_nodes (sqlite)
+DELETE FROM nodes WHERE seen_at < :since;

@@ -1,3 +1,5 @@
+-- Messages that were sent to an execution.
+
 -- name: message
 SELECT * FROM own.inbox WHERE head = :head AND message_id = :message_id;
 
@@ -6,3 +8,57 @@ SELECT * FROM own.inbox WHERE head = :head ORDER BY inbox_seq;
 
 -- name: last_inbox_seq
 SELECT coalesce(max(inbox_seq), 0) FROM own.inbox WHERE head = :head;
+
+-- name: oldest_message (postgres)
+-- any key if :key is null
+SELECT * FROM own.inbox
+ WHERE head = :head AND name = :name AND consumed_at_seq IS NULL AND (:key::text IS NULL OR key = :key)
+ ORDER BY inbox_seq LIMIT 1;
+
+-- name: oldest_message (sqlite)
+-- any key if :key is null
+SELECT * FROM inbox INDEXED BY inbox_waiting_by_name
+ WHERE head = :head AND name = :name AND consumed_at_seq IS NULL AND (:key IS NULL OR key = :key)
+ ORDER BY inbox_seq LIMIT 1;
+
+-- name: waiting_messages (postgres)
+SELECT count(*) FROM own.inbox WHERE head = :head AND consumed_at_seq IS NULL;
+
+-- name: waiting_messages (sqlite)
+SELECT count(*) FROM inbox INDEXED BY inbox_waiting WHERE head = :head AND consumed_at_seq IS NULL;
+
+-- name: inbox (postgres)
+-- as many as fit into a page; any name if :name is null, any key if :key is null
+SELECT * FROM (
+    SELECT *, sum(own.size_of(payload, types)) OVER (ORDER BY inbox_seq) AS bytes
+      FROM own.inbox
+     WHERE head = :head AND inbox_seq > :after AND consumed_at_seq IS NULL
+       AND (:name::text IS NULL OR name = :name) AND (:key::text IS NULL OR key = :key)
+     ORDER BY inbox_seq LIMIT :limit
+) AS page
+ WHERE bytes <= :page_bytes OR bytes = own.size_of(payload, types) ORDER BY inbox_seq;
+
+-- name: inbox (sqlite)
+-- any name if :name is null, any key if :key is null
+SELECT * FROM inbox INDEXED BY inbox_waiting
+ WHERE head = :head AND inbox_seq > :after AND consumed_at_seq IS NULL
+   AND (:name IS NULL OR name = :name) AND (:key IS NULL OR key = :key)
+ ORDER BY inbox_seq LIMIT :limit;
+
+-- name: write_message (sqlite)
+INSERT INTO inbox (
+    head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at,
+    reply_status, reply, reply_types
+) VALUES (
+    :head, :message_id, :inbox_seq, :name, :key, :payload, :types, :sender, :sent_at, :resumed, :consumed_at_seq,
+    :consumed_at, :reply_status, :reply, :reply_types
+)
+ON CONFLICT (head, message_id) DO UPDATE SET
+    inbox_seq = excluded.inbox_seq, name = excluded.name, key = excluded.key, payload = excluded.payload,
+    types = excluded.types, sender = excluded.sender, sent_at = excluded.sent_at, resumed = excluded.resumed,
+    consumed_at_seq = excluded.consumed_at_seq, consumed_at = excluded.consumed_at,
+    reply_status = excluded.reply_status, reply = excluded.reply, reply_types = excluded.reply_types;
+
+-- name: move_messages (sqlite)
+-- unread messages and those consumed since :consumed_since; the others stay with the log that consumed them
+UPDATE inbox SET head = :to WHERE head = :head AND (consumed_at IS NULL OR consumed_at >= :consumed_since);

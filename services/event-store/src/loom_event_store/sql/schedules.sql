@@ -1,3 +1,5 @@
+-- Schedules and their firings.
+
 -- name: schedule
 SELECT * FROM own.schedules WHERE namespace = :namespace AND name = :name;
 
@@ -34,3 +36,39 @@ SELECT namespace, name, incarnation, revision, cron, zone, every_ms, spread_ms, 
 
 -- name: firings
 SELECT * FROM own.firings WHERE schedule = :schedule AND number < :before ORDER BY number DESC LIMIT :limit;
+
+-- name: lock_schedules (postgres)
+-- Advisory locks, because the rows may not exist yet. They are taken in the order of their keys, and before any head.
+SELECT pg_advisory_xact_lock(hashtext('loom.schedules'), key)
+  FROM (SELECT DISTINCT hashtext(name) AS key FROM unnest(:names::text[]) AS name ORDER BY key) AS keys;
+
+-- name: heads_with_ids (postgres)
+SELECT found.* FROM jsonb_array_elements_text(:ids::jsonb) AS wanted (id), LATERAL (
+    SELECT * FROM own.heads WHERE namespace = :namespace AND execution_id = wanted.id LIMIT 1
+) AS found;
+
+-- name: heads_with_ids (sqlite)
+SELECT * FROM heads WHERE namespace = :namespace AND execution_id IN (SELECT value FROM json_each(:ids));
+
+-- name: write_schedule (sqlite)
+INSERT OR REPLACE INTO schedules (
+    namespace, name, incarnation, revision, cron, zone, every_ms, spread_ms, overlap, catch_up, start, created_at,
+    changed_by, paused, note, fault, next_at, look_at, decided_at, trouble_at, last_firing, last_id, last_is_backfill,
+    held_since, skips, catching_up_until, backfill_at, backfill_since, backfill_until, backfill_at_once, declared_since,
+    declared_until, input, types
+) VALUES (
+    :namespace, :name, :incarnation, :revision, :cron, :zone, :every_ms, :spread_ms, :overlap, :catch_up, :start,
+    :created_at, :changed_by, :paused, :note, :fault, :next_at, :look_at, :decided_at, :trouble_at, :last_firing,
+    :last_id, :last_is_backfill, :held_since, :skips, :catching_up_until, :backfill_at, :backfill_since,
+    :backfill_until, :backfill_at_once, :declared_since, :declared_until, :input, :types
+);
+
+-- name: write_firing (sqlite)
+INSERT INTO firings (schedule, number, time, last_time, at, cause, outcome, execution_id, found)
+VALUES (:schedule, :number, :time, :last_time, :at, :cause, :outcome, :execution_id, :found);
+
+-- name: forget_firings (sqlite)
+DELETE FROM firings WHERE schedule = :incarnation AND number <= :forgotten;
+
+-- name: remove_schedule (sqlite)
+DELETE FROM schedules WHERE namespace = :namespace AND name = :name;

@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 from loom.ids import Instant
 from loom_servicekit.database.tables import read_statements
 
-STATEMENTS = {**read_statements("loom_event_store", None), **read_statements(__package__, None)}
+STATEMENTS = read_statements("loom_event_store", None)
 
 T = TypeVar("T")
 From = Callable[[sqlite3.Row], T]

@@ -1,4 +1,4 @@
-"""The kernel's `AuditView` over the statements of `audits.sql`, and the rows in which audits are stored."""
+"""The kernel's `AuditView` over the statements of `audit.sql`, and the rows in which audits are stored."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The kernel's `FlowView` over the statements of `lanes.sql`, common to SQLite and Postgres."""
+"""The kernel's `FlowView` over the statements of `flow_control.sql`, common to SQLite and Postgres."""
 
 from __future__ import annotations
 

@@ -2,7 +2,8 @@
 
 A parameter is written `:name` for every driver. A table of the service is written `own.timers`. For Postgres, `own`
 becomes the service's schema, because a search path set on a session is lost behind a pooler; for SQLite it is left out.
-So one text serves both databases, unless they really differ.
+So one text serves both databases, unless they really differ. Then each has its own, below `-- name: events (postgres)`
+and `-- name: events (sqlite)`. A statement may also exist for only one of them.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ Row: TypeAlias = Mapping[str, Any]
 Request: TypeAlias = tuple[str, Mapping[str, Any]]
 """The name of a statement, and its parameters."""
 
-_NAME = re.compile(r"^-- name: (\w+)$", re.MULTILINE)
+_NAME = re.compile(r"^-- name: (\w+)(?: \((\w+)\))?$", re.MULTILINE)
 _COMMENT = re.compile(r"^\s*--.*\n?| +--.*", re.MULTILINE)
 _PARAMETER = re.compile(r"(?<![:\w]):([a-z]\w*)")
 _OWN = re.compile(r"\bown\.")
@@ -64,13 +65,15 @@ def read_scripts(package: str, folder: str) -> dict[str, str]:
 
 def read_statements(package: str, schema: str | None) -> dict[str, Statement]:
     """Return the package's statements by name, for this schema of Postgres or, with None, for SQLite."""
-    sign, own = ("?", "") if schema is None else ("$", f"{schema}.")
+    dialect, sign, own = ("sqlite", "?", "") if schema is None else ("postgres", "$", f"{schema}.")
     found: dict[str, Statement] = {}
     for script in read_scripts(package, "sql").values():
         _, *parts = _NAME.split(script)
-        for name, text in zip(parts[::2], parts[1::2], strict=True):
-            assert name not in found, f"{package} has two statements called {name}"
-            found[name] = _number_parameters(_OWN.sub(own, _COMMENT.sub("", text)).strip(), sign)
+        for name, only_for, text in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
+            assert only_for in (None, "postgres", "sqlite"), f"{name} of {package} has the unknown dialect {only_for}"
+            if only_for in (None, dialect):
+                assert name not in found, f"{package} has two statements called {name}"
+                found[name] = _number_parameters(_OWN.sub(own, _COMMENT.sub("", text)).strip(), sign)
     return found
 
 

@@ -2,40 +2,40 @@
 -- Those that make work then claim it for the polls in `:offer`, unless that is null. A condition without columns is
 -- evaluated first, and a function in FROM has ended before its first row is read.
 
--- name: make_starts
+-- name: make_starts (postgres)
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
   FROM own.start_v5(:calls) WHERE (SELECT own.hurry_for(:offer));
 
--- name: make_children
+-- name: make_children (postgres)
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
   FROM own.start_children_v5(:calls) WHERE (SELECT own.hurry_for(:offer));
 
--- name: make_claims
+-- name: make_claims (postgres)
 SELECT item, (claimed).* FROM own.claim_v2(:calls);
 
--- name: make_acquisitions
+-- name: make_acquisitions (postgres)
 SELECT item, (claimed).* FROM own.acquire_if_parked_v2(:calls);
 
--- name: make_renewals
+-- name: make_renewals (postgres)
 SELECT * FROM own.renew_v2(:calls);
 
--- name: make_releases
+-- name: make_releases (postgres)
 SELECT * FROM own.release_v2(:calls);
 
--- name: make_appends
+-- name: make_appends (postgres)
 SELECT * FROM own.append_v4(:calls);
 
--- name: make_consumptions
+-- name: make_consumptions (postgres)
 SELECT * FROM own.consume_v1(:calls);
 
--- name: make_parks
+-- name: make_parks (postgres)
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
   FROM own.park_v3(:calls) WHERE (SELECT own.hurry_for(:offer));
 
--- name: make_resumes
+-- name: make_resumes (postgres)
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
   FROM own.resume_v2(:calls) WHERE (SELECT own.hurry_for(:offer));
 
--- name: make_sends
+-- name: make_sends (postgres)
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
   FROM own.send_v3(:calls) WHERE (SELECT own.hurry_for(:offer));

@@ -1,3 +1,5 @@
+-- Numbers over whole tables, for metrics.
+
 -- name: levels
 -- one row: the size and age of the outbox, the executions with findings, and when the longest wait for a worker began
 SELECT (SELECT count(*) FROM own.outbox WHERE dead_at IS NULL) AS outbox_pending,

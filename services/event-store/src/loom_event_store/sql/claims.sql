@@ -1,0 +1,57 @@
+-- Polls for runnable executions, and for those whose owner is lost.
+
+-- name: claim_runnable (postgres)
+SELECT claimed.*, pending.*
+  FROM own.claims_v1(:namespace, :queue, :workflows, :max, :grant_hash, :owner, :ttl_ms, :replay, :quarantined) AS claimed,
+       own.pending_v1(claimed.head, claimed.incarnation) AS pending;
+
+-- name: runnable (sqlite)
+-- plain executions of one workflow without an owner, after (:at, :head) and up to :latest, either with a delay or without one
+SELECT * FROM heads
+ WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow AND code_version = :code_version
+   AND (quarantined_at IS NOT NULL) = :quarantined
+   AND (not_before IS NOT NULL) = :delayed AND ifnull(not_before, created_at) <= :latest
+   AND (ifnull(not_before, created_at), head) > (:at, :head)
+   AND status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL
+   AND "group" IS NULL AND priority IS NULL
+   AND unfenced = 0 AND unknown_tail = 0 AND (:replay IS NULL OR replay <= :replay)
+ ORDER BY ifnull(not_before, created_at), head LIMIT :limit;
+
+-- name: claimed_logs (postgres)
+SELECT * FROM own.logs_v1(:heads, :tokens);
+
+-- name: claimed_tails (postgres)
+SELECT * FROM own.tails_v1(:heads, :tokens, :events, :bytes);
+
+-- name: lock_poll (postgres)
+-- waits for the same poll if it was sent twice
+SELECT pg_advisory_xact_lock(hashtextextended(:grant_hash, 0));
+
+-- name: lock_lost (postgres)
+-- Executions whose owner's lease has expired or is from an older epoch; also those whose lease or delay ends later than
+-- its length from now, because then the clock was set back. Skips locked rows. The clock is read in subqueries, so that
+-- Postgres can use the indexes.
+SELECT * FROM own.heads WHERE head IN (
+    SELECT head FROM own.heads
+     WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND queue IS NOT NULL
+       AND grant_hash IS NOT NULL
+       AND (lease_until <= (SELECT own.instant()) OR token < (SELECT own.epoch() << 32)
+            OR lease_until - lease_ms > (SELECT own.instant()))
+    UNION ALL
+    SELECT head FROM own.heads
+     WHERE namespace = :namespace AND queue = :queue AND status IN ('pending', 'running') AND queue IS NOT NULL
+       AND grant_hash IS NULL AND not_before IS NOT NULL AND not_before - delay_ms > (SELECT own.instant())
+)
+ ORDER BY head LIMIT :limit
+   FOR UPDATE SKIP LOCKED;
+
+-- name: lost (sqlite)
+-- executions whose owner's lease has expired or is from an older epoch
+SELECT * FROM heads
+ WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND queue IS NOT NULL
+   AND grant_hash IS NOT NULL AND (lease_until <= :now OR token < :least_token)
+ ORDER BY head LIMIT :limit;
+
+-- name: held (sqlite)
+-- the executions that the same poll claimed before and still owns
+SELECT * FROM heads WHERE grant_hash = :grant_hash AND lease_until > :now ORDER BY head;

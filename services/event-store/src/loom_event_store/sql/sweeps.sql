@@ -1,0 +1,92 @@
+-- Work that is due, and whose hint may have been lost.
+
+-- name: due_overdue (postgres)
+SELECT * FROM own.heads
+ WHERE status = 'parked' AND park_seq IS NOT NULL AND wake_at IS NOT NULL AND wake_at <= :before AND head > :after
+ ORDER BY head LIMIT :limit;
+
+-- name: due_overdue (sqlite)
+SELECT * FROM heads INDEXED BY heads_overdue
+ WHERE status = 'parked' AND park_seq IS NOT NULL AND wake_at IS NOT NULL AND wake_at <= :before AND head > :after
+ ORDER BY head LIMIT :limit;
+
+-- name: unjudged (postgres)
+-- children that have ended, except those of which a sweep already knows that their parent waits for more
+SELECT edge, parent_incarnation, child_key FROM own.edges
+ WHERE status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored AND NOT judged AND edge > :after
+ ORDER BY edge LIMIT :limit;
+
+-- name: unjudged (sqlite)
+-- children that have ended, except those of which a sweep already knows that their parent waits for more
+SELECT edge, parent_incarnation, child_key FROM edges INDEXED BY edges_unjudged
+ WHERE status <> 'open' AND consumed_at_seq IS NULL AND ignored = 0 AND judged = 0 AND edge > :after
+ ORDER BY edge LIMIT :limit;
+
+-- name: lock_unmet (postgres)
+-- parents that are still in the park that the sweep saw; locks them in order of `head` and skips those already locked
+SELECT heads.incarnation
+  FROM own.heads AS heads
+  JOIN unnest(:parents::bigint[], :parks::bigint[]) AS seen (parent, park_seq) ON seen.parent = heads.incarnation
+ WHERE heads.park_seq IS NOT DISTINCT FROM seen.park_seq AND NOT heads.unknown_tail
+ ORDER BY heads.head
+   FOR UPDATE OF heads SKIP LOCKED;
+
+-- name: judge (postgres)
+-- marks these edges, whose parents are locked
+UPDATE own.edges SET judged = true
+ WHERE edge IN (
+    SELECT edge FROM own.edges
+     WHERE edge = ANY (ARRAY(SELECT edge FROM own.edges_v1(:parents, :keys)))
+     ORDER BY edge
+       FOR UPDATE SKIP LOCKED
+ );
+
+-- name: judge (sqlite)
+-- marks these edges, if their parent is still in the park that the sweep saw
+UPDATE edges SET judged = 1
+ WHERE parent_incarnation = :parent AND child_key IN (SELECT value FROM json_each(:keys))
+   AND parent_head = (
+       SELECT head FROM heads WHERE incarnation = :parent AND park_seq IS :park_seq AND unknown_tail = 0
+   );
+
+-- name: due_cancels (postgres)
+SELECT * FROM own.heads
+ WHERE status IN ('pending', 'running', 'parked') AND cancel_deadline IS NOT NULL AND cancel_deadline <= :before
+   AND (status = 'parked' OR unfenced OR lease_until > :before)
+   AND head > :after
+ ORDER BY head LIMIT :limit;
+
+-- name: due_cancels (sqlite)
+SELECT * FROM heads INDEXED BY heads_cancels
+ WHERE status IN ('pending', 'running', 'parked') AND cancel_deadline IS NOT NULL AND cancel_deadline <= :before
+   AND (status = 'parked' OR unfenced OR lease_until > :before)
+   AND head > :after
+ ORDER BY head LIMIT :limit;
+
+-- name: due_deadlines (postgres)
+SELECT * FROM own.heads
+ WHERE status IN ('pending', 'running', 'parked') AND deadline_at IS NOT NULL AND cancel_requested_at IS NULL
+   AND deadline_at <= :before AND head > :after
+ ORDER BY head LIMIT :limit;
+
+-- name: due_deadlines (sqlite)
+SELECT * FROM heads INDEXED BY heads_deadlines
+ WHERE status IN ('pending', 'running', 'parked') AND deadline_at IS NOT NULL AND cancel_requested_at IS NULL
+   AND deadline_at <= :before AND head > :after
+ ORDER BY head LIMIT :limit;
+
+-- name: due_closes (postgres)
+-- children that are still running although their parent has ended
+SELECT * FROM own.heads
+ WHERE head > :after AND status IN ('pending', 'running', 'parked')
+   AND incarnation IN (SELECT child_incarnation FROM own.edges WHERE status = 'open' AND orphaned)
+ ORDER BY head LIMIT :limit;
+
+-- name: due_closes (sqlite)
+-- children that are still running although their parent has ended
+SELECT * FROM heads
+ WHERE head > :after AND status IN ('pending', 'running', 'parked')
+   AND incarnation IN (
+       SELECT child_incarnation FROM edges INDEXED BY edges_orphaned WHERE status = 'open' AND orphaned = 1
+   )
+ ORDER BY head LIMIT :limit;
