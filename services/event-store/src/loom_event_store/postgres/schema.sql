@@ -587,7 +587,7 @@ SELECT head, h.namespace, queue, status_at, lease_until, not_before, unfenced, u
   FROM event_store.heads AS h
  WHERE status IN ('pending', 'running') AND queue IS NOT NULL;
 
--- `functions/lanes_v1.sql` has the function's text.
+-- `functions/flow_control_v1.sql` has the function's text.
 CREATE FUNCTION event_store.note_head() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
 CREATE TRIGGER note_lanes AFTER INSERT OR UPDATE ON event_store.heads FOR EACH ROW
     WHEN ((NEW."group" IS NOT NULL OR NEW.priority IS NOT NULL) AND (NEW.status <> 'running' OR NEW.grant_hash IS NULL))
