@@ -164,7 +164,7 @@ MUTANTS = {
     write_that_commits_after_a_claim_is_found: ("LIMIT 1 FOR KEY SHARE SKIP LOCKED", "LIMIT 1"),
     group_keeps_its_order_behind_a_locked_head: (' AND "group" <> ALL (locked_groups)', ""),
     lowered_limit_is_counted_although_the_lane_is_ready: ("AND room.may_run AND (room.may_open OR NOT l.is_new)", ""),
-    claim_that_stops_reading_changes_wakes_the_next_poll: ("IF reads >= 500 THEN", "IF false THEN"),
+    claim_that_stops_reading_changes_wakes_the_next_poll: ("IF reads >= reads_max THEN", "IF false THEN"),
 }
 
 

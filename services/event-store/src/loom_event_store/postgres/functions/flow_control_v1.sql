@@ -78,7 +78,8 @@ DECLARE
         OLD.status = 'running' AND OLD.grant_hash IS NOT NULL
         OR OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL AND OLD.lease_ms IS NOT NULL AND OLD.shares_slot IS NULL
     ) IS TRUE;
-    urgency integer := CASE WHEN frees THEN 1000 ELSE coalesce(NEW.priority, 0) END;
+    freed_priority CONSTANT integer := 1000; -- a freed slot may let an execution of any priority run
+    urgency integer := CASE WHEN frees THEN freed_priority ELSE coalesce(NEW.priority, 0) END;
 BEGIN
     IF own_place IS NULL OR (frees OR ARRAY[OLD.status, NEW.status] && '{pending,running}') IS NOT TRUE THEN
         RETURN NULL;
@@ -169,8 +170,21 @@ BEGIN
 END
 $$;
 
--- Claim for a poll of a queue that `needs_lanes`. A higher priority goes first, then the lowest turn. Plain executions
--- share one turn. If a group's first execution stays locked, the group is left out, so that it keeps its order.
+-- Claim up to p_max executions for a poll of a queue that `needs_lanes`.
+--
+-- Three things compete for the poll: lanes, plain executions (those without a group and a priority), and changes, behind
+-- which there may be lanes that nobody has derived yet. A higher priority goes first, then the lowest `turn`, which is
+-- a number from the sequence `turns`. Whoever has been served draws a new one, and so goes to the back. All plain
+-- executions share one. Each round of the loop does one of two things:
+--
+--   - It reads a change (steps 1 and 2), or
+--   - it finds the next execution, locks it, claims it and moves its group to the back (steps 3 to 6).
+--
+-- Locking: the queue, and then the heads that it claims.
+-- Plans: with sorts and bitmap scans off, each ORDER BY ... LIMIT 1 reads the first entry of an index, however long the
+-- queue is. The numbers in these statements must stay literals, because Postgres can't match a variable to the condition
+-- of a partial index. `due_at = 0` means that a lane is ready. `turn > 0` and `id > 0` are always true, and tie a
+-- statement to the index `lanes_in_turn` or `lane_changes_in_order` (H56).
 CREATE OR REPLACE FUNCTION event_store.claim_in_turn(
     p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint,
     p_replay integer, p_quarantined boolean, generation bigint
@@ -178,41 +192,60 @@ CREATE OR REPLACE FUNCTION event_store.claim_in_turn(
 LANGUAGE plpgsql VOLATILE SET enable_bitmapscan = off SET enable_sort = off SET enable_incremental_sort = off
 SET jit = off AS $$
 DECLARE
+    -- The other stores have the first three numbers as READS_MIN, READS_MAX and FREED.
+    reads_min CONSTANT integer := 32; -- changes that go before any lane, so that a busy queue still notices new groups
+    reads_max CONSTANT integer := 500; -- the claim then ends, because it delays all other claims of its queue
+    freed_priority CONSTANT integer := 1000; -- of the change for a freed slot, and above that of any execution
+    plain_priority CONSTANT integer := 0;
+    no_priority CONSTANT integer := -freed_priority; -- of a missing lane, and below that of any change
+
     own_place text := p_namespace || '/' || p_queue;
     is_paused boolean;
     plain_turn bigint;
-    has_plain boolean := true;
-    is_plain boolean;
-    reads integer := 0; -- READS_MIN and READS_MAX of `loom.stores.lanes` are 32 and 500
-    read_rank integer := -1001; -- the last change read is (read_rank, read_id); pinned ones stay in the table
+    has_plain boolean := true; -- until a search finds none
+    is_plain boolean; -- whether the plain executions go before `lane`
+    reads integer := 0; -- rounds that have claimed nothing
+    -- The last change that was read, as (-priority, id). It begins before all changes. Pinned ones stay in the table, so
+    -- without this cursor the loop would read them again and again.
+    read_rank integer := -freed_priority - 1;
     read_id bigint := 0;
     change event_store.lane_changes;
     lane event_store.lanes;
-    room record;
-    front record;
+    room record; -- the limits of the lane's group, and whether they allow another execution
+    front record; -- the execution to claim, as it was before its lock
     claimed event_store.heads;
     remaining integer := p_max;
-    locked_groups text[] := '{}';
-    locked_plain bigint[] := '{}';
+    locked_groups text[] := '{}'; -- groups whose first execution another call has locked
+    locked_plain bigint[] := '{}'; -- plain executions that another call has locked
     now bigint;
     next_turn bigint;
 BEGIN
+    -- One claim at a time, or two could both count a group's last slot as free. Every statement below must see what the
+    -- claim before has committed, which needs the isolation level `read committed`.
     PERFORM check_isolation();
     PERFORM lock_queue(own_place);
+
+    -- Aggregates return a row even for a queue that has none yet. Its plain executions then go first.
     SELECT bool_or(paused), coalesce(max(turn), 0) INTO is_paused, plain_turn FROM queues
      WHERE namespace = p_namespace AND name = p_queue;
     IF is_paused THEN
         RETURN;
     END IF;
+
+    -- Make the lanes ready whose delay is over. The limit bounds the time under the lock, and the next poll wakes the rest.
     now := instant();
     UPDATE lanes SET due_at = 0 WHERE ctid = ANY (ARRAY(
-        SELECT ctid FROM lanes WHERE place = own_place AND due_at BETWEEN 1 AND now ORDER BY due_at LIMIT 10000
+        SELECT ctid FROM lanes WHERE place = own_place AND due_at BETWEEN 1 AND now ORDER BY due_at
+         LIMIT 10000 -- the most lanes that one claim wakes, as in SQLite's `wake_lanes`
     ));
 
-    WHILE remaining > 0 AND reads < 500 LOOP
+    WHILE remaining > 0 AND reads < reads_max LOOP
+        -- 1. Find the most urgent unread change. Unless it is read in any case, also find its rival: the first ready lane
+        -- that this poll can run, or the plain executions. There is one lookup for each workflow, so that the lanes of
+        -- other workers are never read. The index only has a hash of the workflow, and `fits` compares the name itself.
         SELECT * INTO change FROM lane_changes
          WHERE place = own_place AND id > 0 AND (-priority, id) > (read_rank, read_id) ORDER BY -priority, id LIMIT 1;
-        IF change.id IS NULL OR reads >= 32 THEN
+        IF change.id IS NULL OR reads >= reads_min THEN
             SELECT first.* INTO lane FROM unnest(p_workflows) AS named (workflow) CROSS JOIN LATERAL (
                 SELECT * FROM lanes AS l
                  WHERE place = own_place AND hashtextextended(workflow, 0) = hashtextextended(named.workflow, 0)
@@ -220,10 +253,15 @@ BEGIN
                    AND fits(l, p_workflows, p_replay, p_quarantined) AND "group" <> ALL (locked_groups)
                  ORDER BY -priority, turn LIMIT 1
             ) AS first ORDER BY -priority, turn LIMIT 1;
-            is_plain := has_plain AND (lane.turn IS NULL OR (0, plain_turn) < (-lane.priority, lane.turn));
+            is_plain := has_plain AND (lane.turn IS NULL OR (-plain_priority, plain_turn) < (-lane.priority, lane.turn));
         END IF;
-        IF change.id IS NOT NULL
-           AND (reads < 32 OR change.priority > CASE WHEN is_plain THEN 0 ELSE coalesce(lane.priority, -1000) END) THEN
+
+        -- 2. Read the change if it is one of the first, or if it may hide a higher priority than its rival has. This
+        -- keeps priorities exact, without reading all changes of a queue with thousands of groups.
+        IF change.id IS NOT NULL AND (
+            reads < reads_min
+            OR change.priority > CASE WHEN is_plain THEN plain_priority ELSE coalesce(lane.priority, no_priority) END
+        ) THEN
             PERFORM read_changes(p_namespace, p_queue, change."group");
             read_rank := -change.priority;
             read_id := change.id;
@@ -231,16 +269,21 @@ BEGIN
             CONTINUE;
         END IF;
 
+        -- 3. Find the execution, without locking it.
         now := instant();
         IF is_plain THEN
+            -- The oldest one that isn't locked. The list starts at its beginning (0, 0), and is one longer than the
+            -- locked ones.
             SELECT * INTO front FROM list_plain(p_namespace, p_queue, p_workflows, p_replay, p_quarantined, now, 0, 0,
                                                 cardinality(locked_plain) + 1)
              WHERE head <> ALL (locked_plain) ORDER BY at, head LIMIT 1;
             has_plain := FOUND;
             CONTINUE WHEN NOT has_plain;
         ELSE
-            EXIT WHEN lane.turn IS NULL;
-            room := room_of(p_namespace, p_queue, lane."group"); -- the limit relies on this count, never on a lane
+            EXIT WHEN lane.turn IS NULL; -- no change, no plain execution and no lane is left
+            -- A lane may be out of date, so the limit relies on this count alone. The group has a lane for each track,
+            -- and its oldest execution of this priority may be in any of them.
+            room := room_of(p_namespace, p_queue, lane."group");
             SELECT first.* INTO front FROM lanes AS l CROSS JOIN LATERAL (
                 SELECT at, head, incarnation, token, not_before FROM waiting
                  WHERE place = l.place AND "group" = l."group" AND track = l.track ORDER BY at, head LIMIT 1
@@ -249,19 +292,24 @@ BEGIN
                AND fits(l, p_workflows, p_replay, p_quarantined) AND coalesce(not_before, 0) <= now
                AND room.may_run AND (room.may_open OR NOT l.is_new)
              ORDER BY at, head LIMIT 1;
-            IF NOT FOUND THEN
+            IF NOT FOUND THEN -- the lane is empty, delayed or full by now, and the next round must not choose it again
                 PERFORM derive_lanes(p_namespace, p_queue, lane."group");
                 reads := reads + 1;
                 CONTINUE;
             END IF;
         END IF;
 
+        -- 4. Lock it. Once a wait has been in vain, this claim waits for no other head, because it holds up the queue. A
+        -- locked plain execution is skipped alone. A group is skipped as a whole, so that it keeps its order.
         IF NOT lock_front(front.head, locked_groups = '{}' AND locked_plain = '{}') THEN
             locked_plain := locked_plain || CASE WHEN is_plain THEN ARRAY[front.head] END;
             locked_groups := locked_groups || CASE WHEN NOT is_plain THEN ARRAY[lane."group"] END;
             reads := reads + 1;
             CONTINUE;
         END IF;
+
+        -- 5. Claim it, unless another call has changed it between steps 3 and 4. `IS TRUE` hides these conditions from
+        -- the planner, so that it uses the primary key (H56).
         now := instant(); -- after the count, so that a grant is never dated before the end of the one that it follows
         UPDATE heads AS h SET
             token = next_token(token, generation), grant_hash = p_grant_hash, owner = p_owner,
@@ -281,12 +329,13 @@ BEGIN
         RETURN NEXT claimed;
         remaining := remaining - 1;
 
+        -- 6. Move to the back: the plain executions after each claim, and a group after as many as its weight.
         IF is_plain THEN
             plain_turn := nextval('turns');
             INSERT INTO queues (namespace, name, turn) VALUES (p_namespace, p_queue, plain_turn)
             ON CONFLICT (namespace, name) DO UPDATE SET turn = excluded.turn;
         ELSE
-            PERFORM derive_lanes(p_namespace, p_queue, lane."group");
+            PERFORM derive_lanes(p_namespace, p_queue, lane."group"); -- a claim leaves no change, but may fill the group
             next_turn := CASE WHEN lane.served + 1 >= room.weight THEN nextval('turns') END;
             UPDATE lanes AS l -- a lane of other workers keeps its turn, or it might never be first
                SET turn = coalesce(next_turn, lane.turn), served = CASE WHEN next_turn IS NULL THEN lane.served + 1 ELSE 0 END
@@ -295,7 +344,9 @@ BEGIN
         END IF;
     END LOOP;
 
-    IF reads >= 500 THEN -- the next poll goes on
+    -- The claim was cut short, so work may be left that nobody will announce. Wake the next poll, which goes on. A hint
+    -- is about an execution, and any of the queue will do.
+    IF reads >= reads_max THEN
         PERFORM hint_runnable(h, 'admitted', instant(), NULL) FROM (
             SELECT h FROM heads AS h
              WHERE namespace = p_namespace AND queue = p_queue AND status IN ('pending', 'running')
