@@ -2,7 +2,6 @@
 # ruff: noqa: D103 - workflows and fixtures are named by what they do
 
 import asyncio
-import re
 import zlib
 from dataclasses import dataclass
 from decimal import Decimal
@@ -25,7 +24,7 @@ from loom.outbox import relay as relay_module
 from loom.outbox.relay import Relay
 from loom.stores.memory import MemoryEventStore
 from loom.subjects import KeyedCodec
-from tests.fixtures.paths import ROOT
+from tests.fixtures.documents import list_blocks
 from tests.fixtures.served_store import run_worker
 from tests.fixtures.spans import record_spans
 
@@ -158,7 +157,7 @@ async def test_only_a_committed_start_runs(shop, through, is_async):
 async def test_the_examples_of_the_manual_run(shop, example):
     """With the relay as a task of the application."""
     names = {"loom": loom, "client": shop.client, "ship": ship, "text": sqlalchemy.text}
-    exec(re.findall(r"```python\n(.*?)```", (ROOT / "docs/outbox.md").read_text("utf-8"), re.DOTALL)[0], names)
+    exec(*list_blocks("docs/clients.md", "Start a workflow in your own transaction"), names)
     relaying = asyncio.create_task(shop.outbox.relay(shop.pool))
 
     if example == "with_asyncpg":

@@ -26,8 +26,11 @@ with asyncio.Runner() as runner:
 
 
 def test_blocks_of_the_clients_document_run(tmp_path: Path) -> None:
-    """The first one is the workflow, which `loom dev` runs. The others are one program."""
-    shop, *blocks = re.findall(r"^```python\n(.*?)^```", DOCUMENT, re.MULTILINE | re.DOTALL)
+    """The first one is the workflow, which `loom dev` runs. The others are one program.
+
+    Those of the outbox and of Django, which follow the errors, have tests of their own.
+    """
+    shop, *blocks = re.findall(r"^```python\n(.*?)^```", DOCUMENT.partition("## Errors")[0], re.MULTILINE | re.DOTALL)
     (tmp_path / "shop.py").write_text(shop)
     with loom_dev(tmp_path, "shop.py", "--port", "0", XDG_STATE_HOME=str(tmp_path)) as (_, announced):
         program = "\0".join(blocks).replace(URL, announced["url"])

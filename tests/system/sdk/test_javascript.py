@@ -1,7 +1,6 @@
-"""The worker of docs/javascript.md, in Node.js processes that are killed and frozen."""
+"""The worker of docs/engines.md, in Node.js processes that are killed and frozen."""
 
 import json
-import re
 import signal
 import subprocess
 from contextlib import ExitStack
@@ -9,10 +8,9 @@ from contextlib import ExitStack
 import pytest
 
 from tests.fixtures.cli.processes import environ, loom, loom_dev
-from tests.fixtures.paths import ROOT
+from tests.fixtures.documents import list_blocks
 
-DOCUMENT = (ROOT / "docs" / "javascript.md").read_text("utf-8")
-WORKER, CURL = re.findall(r"```\w+\n(.*?)```", DOCUMENT, re.DOTALL)
+WORKER, CURL = list_blocks("docs/engines.md", "A worker in JavaScript", language=r"\w+")
 LEASE_MS = "2000"  # shorter than the step `deliver`, which therefore needs renewals
 
 

@@ -326,7 +326,7 @@ def test_a_crash_that_does_not_happen_fails_the_test(crash_at: int | str):
 
 
 class Compressed:
-    """A codec, as in docs/workflows.md."""
+    """A codec, as in docs/values.md."""
 
     def encode(self, data: bytes) -> bytes:
         return zlib.compress(data)

@@ -1,21 +1,18 @@
-"""The Python blocks of README.md and docs/workflows.md run. Other documents have tests of their own."""
+"""The Python blocks of the manual run, if they need no server. Other pages have tests of their own."""
 
 import ast
+import asyncio
 import inspect
-import re
 from typing import Any
 from unittest.mock import patch
 
+import pytest
 from pydantic_ai.models.test import TestModel
 
 import loom
-from loom.testing import Loom, run_virtually
+from loom.testing import Loom, explore, run_virtually
+from tests.fixtures.documents import list_blocks
 from tests.fixtures.paths import ROOT
-
-
-def list_blocks(document: str) -> list[str]:
-    """Return the Python blocks of a document."""
-    return re.findall(r"^```python\n(.*?)^```", (ROOT / document).read_text("utf-8"), re.MULTILINE | re.DOTALL)
 
 
 async def run_block(block: str, names: dict[str, Any]) -> None:
@@ -26,8 +23,8 @@ async def run_block(block: str, names: dict[str, Any]) -> None:
 
 
 def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
-    """They are one program, whose worker and client use a store in memory."""
-    *definitions, start_order, run_worker, add_hook = list_blocks("docs/workflows.md")
+    """With those on workers and production they are one program, whose worker and client use a store in memory."""
+    blocks = [block for page in ("workflows", "workers", "production") for block in list_blocks(f"docs/{page}.md")]
     names: dict[str, Any] = {}
 
     @loom.workflow
@@ -38,19 +35,97 @@ def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
         async with Loom() as env:
             open_client = loom.Client
             with (
-                patch.object(loom, "Client", lambda url, **options: open_client(env.memory, **options)),
-                patch.object(loom, "run_worker", lambda url, workflows, **options: env.work(*workflows, **options)),
+                patch.object(loom, "Client", lambda: open_client(env.memory)),
+                patch.object(loom, "run_worker", lambda client, workflows, **options: env.work(*workflows, **options)),
                 patch("loom.hooks.HOOKS", []),
             ):
-                for block in (*definitions, add_hook, run_worker, start_order):
+                for block in blocks:
                     await run_block(block, names)
-            env.work(ask)
+            env.work(ask, names["renew"])
+            names["renewed"] = await (await env.client.start(names["renew"], ["18"])).result()
             await names["show"](env.client, (await env.client.start(ask, "Does it run?")).id)
 
     run_virtually(scenario)
 
     assert names["receipt"] == "1900 cents for order 17"
+    assert names["renewed"] == ["900 cents for order 18"]
     assert capsys.readouterr().out.splitlines()[-1] == "Does it run?"
+
+
+class Payments:
+    """A payment service that responds a minute after it has charged."""
+
+    def __init__(self):
+        self.charges = {}
+
+    async def charge(self, order_id, key):
+        self.charges[key] = order_id
+        await asyncio.sleep(60)
+
+    async def refund_if_charged(self, order_id):
+        self.charges = {key: order for key, order in self.charges.items() if order != order_id}
+
+
+async def ship(env, execution):
+    """Send the message that ends the purchase."""
+    await execution.send("shipped", "by train")
+
+
+async def cancel_during_the_payment(env, execution):
+    """Cancel after the charge, and before its response."""
+    await asyncio.sleep(1)
+    await execution.cancel()
+
+
+@pytest.mark.parametrize(("scenario", "charges"), [(ship, 1), (cancel_during_the_payment, 0), (None, 0)])
+def test_the_purchase_of_the_rules_only_keeps_the_money_for_a_shipment(scenario, charges):
+    """Whatever write its worker crashes at. Without a scenario, the wait for the shipment times out."""
+    payments = Payments()
+    names = {"payments": payments}
+    exec(*list_blocks("docs/rules.md"), names)
+
+    report = explore(
+        names["purchase"], "17", scenario=scenario, reset=payments.__init__, effects=lambda: len(payments.charges)
+    )
+
+    assert report.expected.effects == charges
+    assert report.ran_twice
+
+
+def test_the_rates_of_the_page_on_flow_control_space_their_steps():
+    """Each shop has its own line."""
+    names = {}
+    exec("".join(list_blocks("docs/flow-control.md")), names)
+
+    @loom.workflow
+    async def update(ctx: loom.Context) -> int:
+        began = ctx.now()
+        await names["charge"]("17")
+        for shop in ("north", "south", "north"):
+            await names["update_product"]("tea", shop)
+        return round((ctx.now() - began).total_seconds())
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(update, names["export"])
+            await names["request_export"](env.client, "acme", "report.csv")
+            return await (await env.client.start(update)).result()
+
+    assert run_virtually(scenario) == 3
+
+
+def test_virtual_time_begins_when_the_page_on_testing_says():
+    """Tests of schedules depend on the day and the hour."""
+    @loom.workflow
+    async def look(ctx: loom.Context) -> str:
+        return f"{ctx.now():%A, %d %B %Y at %H:%M %Z}"
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(look)
+            return await (await env.client.start(look)).result()
+
+    assert f"Time begins on {run_virtually(scenario)}." in (ROOT / "docs" / "testing.md").read_text("utf-8")
 
 
 def test_the_agent_in_the_readme_runs() -> None:
