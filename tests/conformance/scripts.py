@@ -10,11 +10,11 @@ from hypothesis import strategies as st
 
 from loom.ids import ANY, Credential, ExecutionId, ExecutionRef, GrantSecret, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Head
-from loom.kernel.parks import children_of
-from loom.kernel.raw_json import RawJson
-from loom.kernel.records import NewMeta, NewTranscript
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import children_of
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.records import NewMeta, NewTranscript
 from loom_conformance.waits import child, group, message, operator, timer
 
 NAMESPACE = Namespace("scripts")

@@ -17,7 +17,7 @@ from hypothesis import HealthCheck, given, settings
 from loom.clock import ManualClock
 from loom.errors import LoomError
 from loom.kernel import calls as c
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.postgres.store import PostgresEventStore

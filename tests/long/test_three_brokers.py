@@ -18,7 +18,7 @@ from loom import metrics
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.hints import NotifyResume
+from loom.kernel.model.hints import NotifyResume
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.polls.relay import Relay
 from loom_servicekit.bus.port import MessageBus, PublishResult

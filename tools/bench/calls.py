@@ -7,9 +7,9 @@ from typing import Any
 
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import Timer, TimerWait
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Timer, TimerWait
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.event_store import EventStore
 
 NAMESPACE = Namespace("bench")

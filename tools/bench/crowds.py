@@ -22,8 +22,8 @@ from typing import Any, NamedTuple, get_args, get_type_hints
 import asyncpg
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.sweeping import Unmet
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
+from loom.kernel.rules.sweeps import Unmet
 from loom_conformance import Subject
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint_grant_secret
 from loom_conformance.waits import child, group, message, timer

@@ -8,8 +8,8 @@ from contextlib import ExitStack, asynccontextmanager, contextmanager
 from typing import Any
 from unittest.mock import patch
 
-from loom.kernel.decisions import appending, parking, resuming
-from loom.kernel.legality import Writer
+from loom.kernel.model.legality import Writer
+from loom.kernel.rules import append, park, resume
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.tables import read_scripts
@@ -35,9 +35,9 @@ def without_guards() -> Iterator[None]:
         return Writer.OWNER
 
     with ExitStack() as stack:
-        for module in (appending, parking):
+        for module in (append, park):
             stack.enter_context(patch.object(module, "authorize_writer", passes))
-        stack.enter_context(patch.object(resuming, "is_parked_at", lambda *_: True))
+        stack.enter_context(patch.object(resume, "is_parked_at", lambda *_: True))
         yield
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_PATH, BatchedCall, CallBatch
 from loom.wire.codec import body_of, headers_of, url_of
 from loom.wire.paths import BY_CALL

@@ -17,7 +17,7 @@ from pathlib import Path
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
 from loom_cli.commands.list import iterate_heads
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
 from tests.fixtures.postgres import DURABLE, running_postgres

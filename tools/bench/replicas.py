@@ -20,8 +20,8 @@ import asyncpg
 
 from loom.ids import ExecutionId, Incarnation, Namespace
 from loom.ids import Sequence as Number
-from loom.kernel.hints import NotifyResume
-from loom.kernel.raw_json import encode
+from loom.kernel.model.hints import NotifyResume
+from loom.kernel.model.raw_json import encode
 from tests.fixtures.paths import ROOT
 from tests.fixtures.stack import running_stack
 from tools.bench.cpu_time import TICKS_PER_S, read_cpu_s

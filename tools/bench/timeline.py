@@ -11,7 +11,7 @@ import sys
 import time
 from collections.abc import Awaitable, Callable
 
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom_conformance import Subject
 from loom_conformance.harness import Execution, Harness
 from loom_event_store.postgres.store import PostgresEventStore

@@ -12,7 +12,7 @@ from argparse import ArgumentParser
 from pathlib import Path
 
 from loom.kernel import calls as c
-from loom.kernel.token_records import list_token_records
+from loom.kernel.explain.ownership import list_token_records
 from loom.tracing import trace_of
 from loom_cli.commands.ownership import token_table
 from loom_cli.commands.show import format_head

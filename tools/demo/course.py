@@ -15,8 +15,8 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import Contended, NotFound
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, RefusalRow, Status
-from loom.kernel.parks import MessageWait
+from loom.kernel.model.heads import Head, RefusalRow, Status
+from loom.kernel.model.parks import MessageWait
 from tests.fixtures.replicas import Process
 from tools.demo.audit import SIDE_FILE, audit
 from tools.demo.records import NAMESPACE

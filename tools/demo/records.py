@@ -8,8 +8,8 @@ from typing import Any
 
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head
 from loom.stores.event_store import EventStore
 from loom_cli.frame.logs import read_slice
 from tools.drills.storm.history import Operation

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from loom.ids import ExecutionId
-from loom.kernel.heads import RefusalRow
+from loom.kernel.model.heads import RefusalRow
 from tools.demo.records import Record, Written
 
 

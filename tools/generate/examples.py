@@ -24,7 +24,7 @@ import httpx
 from loom.client.event_store import HttpEventStore
 from loom.ids import ChainRef, ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom_cli.commands.dev.cluster import open_cluster
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event
 from loom_conformance.subject import Subject

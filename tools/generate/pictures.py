@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 from playwright.async_api import Page, async_playwright, expect
 
 from loom.errors import Stale
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from tests.fixtures.console_server import serve_console
 from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, check_refused, event
 from tests.fixtures.paths import ROOT

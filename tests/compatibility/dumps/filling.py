@@ -10,8 +10,8 @@ from typing import Any
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom.retention.archives import Manifest
 from loom.retention.sweeps import Report
 from loom.stores.timer_store import REDRIVE, WAKE, ClaimDue, Schedule, TimerKey, TimerStore

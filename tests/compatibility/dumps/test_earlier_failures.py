@@ -2,7 +2,7 @@
 
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
 from loom_cli.commands.migrate import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, migrate

@@ -14,8 +14,8 @@ from loom.clock import ManualClock
 from loom.errors import ResumeContended, StoreUnavailable
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import REDRIVE, WAKE, MemoryTimerStore
 from loom_event_store.polls.relay import LEADER_TTL_MS, Relay

@@ -11,7 +11,7 @@ from typing import Any
 from zlib import crc32
 
 from loom.errors import ResumeContended, StoreUnavailable
-from loom.kernel.hints import ExecutionParked, Hint
+from loom.kernel.model.hints import ExecutionParked, Hint
 from loom_servicekit.bus.lanes import LANES
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.bus.settings import KafkaSettings

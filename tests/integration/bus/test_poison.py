@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from aiokafka import AIOKafkaProducer
 from aiokafka.structs import ConsumerRecord
 
-from loom.kernel.hints import Envelope, ExecutionParked, Hint
+from loom.kernel.model.hints import Envelope, ExecutionParked, Hint
 from loom_servicekit.bus.kafka.records import record_of
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.bus.settings import KafkaSettings

@@ -10,7 +10,7 @@ import pytest
 from loom import tracing
 from loom.clock import SystemClock
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
-from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
 from loom.tracing import CONTINUE_MS
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from tests.fixtures.bus.ground import CREATED_AT, TRACEPARENT, make_hint, open_topics, read_all, read_group, running_bus

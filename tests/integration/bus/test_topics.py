@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from aiokafka.admin import NewTopic
 
-from loom.kernel.hints import ChildDone, ExecutionParked, Hint
+from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint
 from loom_servicekit.bus.kafka import consumer, member
 from loom_servicekit.bus.kafka.admin import admin_of
 from loom_servicekit.bus.kafka.producer import Producer, producer_of

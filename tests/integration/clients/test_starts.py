@@ -12,8 +12,8 @@ from pydantic import BaseModel
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from tests.fixtures.front_door import open_door, url_of
 from tests.fixtures.served_store import echo, write_key

@@ -15,7 +15,7 @@ import pytest
 import loom
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.harness import Harness, event

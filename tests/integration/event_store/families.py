@@ -10,9 +10,9 @@ from typing import Any, Protocol
 from loom.errors import LoomError
 from loom.kernel import calls as c
 from loom.kernel.decide import answer
-from loom.kernel.decisions.sweeping import Looked, Unmet
-from loom.kernel.limits import Limits
-from loom.kernel.parks import Wait, answer_from_children
+from loom.kernel.model.parks import Wait, answer_from_children
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.harness import Harness

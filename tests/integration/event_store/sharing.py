@@ -10,7 +10,7 @@ from threading import Barrier
 
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom_event_store.sqlite.store import SqliteEventStore
 
 NAMESPACE = Namespace("default")

@@ -11,10 +11,10 @@ import pytest
 from loom.client.audits import audit_one, audit_pages, repair_one
 from loom.errors import Deleted, NotFound
 from loom.kernel import calls as c
-from loom.kernel.decisions.auditing import NEW_MS
-from loom.kernel.heads import Status
-from loom.kernel.log_digests import digest_log
-from loom.kernel.raw_json import RawJson
+from loom.kernel.audit.queries import NEW_MS
+from loom.kernel.model.heads import Status
+from loom.kernel.model.log_digests import digest_log
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.auditing import audit, check_findings, damage, repair, start_waiting
 from loom_conformance.harness import Harness, event
 from loom_servicekit.replicas.leadership import Leadership

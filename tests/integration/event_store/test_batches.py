@@ -13,7 +13,7 @@ import pytest
 from fastapi import FastAPI
 
 from loom.kernel import calls as c
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.metrics import HTTP_REQUESTS
 from loom.stores.memory import MemoryEventStore
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, CallBatch

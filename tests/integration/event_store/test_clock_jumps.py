@@ -10,7 +10,7 @@ import pytest
 from loom.errors import LeaseHeld
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.decisions import quarantine
+from loom.kernel.rules import quarantine
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.storage import best_effort
 from tests.fixtures.event_stores import DatabaseClock, migrated_database

@@ -8,7 +8,7 @@ import pytest
 
 from loom.client.transport import Request, Response, Transport
 from loom.clock import ManualClock
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.door import Row, closing_line, run_door
 from loom_conformance.inputs import INPUTS

@@ -14,8 +14,7 @@ import pytest
 from loom.client.event_store import HttpEventStore
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import EventKind, NewEvent
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.polls.end_hints import EndHints

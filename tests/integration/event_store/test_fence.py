@@ -9,7 +9,7 @@ import pytest
 
 from loom.ids import Incarnation, Token
 from loom.kernel import calls as c
-from loom.kernel.digests import grant_hash
+from loom.kernel.store.digests import grant_hash
 from loom_conformance import Subject
 from loom_conformance.harness import Harness, event, mint, mint_grant_secret
 from loom_conformance.waits import timer

@@ -15,8 +15,8 @@ import pytest
 from loom.errors import Busy, LoomError, Stale
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import Timer, TimerWait
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Timer, TimerWait
 from loom_event_store.postgres.batches import BYTES_MAX, ITEMS_MAX, LANES, SPLIT_FROM, Batches
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.tables import read_scripts

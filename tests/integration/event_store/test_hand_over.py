@@ -14,7 +14,7 @@ import pytest_asyncio
 
 from loom.errors import Stale
 from loom.kernel import calls as c
-from loom.kernel.hints import NotifyResume
+from loom.kernel.model.hints import NotifyResume
 from loom_conformance import Subject
 from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret
 from loom_conformance.waits import child, message

@@ -14,7 +14,7 @@ import pytest_asyncio
 from loom.clock import ManualClock
 from loom.errors import NotYet
 from loom.kernel import calls as c
-from loom.kernel.decisions import queueing
+from loom.kernel.explain import flow_control
 from loom.stores import lanes
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
@@ -248,7 +248,7 @@ async def test_backlog_tells_limited_executions_from_those_without_a_worker(scen
     await poll(scene)
 
     whole = await _read_backlog(scene)
-    monkeypatch.setattr(queueing, "COUNTED_MAX", 3)
+    monkeypatch.setattr(flow_control, "COUNTED_MAX", 3)
     cut = await _read_backlog(scene)
     await scene.store.ask(c.PauseQueue(**place(scene)))
     paused = await _read_backlog(scene)

@@ -13,8 +13,8 @@ from loom.clock import ManualClock
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace
 from loom.instruments import Gauge
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import Child, ChildWait, Operator, OperatorWait, Wait
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Child, ChildWait, Operator, OperatorWait, Wait
 from loom_event_store.monitoring.gauges import GAUGES, SLOW_EVERY_S, SLOW_SHARE, Gauges, MeasuredStore, Pace, measure
 from loom_event_store.postgres.canary import does_fence_hold
 from loom_event_store.postgres.statements import STATEMENTS

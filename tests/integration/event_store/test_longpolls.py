@@ -13,8 +13,8 @@ from starlette.types import Message
 from loom.client.event_store import HttpEventStore
 from loom.ids import ExecutionId, GrantSecret, Incarnation, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.hints import NotifyResume
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.hints import NotifyResume
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.polls.long_polls import LongPolls

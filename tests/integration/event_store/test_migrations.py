@@ -16,7 +16,7 @@ import pytest
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database import migrations

@@ -8,8 +8,8 @@ from loom.client.event_store import HttpEventStore
 from loom.client.executions import Client
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.pages import PAGE_BYTES
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.pages import PAGE_BYTES
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance import Subject
 from loom_conformance.harness import Execution, Harness, event
 from loom_conformance.waits import child

@@ -17,10 +17,10 @@ import pytest
 from loom.errors import Busy, NotParked, OrderViolation, ResumeContended, StoreUnavailable
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Head, Status
-from loom.kernel.hints import ChildDone
-from loom.kernel.parks import Group, GroupWait, Message, MessageWait, Timer, TimerWait
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.hints import ChildDone
+from loom.kernel.model.parks import Group, GroupWait, Message, MessageWait, Timer, TimerWait
 from loom_event_store.postgres import store as module
 from loom_event_store.postgres.calls import CALLS_WITH_FUNCTION
 from loom_event_store.postgres.claims import read_logs

@@ -16,9 +16,9 @@ import pytest
 from loom.errors import LeaseHeld, Stale
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.digests import grant_hash
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import Timer, TimerWait
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Timer, TimerWait
+from loom.kernel.store.digests import grant_hash
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database

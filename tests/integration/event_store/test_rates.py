@@ -9,7 +9,7 @@ import pytest
 
 from loom.clock import ManualClock
 from loom.kernel import calls as c
-from loom.kernel.rates import make_wait
+from loom.kernel.store.rates import make_wait
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.harness import Harness
 from loom_conformance.subject import Subject

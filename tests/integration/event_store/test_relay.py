@@ -9,7 +9,7 @@ from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel.calls import ReadLeaderLease, Start
-from loom.kernel.hints import Envelope, Hint, NotifyResume
+from loom.kernel.model.hints import Envelope, Hint, NotifyResume
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.polls.notifying_store import NotifyingStore

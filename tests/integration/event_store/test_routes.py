@@ -13,11 +13,11 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import LoomError, LostHistory, NotFound, Stale
 from loom.ids import Chain, Credential, ExecutionId, GrantSecret, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.guards import SURFACE_OF
-from loom.kernel.heads import Head, Status
-from loom.kernel.parks import Child, ChildWait, Message, MessageWait
-from loom.kernel.raw_json import NULL, RawJson, encode
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import Child, ChildWait, Message, MessageWait
+from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.rules.fence import SURFACE_OF
 from loom.stores.memory import MemoryEventStore
 from loom.stores.surfaces import SURFACES
 from loom.wire.members import fields_of

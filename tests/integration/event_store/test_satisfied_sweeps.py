@@ -9,9 +9,9 @@ import pytest
 
 from loom.ids import Incarnation, Sequence
 from loom.kernel import calls as c
-from loom.kernel.change import Write, WriteEdge
-from loom.kernel.decisions import sweeping
-from loom.kernel.decisions.sweeping import Unmet
+from loom.kernel.rules import sweeps
+from loom.kernel.rules.sweeps import Unmet
+from loom.kernel.store.change import Write, WriteEdge
 from loom.stores.memory import Rows
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
@@ -60,7 +60,7 @@ async def test_a_page_of_the_sweep_reads_a_limited_number_of_children(
     subject: Subject, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """With large groups a page holds fewer parents, and the next page continues behind them."""
-    monkeypatch.setattr(sweeping, "MEMBERS_MAX", 2)
+    monkeypatch.setattr(sweeps, "MEMBERS_MAX", 2)
     harness = Harness(subject, "sweep")
     for _ in range(PAGE - 1):
         await create_half_finished(harness)

@@ -5,7 +5,7 @@ from random import Random
 
 from loom.clock import ManualClock
 from loom.kernel import calls as c
-from loom.kernel.firing_plans import plan_firing
+from loom.kernel.schedules.firing_plans import plan_firing
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.checks import attempt
 from loom_event_store.sqlite.store import SqliteEventStore

@@ -13,9 +13,9 @@ import pytest
 from loom.errors import LoomError
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import Group, GroupWait
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Group, GroupWait
+from loom.kernel.model.raw_json import RawJson, encode
 from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.postgres.store import PostgresEventStore

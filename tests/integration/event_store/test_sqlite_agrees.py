@@ -17,11 +17,9 @@ from loom.errors import LoomError
 from loom.ids import ANY, Credential, ExecutionId, ExecutionRef, GrantSecret, Namespace, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.decide import DECISIONS
-from loom.kernel.digests import digest_of_text
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import LIVE, Head, LeaderLease, Status
-from loom.kernel.limits import Limits
-from loom.kernel.parks import (
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import LIVE, Head, LeaderLease, Status
+from loom.kernel.model.parks import (
     Child,
     ChildWait,
     Group,
@@ -34,7 +32,9 @@ from loom.kernel.parks import (
     TimerWait,
     Wait,
 )
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.digests import digest_of_text
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import requested
 from loom_event_store.sqlite.store import SqliteEventStore

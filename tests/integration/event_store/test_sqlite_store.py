@@ -19,12 +19,11 @@ from loom.clock import ManualClock
 from loom.errors import Busy, NotYet, ResumeContended, Stale
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.features import FEATURES
-from loom.kernel.heads import Head
-from loom.kernel.hints import NotifyResume
-from loom.kernel.kinds import TERMINAL_KINDS
-from loom.kernel.parks import Timer, TimerWait
+from loom.kernel.model.events import TERMINAL_KINDS, NewEvent
+from loom.kernel.model.gates import FEATURES
+from loom.kernel.model.heads import Head
+from loom.kernel.model.hints import NotifyResume
+from loom.kernel.model.parks import Timer, TimerWait
 from loom.stores import event_store as ports
 from loom_event_store.postgres.statements import STATEMENTS as POSTGRES
 from loom_event_store.sqlite.statements import STATEMENTS
@@ -487,7 +486,7 @@ async def test_ownership_keeps_only_the_newest_grants_and_refusals(
     path: Path, store: SqliteEventStore, monkeypatch: pytest.MonkeyPatch
 ):
     """The limit is a thousand, and three in this test."""
-    monkeypatch.setattr("loom.kernel.change.ROWS_KEPT", 3)
+    monkeypatch.setattr("loom.kernel.store.change.ROWS_KEPT", 3)
     monkeypatch.setattr("loom_event_store.sqlite.store.ROWS_KEPT", 3)
     monkeypatch.setattr(RateLimiter, "take", lambda self, key: True)
     await _start(store)

@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from loom.client.event_store import HttpEventStore
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.harness import Harness, event

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.decisions import failing
+from loom.kernel.failures import queries as failure_queries
 from loom_conformance.failures import failure
 from loom_conformance.harness import WORKFLOW, Harness
 from loom_conformance.waits import operator
@@ -112,7 +112,7 @@ async def test_old_tallies_are_deleted(subject):
 
 async def test_many_failures_are_sorted_in_the_background(subject, monkeypatch):
     """A query says that it is partial. The background goes on until nothing is left, and then rests until a write."""
-    for module in (failing, sql_store):
+    for module in (failure_queries, sql_store):
         monkeypatch.setattr(module, "SORTED_AT_ONCE", 1)
     harness = Harness(subject, "many")
     for _ in range(sql_store.SORTING_ROUNDS + 2):

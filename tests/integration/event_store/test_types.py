@@ -10,8 +10,8 @@ import asyncpg
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, message

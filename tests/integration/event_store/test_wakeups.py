@@ -9,7 +9,7 @@ from unittest.mock import Mock, call
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.parks import Message, MessageWait
+from loom.kernel.model.parks import Message, MessageWait
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.notifying_store import NotifyingStore

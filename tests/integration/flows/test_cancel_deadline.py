@@ -1,5 +1,5 @@
 from loom.kernel.calls import Cancel
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from tests.fixtures.cluster import Cluster, on_child, on_timer
 
 TEN_MINUTES_MS = 600_000

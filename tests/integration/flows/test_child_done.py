@@ -4,7 +4,7 @@ import pytest
 
 from loom.ids import Incarnation
 from loom.kernel.calls import OpenPark, ReadPark
-from loom.kernel.hints import ChildDone, ExecutionParked
+from loom.kernel.model.hints import ChildDone, ExecutionParked
 from tests.fixtures.cluster import Cluster, Owner, on_child, on_group
 
 

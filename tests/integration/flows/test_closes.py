@@ -4,7 +4,7 @@ import pytest
 
 from loom.errors import Stale
 from loom.kernel.calls import ListDue
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom_servicekit.replicas.sweeps import Sweep
 from loom_supervisor.sweep import SweepActions
 from tests.fixtures.cluster import Cluster, Owner, on_child

@@ -6,7 +6,7 @@ import pytest
 from loom.clock import ManualClock
 from loom.errors import Busy, LoomError, ResumeContended, StoreUnavailable
 from loom.ids import ExecutionRef
-from loom.kernel.hints import ChildDone, ExecutionParked
+from loom.kernel.model.hints import ChildDone, ExecutionParked
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore
 from tests.fixtures.cluster import Cluster, on_group, on_timer

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.hints import ExecutionParked
+from loom.kernel.model.hints import ExecutionParked
 from tests.fixtures.cluster import Cluster, on_child, on_message
 
 Order = tuple[tuple[str, bool], ...]

@@ -2,8 +2,8 @@ import pytest
 
 from loom.ids import ChainRef
 from loom.kernel.calls import Send
-from loom.kernel.hints import ExecutionParked, NotifyResume
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.hints import ExecutionParked, NotifyResume
+from loom.kernel.model.raw_json import RawJson
 from tests.fixtures.cluster import Cluster, Owner, on_message, on_timer
 
 

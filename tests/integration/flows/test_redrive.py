@@ -8,7 +8,7 @@ from loom import metrics
 from loom.errors import ResumeContended, StoreUnavailable
 from loom.ids import ExecutionRef
 from loom.kernel.calls import ReadStore, StoreInfo
-from loom.kernel.hints import ChildDone
+from loom.kernel.model.hints import ChildDone
 from loom.stores.timer_store import REDRIVE, Retire, Schedule
 from loom_supervisor.resume import ParentResumer
 from loom_timers.firing import ATTEMPTS_ALERT, TimerDispatcher

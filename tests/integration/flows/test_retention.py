@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom.retention.policies import RetentionPolicy
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue

@@ -8,7 +8,7 @@ from loom.clock import ManualClock
 from loom.errors import ResumeContended
 from loom.ids import ExecutionId
 from loom.kernel.calls import Delete, Send, Start, Terminate
-from loom.kernel.hints import ExecutionParked
+from loom.kernel.model.hints import ExecutionParked
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore, Retire
 from loom_timers.firing import NotDueYet, Obsolete, TimerDispatcher

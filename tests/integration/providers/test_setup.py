@@ -9,7 +9,7 @@ import pytest
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_cli.commands.migrate import SCHEMAS

@@ -13,9 +13,9 @@ import zstandard
 
 from loom.errors import Deleted, NotFound, StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.log_digests import digest_log
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.log_digests import digest_log
+from loom.kernel.model.raw_json import RawJson
 from loom.retention.archives import CheckArchive, ReadArchive
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom_cli.commands.doctor.checks.archive import check_archive

@@ -16,9 +16,9 @@ import pytest
 import loom
 from loom.errors import NO_ROUTE, Invalid, NotFound, Shredded, StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.log_digests import digest_log
-from loom.kernel.prose.times import show_second
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.log_digests import digest_log
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.times import show_second
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.subjects import KeyedCodec
 from loom_cli.__main__ import run

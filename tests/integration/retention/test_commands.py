@@ -8,7 +8,7 @@ from pydantic import TypeAdapter, ValidationError
 from loom.client.event_store import HttpEventStore
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.features import POLICIES
+from loom.kernel.model.gates import POLICIES
 from loom.retention.paths import PATHS
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom_cli.frame.command import Server

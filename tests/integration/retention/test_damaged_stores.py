@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom_conformance.approvals import decide_call, start_asking
 from loom_conformance.auditing import audit, check_findings, check_repaired

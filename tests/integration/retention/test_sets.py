@@ -8,8 +8,8 @@ import pytest
 from loom import metrics
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom_retention import sweep as sweeps
 from loom_retention.archive import ArchiveUnavailable

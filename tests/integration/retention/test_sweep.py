@@ -11,8 +11,8 @@ from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, ExecutionRef
 from loom.kernel.calls import AppendIfUnchanged, PutValue, ReadEvents, RemovePin, SetPin, Start
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.retention.sweeps import Report
 from loom.stores.memory import MemoryEventStore

@@ -22,10 +22,10 @@ from loom.errors import (
 )
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.store_limits import Limits
 from loom.wire.codec import KEY_HEADER, body_of, decode_answer, headers_of, read_call, url_of
 from loom.wire.paths import BY_CALL, PATHS
 

@@ -19,7 +19,7 @@ from loom import tracing
 from loom.clock import SystemClock
 from loom.errors import NO_ROUTE, Forbidden, Invalid, NotFound, StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.outbox import relay as relay_module
 from loom.outbox.relay import Relay
 from loom.stores.memory import MemoryEventStore

@@ -3,7 +3,7 @@
 import asyncpg
 import pytest
 
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from loom_cli.commands.migrate import SCHEMAS
 from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import APPLICATION, MigrationFault, migrate, migrations_of

@@ -11,7 +11,7 @@ import loom
 from loom.clock import ManualClock
 from loom.errors import NO_ROUTE, FleetBehind, NotFound
 from loom.kernel import calls as c
-from loom.kernel.features import SCHEDULES
+from loom.kernel.model.gates import SCHEDULES
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore
 from loom.testing import run_virtually

@@ -9,7 +9,7 @@ from opentelemetry.trace import SpanKind
 
 from loom import tracing
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
-from loom.kernel.hints import ChildDone, Envelope
+from loom.kernel.model.hints import ChildDone, Envelope
 from loom.tracing import CONTINUE_MS
 from tests.fixtures.spans import Spans, read_links, trace_id
 

@@ -17,7 +17,7 @@ from loom.clock import ManualClock
 from loom.errors import LoomError, NotFound, Stale
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings

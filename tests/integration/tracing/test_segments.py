@@ -3,9 +3,8 @@ from __future__ import annotations
 import pytest
 
 from loom.ids import Instant, Sequence, Token
-from loom.kernel.events import Event
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.raw_json import RawJson
 from loom.tracing import CONTINUE_MS, Tally
 from loom.worker.running.segments import AGE_MAX_MS, SPANS_MAX, SPANS_PER_EVENT, START_EVENTS, Origin, TraceLog, is_over
 

@@ -17,7 +17,7 @@ from opentelemetry.trace import StatusCode
 import loom
 from loom.clock import ManualClock
 from loom.errors import ResumeContended, Stale
-from loom.kernel.hints import ChildDone, ExecutionParked
+from loom.kernel.model.hints import ChildDone, ExecutionParked
 from loom.stores import memory
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore

@@ -5,7 +5,7 @@ import runpy
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, NODE_LIVE_MS
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
 from tests.fixtures.cli import processes
 from tests.fixtures.served_store import run_worker
 from tests.long.slow.test_raised_replay import run_old_worker, until

@@ -11,7 +11,7 @@ import pytest
 import loom
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, NODE_LIVE_MS
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
 from tests.fixtures.cli.processes import environ, loom_dev
 from tests.fixtures.served_store import run_worker
 from tools.drills.upgrade.releases import extract_release

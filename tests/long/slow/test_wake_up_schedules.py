@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from loom.kernel.hints import ExecutionParked, Hint
+from loom.kernel.model.hints import ExecutionParked, Hint
 from tests.fixtures.postgres import Postgres
 from tests.long.slow.wake_ups import Outcome, WakeUpRace, run_cluster
 

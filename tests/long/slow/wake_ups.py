@@ -13,7 +13,7 @@ from typing import Any
 
 from loom.clock import ManualClock
 from loom.kernel import calls as c
-from loom.kernel.hints import Hint
+from loom.kernel.model.hints import Hint
 from loom.stores.timer_store import MemoryTimerStore
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.cluster import Cluster

@@ -15,7 +15,7 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.hints import NotifyResume
+from loom.kernel.model.hints import NotifyResume
 from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service

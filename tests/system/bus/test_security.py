@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from loom.errors import Invalid
-from loom.kernel.hints import ExecutionParked
+from loom.kernel.model.hints import ExecutionParked
 from loom_cli.commands.doctor.checks.brokers import check_brokers
 from loom_servicekit.bus.kafka import watchdog
 from loom_servicekit.bus.kafka.topics import TopicsCheck, check_topics, create_topics

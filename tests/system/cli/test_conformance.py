@@ -7,7 +7,7 @@ import pytest
 
 import loom_conformance
 from loom.kernel.calls import PORT_VERSION, AcquireLeadership, ReadStore, SwitchFeature
-from loom.kernel.features import FEATURES, REDRIVES
+from loom.kernel.model.gates import FEATURES, REDRIVES
 from loom_cli.commands import conformance
 from loom_conformance import Case, NotReachable, Subject
 from loom_conformance.door import Row

@@ -14,7 +14,7 @@ import pytest
 from loom.clock import ManualClock, SystemClock
 from loom.ids import GrantSecret, Instant
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from loom.stores.surfaces import SURFACES
 from loom_cli.commands.doctor.checks.exporter import check_exporter
 from loom_cli.commands.doctor.checks.settings import DoctorSettings

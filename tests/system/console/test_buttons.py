@@ -11,8 +11,8 @@ import pytest
 
 from loom.ids import ANY
 from loom.kernel import calls as c
-from loom.kernel.kinds import EventKind as K
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.raw_json import RawJson
 from loom_event_store.console import listing
 from loom_event_store.console.actions import bulk, press, routes, schedules, treatments
 from loom_servicekit.access import gate

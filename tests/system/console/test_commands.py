@@ -4,7 +4,7 @@ import re
 import shlex
 from html import unescape
 
-from loom.kernel.parks import Message, MessageWait
+from loom.kernel.model.parks import Message, MessageWait
 from tests.fixtures.cli.shell import Shell
 from tests.system.console.test_pages import address, read
 

@@ -8,8 +8,8 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import Rows
 from loom.testing import Loom, run_virtually
 from loom_event_store.console.folded_logs import LOG_COST, FoldedLogs

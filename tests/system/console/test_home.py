@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.needing import LOOKED_MAX
+from loom.kernel.failures.attention import LOOKED_MAX
 from loom_conformance.failures import failure
 from loom_conformance.harness import WORKFLOW, Harness, mint_grant_secret
 from loom_conformance.waits import message, operator, timer

@@ -8,8 +8,8 @@ import pytest
 from loom.errors import LoomError, Stale
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.change import Change, TxContext
-from loom.kernel.view import View
+from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.view import View
 from loom.stores.memory import MemoryEventStore
 from tests.fixtures.mutants import GUARDED_CALLS, UNGUARDED, ignore_expiry, make_unfenced
 from tests.fixtures.patches import Decide, Patch, patch_decision

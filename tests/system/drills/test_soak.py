@@ -8,8 +8,8 @@ from pathlib import Path
 
 from loom.ids import Namespace
 from loom.kernel.calls import ListExecutions
-from loom.kernel.decisions import owning
-from loom.kernel.heads import LIVE
+from loom.kernel.model.heads import LIVE
+from loom.kernel.rules import leases
 from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom.stores.surfaces import SURFACES, Surface
@@ -38,7 +38,7 @@ async def test_lost_owners_change_nothing(tmp_path: Path) -> None:
 
 async def test_two_owners_at_once_are_detected() -> None:
     """Negative control for I24: if a claim ignores a live lease, an owner loses its execution too early."""
-    with patch_function("is_held", always_false, owning)(), serve_memory() as url:
+    with patch_function("is_held", always_false, leases)(), serve_memory() as url:
         findings = await run_soak(partial(open_store, url), writers=2, quorum=SHORT)
 
     assert "stale instead of accepted, for the held credential" in findings.violations[0]

@@ -22,8 +22,8 @@ from pydantic_ai.models.function import AgentInfo, FunctionModel
 import loom
 from loom.agents import pydantic_ai as adapter
 from loom.agents.pydantic_ai import LoomDurability, read_text
-from loom.kernel.features import REPLAY_2, REPLAY_3
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.gates import REPLAY_2, REPLAY_3
+from loom.kernel.model.raw_json import RawJson
 from loom.testing import Loom, run_virtually
 from loom.worker.context import current_context
 from tests.fixtures.sdk import released_agent

@@ -14,8 +14,8 @@ import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from loom.kernel.events import Event
-from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2
+from loom.kernel.model.events import Event
+from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2
 from loom.testing import run_virtually
 from loom.worker.driving import child_waits
 from tests.fixtures.sdk.programs import (

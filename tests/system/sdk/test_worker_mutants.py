@@ -11,7 +11,7 @@ import loom
 from loom.client.payloads import plain
 from loom.errors import ExecutionFailed, NonDeterminism
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from loom.testing import run_virtually
 from loom.worker import runner
 from loom.worker import steps as step_module

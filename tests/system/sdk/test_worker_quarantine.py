@@ -18,8 +18,8 @@ import loom
 from loom.errors import Contended
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.parks import OperatorWait
+from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import OperatorWait
 from loom.stores.event_store import EventStore
 from loom.worker.runner import Worker
 from tests.fixtures.cli.processes import loom_dev

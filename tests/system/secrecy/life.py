@@ -14,8 +14,8 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import LoomError
 from loom.ids import GrantSecret
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.event_store import EventStore
 from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.subject import Subject

@@ -11,7 +11,7 @@ import asyncpg
 from loom.client.event_store import HttpEventStore
 from loom.client.timers import HttpTimerStore
 from loom.kernel import calls as c
-from loom.kernel.hints import ChildDone
+from loom.kernel.model.hints import ChildDone
 from loom.stores.timer_store import ReadTimers
 from loom_conformance import Subject
 from loom_conformance.harness import Execution, Harness

@@ -1,7 +1,7 @@
 """`loom approvals`, `loom decide` and `loom ask`."""
 
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom.subjects import KeyedCodec
 from loom_conformance.approvals import requested
 from loom_conformance.harness import event

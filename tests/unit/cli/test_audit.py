@@ -3,9 +3,9 @@
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.parks import Message, MessageWait
-from loom.kernel.prose.commands import Commands
+from loom.kernel.model.heads import Status
+from loom.kernel.model.parks import Message, MessageWait
+from loom.kernel.text.commands import Commands
 from loom_cli.commands.doctor.checks.audit import check_audit
 
 STRANDED = "stranded: the head says completed, but the log says parked; open waits: w"

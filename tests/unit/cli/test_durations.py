@@ -1,7 +1,7 @@
 import pytest
 
 from loom.ids import Instant
-from loom.kernel.prose.times import show_duration, show_instant
+from loom.kernel.text.times import show_duration, show_instant
 from loom_cli.frame.arguments import read_duration
 
 

@@ -8,9 +8,9 @@ import pytest
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, Sequence
 from loom.kernel import calls as c
-from loom.kernel import parks as p
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model import parks as p
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.timer_store import REDRIVE, WAKE, Schedule, TimerKey
 from loom_cli.commands.start import make_id
 from tests.fixtures.cli.shell import NAMESPACE, Shell

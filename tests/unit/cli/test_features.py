@@ -1,5 +1,5 @@
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from tests.fixtures.cli.shell import Shell
 
 

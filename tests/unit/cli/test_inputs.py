@@ -13,8 +13,8 @@ import loom
 from loom.client.values import INLINE_BYTES, Values
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.parks import Message, MessageWait
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.parks import Message, MessageWait
+from loom.kernel.model.raw_json import RawJson, encode
 from loom.testing import Loom, run_virtually
 from loom_cli.frame.output import Output
 from tests.fixtures.cli.projects import project as project

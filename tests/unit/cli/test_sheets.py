@@ -1,4 +1,4 @@
-from loom.kernel.prose.events import shorten
+from loom.kernel.text.events import shorten
 from loom_cli.frame.output import FieldsBlock, TableBlock, lay_out, visible
 
 

@@ -8,8 +8,8 @@ import subprocess
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel import parks as p
-from loom.kernel.prose.commands import Commands
+from loom.kernel.model import parks as p
+from loom.kernel.text.commands import Commands
 from loom_cli.__main__ import COMMANDS, run
 from loom_cli.frame.parsing import parse_words
 from tests.fixtures.cli.projects import flow

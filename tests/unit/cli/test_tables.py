@@ -1,8 +1,8 @@
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
-from loom.kernel import parks as p
 from loom.kernel.calls import Counts
-from loom.kernel.heads import Status
-from loom.kernel.prose.events import format_wait, why_blocked
+from loom.kernel.model import parks as p
+from loom.kernel.model.heads import Status
+from loom.kernel.text.events import format_wait, why_blocked
 from loom_cli.commands.list import counts_table, heads_table
 from loom_cli.commands.show import children_table, format_head
 from loom_cli.frame.logs import events_table

@@ -4,9 +4,9 @@ from typing import Any
 import pytest
 
 from loom.ids import Token
-from loom.kernel.kinds import EventKind
-from loom.kernel.prose.events import format_event, format_events
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.events import format_event, format_events
 from tests.fixtures.cli.nouns import an_event
 
 CHILD = {"namespace": "shop", "execution_id": "ord-17~cabc", "incarnation": "43"}

@@ -1,8 +1,8 @@
 from loom.ids import Instant, Sequence, Token
 from loom.kernel.calls import Ownership, Writes
-from loom.kernel.heads import GrantRow, RefusalRow
-from loom.kernel.raw_json import encode
-from loom.kernel.token_records import list_token_records
+from loom.kernel.explain.ownership import list_token_records
+from loom.kernel.model.heads import GrantRow, RefusalRow
+from loom.kernel.model.raw_json import encode
 from loom_cli.commands.ownership import format_ownership, token_table
 from tests.fixtures.cli.nouns import BEGAN_AT, an_event
 

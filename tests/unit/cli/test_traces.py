@@ -1,7 +1,7 @@
 from dataclasses import replace
 
-from loom.kernel.events import Event, NewEvent
-from loom.kernel.parks import Message, MessageWait
+from loom.kernel.model.events import Event, NewEvent
+from loom.kernel.model.parks import Message, MessageWait
 from loom_cli.commands.trace import TraceLink, list_traces, traces_table
 from tests.fixtures.cli.nouns import an_event
 from tests.fixtures.cli.shell import Shell

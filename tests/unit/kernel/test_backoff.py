@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from loom.kernel.backoff import BASE_MS, CAP_MS, ceiling_ms, full_jitter_ms
+from loom.kernel.model.backoff import BASE_MS, CAP_MS, ceiling_ms, full_jitter_ms
 
 
 def test_ceiling_doubles_up_to_the_cap():

@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.calendars import Calendar, read_calendar
-from loom.kernel.firing_plans import plan_firing
-from loom.kernel.schedules import offset_of
+from loom.kernel.schedules.cron import Calendar, read_calendar
+from loom.kernel.schedules.firing_plans import plan_firing
+from loom.kernel.schedules.rows import offset_of
 from tests.fixtures.local_times import FIXED, FOLLOWING, TICK, ZONES, list_times
 
 CHANGES = dict(zip(ZONES, (((3, 31), (10, 27)), ((4, 7), (9, 8)), ((4, 7), (10, 6))), strict=True))

@@ -7,9 +7,9 @@ import pytest
 
 from loom.ids import Credential, ExecutionId, ExecutionRef, GrantSecret, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel import digests
-from loom.kernel.digests import child_id, digest_of, digest_of_text, grant_hash
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.store import digests
+from loom.kernel.store.digests import child_id, digest_of, digest_of_text, grant_hash
 from tests.fixtures.kernel.drivers import LEASE_MS, SHOP, StoreHarness, event, group, timer
 
 AT: dict[str, Any] = {"namespace": SHOP, "execution_id": ExecutionId("e")}

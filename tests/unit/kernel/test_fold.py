@@ -11,12 +11,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from loom.ids import Sequence, Token
-from loom.kernel.decisions.change_builder import ChangeBuilder
-from loom.kernel.events import Event
-from loom.kernel.execution import Execution, fold, why_drifted
-from loom.kernel.heads import Status
-from loom.kernel.kinds import is_answering
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.events import Event, is_answering
+from loom.kernel.model.fold import Execution, fold, why_drifted
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.wire.codec import decode_answer
 from tests.fixtures.kernel.drivers import StoreHarness, operator, timer
 from tests.fixtures.kernel.scripts import MOVES, Script, make_moves
@@ -59,20 +58,20 @@ def test_scripts_reach_every_kind_and_most_refusals():
 
 
 MUTANTS = {
-    "resume that ignores the park": ("loom.kernel.decisions.resuming.is_parked_at", lambda head, park_seq: True),
-    "any kind in any status": ("loom.kernel.legality.is_legal", lambda kind, writer, status: True),
-    "retries not recognised": ("loom.kernel.decisions.appending.first_event", lambda *_: None),
-    "claim that doesn't recognise its retry": ("loom.kernel.decisions.owning.is_repeat", lambda *_: False),
+    "resume that ignores the park": ("loom.kernel.rules.resume.is_parked_at", lambda head, park_seq: True),
+    "any kind in any status": ("loom.kernel.model.legality.is_legal", lambda kind, writer, status: True),
+    "retries not recognised": ("loom.kernel.rules.append.first_event", lambda *_: None),
+    "claim that doesn't recognise its retry": ("loom.kernel.rules.leases.is_repeat", lambda *_: False),
     "message read as it was before the call": (
-        "loom.kernel.decisions.change_builder.ChangeBuilder.message",
+        "loom.kernel.rules.change_builder.ChangeBuilder.message",
         lambda changes, id: changes.view.message(changes.head.row_id, id),
     ),
     "message copied and not marked": (
-        "loom.kernel.decisions.change_builder.ChangeBuilder.write_message",
+        "loom.kernel.rules.change_builder.ChangeBuilder.write_message",
         lambda changes, message: None,
     ),
     "child's end that doesn't reach its edge": (
-        "loom.kernel.decisions.change_builder.ChangeBuilder.edges_of_child",
+        "loom.kernel.rules.change_builder.ChangeBuilder.edges_of_child",
         lambda changes: (),
     ),
     "token that decreases": (
@@ -80,7 +79,7 @@ MUTANTS = {
         lambda token, epoch: Token((epoch << 32) | max(0, token.counter - 1)),
     ),
     "park that doesn't recognise its own answer": (
-        "loom.kernel.decisions.parking.is_own_answer",
+        "loom.kernel.rules.park.is_own_answer",
         lambda answer: False,
     ),
 }
@@ -199,7 +198,7 @@ def test_recorded_logs_are_unchanged():
 def test_recorded_logs_detect_an_ignored_kind(monkeypatch, kind):
     """A fold that ignores a kind is detected by some recorded log."""
     monkeypatch.setattr(
-        "loom.kernel.execution.is_answering", lambda name, kernel: name != kind and is_answering(name, kernel)
+        "loom.kernel.model.fold.is_answering", lambda name, kernel: name != kind and is_answering(name, kernel)
     )
     logs = [read_log(name) for name in SUMS]
 

@@ -26,7 +26,7 @@ from loom.errors import (
 )
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
 from loom.stores.surfaces import SURFACES
 from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, check_refused, event, run, timer
 
@@ -107,30 +107,30 @@ def test_first_of_two_faults_is_reported(pair):
 
 
 GUARDS: dict[str, tuple[str, Any, str]] = {
-    "another execution's credential accepted": ("decisions.appending.check_own", lambda *_: None, "foreign"),
-    "any incarnation": ("guards.incarnation_matches", lambda *_: True, "incarnation"),
-    "lost history reported as stale": ("guards.is_lost_history", lambda *_: False, "greater token"),
-    "no epoch check": ("guards.is_old_epoch", lambda *_: False, "older epoch"),
+    "another execution's credential accepted": ("rules.append.check_own", lambda *_: None, "foreign"),
+    "any incarnation": ("rules.fence.incarnation_matches", lambda *_: True, "incarnation"),
+    "lost history reported as stale": ("rules.fence.is_lost_history", lambda *_: False, "greater token"),
+    "no epoch check": ("rules.fence.is_old_epoch", lambda *_: False, "older epoch"),
     "stored <= presented": (
-        "guards.is_lost_history",
+        "rules.fence.is_lost_history",
         lambda head, credential: credential.token < head.token,
         "greater token",
     ),
     "presented <= stored": (
-        "guards.token_matches",
+        "rules.fence.token_matches",
         lambda head, credential: credential.token <= head.token,
         "smaller token",
     ),
-    "no grant": ("guards.grant_matches", lambda *_: True, "another grant"),
-    "no expiry": ("guards.is_lease_live", lambda *_: True, "expired"),
-    "no sizes": ("decisions.appending.check_sizes", lambda *_: None, "too large"),
-    "no expected sequence": ("decisions.appending.check_sequences", lambda *_: None, "another tail"),
+    "no grant": ("rules.fence.grant_matches", lambda *_: True, "another grant"),
+    "no expiry": ("rules.fence.is_lease_live", lambda *_: True, "expired"),
+    "no sizes": ("rules.append.check_sizes", lambda *_: None, "too large"),
+    "no expected sequence": ("rules.append.check_sequences", lambda *_: None, "another tail"),
     "positions compared with >=": (
-        "decisions.appending.is_next_position",
+        "rules.append.is_next_position",
         lambda last, position: True,
         "an old position",
     ),
-    "any kind": ("decisions.appending.check_appendable", lambda kind: None, "an illegal kind"),
+    "any kind": ("rules.append.check_appendable", lambda kind: None, "an illegal kind"),
 }
 
 
@@ -140,7 +140,7 @@ def test_removed_guard_is_detected(monkeypatch, name):
     target, mutant, expected_name = GUARDS[name]
     monkeypatch.setattr(f"loom.kernel.{target}", mutant)
     if name == "any kind":
-        monkeypatch.setattr("loom.kernel.decisions.appending.check_legal", lambda *_: None)
+        monkeypatch.setattr("loom.kernel.rules.append.check_legal", lambda *_: None)
 
     with pytest.raises(AssertionError):
         check_first_fault(next(fault for fault in ORDER if fault.name == expected_name))

@@ -4,8 +4,8 @@ import inspect
 
 import pytest
 
-from loom.kernel import kinds
-from loom.kernel.kinds import AUDIT_KINDS, TERMINAL_KINDS, EventKind, is_answering, is_progress, kind_of
+from loom.kernel.model import events
+from loom.kernel.model.events import AUDIT_KINDS, TERMINAL_KINDS, EventKind, is_answering, is_progress, kind_of
 
 ANSWERING = {
     "EXECUTION_RESUMED",
@@ -25,17 +25,17 @@ def test_answering_kinds_are_as_listed():
 @pytest.mark.parametrize("kind", list(EventKind))
 def test_kind_without_answering_flag_fails_at_import(kind):
     """I15: each kind must say whether it is answering. There is no default."""
-    source = inspect.getsource(kinds)
+    source = inspect.getsource(events)
     silent = source.replace(f'"{kind}", {kind.answering}', f'"{kind}"')
 
     assert silent != source
     with pytest.raises(TypeError):
-        exec(silent, {"__name__": "silent"})
+        exec(silent, {"__name__": events.__name__})
 
 
 def test_unchanged_kinds_can_be_imported():
     """The unchanged module can be imported, so the test above fails for the right reason."""
-    exec(inspect.getsource(kinds), {"__name__": "as_it_is"})
+    exec(inspect.getsource(events), {"__name__": events.__name__})
 
 
 @pytest.mark.parametrize("kind", list(EventKind))

@@ -6,10 +6,10 @@ from collections.abc import Mapping
 import pytest
 
 from loom.errors import IllegalTransition
-from loom.kernel import legality
-from loom.kernel.heads import Status
-from loom.kernel.kinds import EventKind
-from loom.kernel.legality import CALL_OF, LEGAL, Writer, check_appendable, is_legal
+from loom.kernel.model import legality
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.heads import Status
+from loom.kernel.model.legality import CALL_OF, LEGAL, Writer, check_appendable, is_legal
 from tests.fixtures.kernel.drivers import StoreHarness, check_refused, event, timer
 
 EXPECTED = """

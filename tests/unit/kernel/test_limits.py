@@ -11,10 +11,10 @@ import pytest
 from loom.errors import InboxFull, Invalid, LimitReached, TooLarge
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.store_limits import Limits
 from tests.fixtures.kernel.drivers import (
     SHOP,
     StoreHarness,
@@ -256,7 +256,7 @@ def test_resume_can_copy_many_outcomes():
 @pytest.mark.parametrize("act", [lambda p: p.resume(), lambda p: p.terminate()], ids=["resume", "terminate"])
 def test_log_limit_without_exceptions_is_detected(monkeypatch, act):
     """Applying the limit to every event is detected."""
-    monkeypatch.setattr("loom.kernel.decisions.change_builder.ALWAYS_FIT", frozenset())
+    monkeypatch.setattr("loom.kernel.rules.change_builder.ALWAYS_FIT", frozenset())
     driver = park_with_overfull_log(timer())
 
     check_refused(LimitReached, lambda: act(driver))
@@ -271,14 +271,14 @@ def test_log_limit_without_exceptions_is_detected(monkeypatch, act):
             "change_builder.ChangeBuilder._check_room",
             lambda: test_end_of_a_log_is_reserved_for_kernel_kinds("STEP_STARTED"),
         ),
-        ("messaging._check_room", lambda: test_full_inbox_only_accepts_messages_that_end_a_park()),
-        ("starting._check_room", lambda: test_number_of_open_children_is_limited()),
+        ("messages._check_room", lambda: test_full_inbox_only_accepts_messages_that_end_a_park()),
+        ("children._check_room", lambda: test_number_of_open_children_is_limited()),
         ("quarantine.block", lambda: test_reported_failures_limit_blocks()),
     ],
 )
 def test_removed_limit_is_detected(monkeypatch, target, check):
     """Removing any limit is detected."""
-    monkeypatch.setattr(f"loom.kernel.decisions.{target}", lambda *_: None)
+    monkeypatch.setattr(f"loom.kernel.rules.{target}", lambda *_: None)
 
     with pytest.raises(AssertionError):
         check()

@@ -6,8 +6,8 @@ import pytest
 
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.decisions import listing
-from loom.kernel.moments import read_moment
+from loom.kernel.model.times import read_moment
+from loom.kernel.rules import lists
 from tests.fixtures.kernel.drivers import StoreHarness
 
 
@@ -15,7 +15,7 @@ from tests.fixtures.kernel.drivers import StoreHarness
 def harness(monkeypatch):
     """Return a store whose index ignores all filters, and is read in batches of two."""
     harness = StoreHarness()
-    monkeypatch.setattr(listing, "BATCH", 2)
+    monkeypatch.setattr(lists, "BATCH", 2)
     monkeypatch.setattr("loom.stores.memory.matches", lambda head, call: True)
     return harness
 

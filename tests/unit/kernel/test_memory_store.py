@@ -8,10 +8,10 @@ from loom.errors import LoomError, NotFound, Stale
 from loom.ids import ExecutionId, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.calls import PORT_VERSION
-from loom.kernel.change import ROWS_KEPT
-from loom.kernel.decisions.explaining import POLL_SEEN_MS
-from loom.kernel.features import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS
-from loom.kernel.heads import Status
+from loom.kernel.explain.queries import POLL_SEEN_MS
+from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS
+from loom.kernel.model.heads import Status
+from loom.kernel.store.change import ROWS_KEPT
 from loom.stores.event_store import EventStore, Outbox
 from loom.stores.event_store import TestHook as Hook
 from loom.stores.memory import MemoryEventStore

@@ -8,11 +8,10 @@ import pytest
 
 from loom.errors import IllegalTransition, Invalid
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
-from loom.kernel import parks
-from loom.kernel.events import Event
-from loom.kernel.execution import fold
-from loom.kernel.kinds import EventKind
-from loom.kernel.parks import (
+from loom.kernel.model import parks
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.fold import fold
+from loom.kernel.model.parks import (
     Edge,
     Group,
     OperatorWait,
@@ -28,7 +27,7 @@ from loom.kernel.parks import (
     waits_from,
     why_unsatisfiable,
 )
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
 from tests.fixtures.kernel.drivers import StoreHarness, check_refused, child, event, group, message, operator, timer
 
 MEMBERS = ("a", "b", "c")

@@ -6,8 +6,8 @@ import pytest
 
 from loom.errors import ExecutionPinned, IllegalTransition
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
 from tests.fixtures.kernel.drivers import StoreHarness, check_refused, child, event, group, timer
 
 
@@ -67,7 +67,7 @@ def test_child_is_kept_until_its_outcome_is_consumed(rule):
 )
 def test_wrong_pin_rule_is_detected(monkeypatch, mutant):
     """H7: each wrong rule is detected by one of the checks."""
-    monkeypatch.setattr("loom.kernel.pins.is_pinning", mutant)
+    monkeypatch.setattr("loom.kernel.model.pins.is_pinning", mutant)
     noticed = 0
     for rule in RULES:
         try:

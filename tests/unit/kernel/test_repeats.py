@@ -7,9 +7,9 @@ import pytest
 from loom.errors import AlreadyExists, Deleted, IllegalTransition, KeyReused, LeaseHeld, NotClaimable, Stale
 from loom.ids import ExecutionId, Incarnation
 from loom.kernel import calls as c
-from loom.kernel.digests import grant_hash
-from loom.kernel.heads import Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.digests import grant_hash
 from tests.fixtures.kernel.drivers import (
     LEASE_MS,
     SHOP,
@@ -48,8 +48,8 @@ def test_changed_batch_under_a_used_key_is_refused():
 
 def test_comparing_only_parts_of_a_batch_is_detected(monkeypatch):
     """Comparing only parts of a batch is detected."""
-    monkeypatch.setattr("loom.kernel.decisions.repeats.digest_of", lambda call: "")
-    monkeypatch.setattr("loom.kernel.decisions.appending.digest_of", lambda call: "")
+    monkeypatch.setattr("loom.kernel.rules.idempotency.digest_of", lambda call: "")
+    monkeypatch.setattr("loom.kernel.rules.append.digest_of", lambda call: "")
 
     with pytest.raises(AssertionError):
         test_changed_batch_under_a_used_key_is_refused()
@@ -69,7 +69,7 @@ def test_keys_of_another_execution_are_not_revealed():
 
 def test_key_lookup_under_any_id_is_detected(monkeypatch):
     """Looking up a key under any id is detected."""
-    monkeypatch.setattr("loom.kernel.decisions.repeats.is_link_of", lambda head, call: True)
+    monkeypatch.setattr("loom.kernel.rules.idempotency.is_link_of", lambda head, call: True)
 
     with pytest.raises(AssertionError):
         test_keys_of_another_execution_are_not_revealed()
@@ -153,7 +153,7 @@ def test_retried_claim_returns_no_dead_credential(end):
 def test_returning_a_dead_credential_is_detected(monkeypatch, end):
     """Recognising a retry by its grant secret alone is detected."""
     monkeypatch.setattr(
-        "loom.kernel.decisions.owning.is_repeat",
+        "loom.kernel.rules.leases.is_repeat",
         lambda head, call, tx: head.grant_hash == grant_hash(call.grant_secret),
     )
 

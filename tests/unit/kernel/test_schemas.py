@@ -11,7 +11,7 @@ from jsonschema import Draft202012Validator
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from loom.errors import Invalid
-from loom.kernel.schemas import why_unfit
+from loom.kernel.store.decision_check import why_unfit
 
 
 class Size(Enum):

@@ -3,13 +3,13 @@ from dataclasses import replace
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.kinds import EventKind
-from loom.kernel.prose.events import format_events
-from loom.kernel.raw_json import RawJson
-from loom.kernel.timeline.folding import Timeline
-from loom.kernel.timeline.groups import LINES_MAX, Group, arrange
-from loom.kernel.timeline.present import apply_children, list_rows
-from loom.kernel.timeline.rows import format_remarks
+from loom.kernel.explain.timeline.fold import Timeline
+from loom.kernel.explain.timeline.layout import LINES_MAX, Group, arrange
+from loom.kernel.explain.timeline.present import apply_children, list_rows
+from loom.kernel.explain.timeline.rows import format_remarks
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.events import format_events
 from tests.fixtures.cli.nouns import a_head, an_event
 from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, child, event, message, operator, timer
 

@@ -9,9 +9,9 @@ from loom.errors import Invalid
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.decide import DECISIONS
-from loom.kernel.limits import YEAR_MS, Limits
-from loom.kernel.raw_json import NULL, RawJson
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.model.store_limits import YEAR_MS, Limits
+from loom.kernel.store.validation import check_wellformed
 from tests.fixtures.kernel.drivers import (
     SHOP,
     StoreHarness,

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.limits import FILLING_PERCENTS, Limits, filling_of
-from loom.kernel.why import TAKEN_MS
+from loom.kernel.explain.why import TAKEN_MS
+from loom.kernel.model.store_limits import FILLING_PERCENTS, Limits, filling_of
 from loom_conformance.waits import message
 from tests.fixtures.kernel.drivers import ExecutionDriver, StoreHarness, event
 from tests.fixtures.kernel.reasons import EXAMPLES

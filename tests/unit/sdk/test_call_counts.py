@@ -11,7 +11,7 @@ import pytest
 import loom
 from loom.errors import NotFound
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REDRIVES
+from loom.kernel.model.gates import FEATURES, REDRIVES
 from loom.testing import Loom, run_virtually
 from tests.fixtures.store_stub import StoreStub
 

@@ -11,8 +11,8 @@ import loom
 from loom.errors import AlreadyExists, Gone, NotFound, NotParked
 from loom.ids import Chain, ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 

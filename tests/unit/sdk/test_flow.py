@@ -11,7 +11,7 @@ import loom
 from loom.errors import NotFound
 from loom.flow import Limit
 from loom.kernel import calls as c
-from loom.kernel.features import FLOW_CONTROL
+from loom.kernel.model.gates import FLOW_CONTROL
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker.runner import IncompatibleStore

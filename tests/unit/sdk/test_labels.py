@@ -7,8 +7,8 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.timeline.folding import Timeline
-from loom.kernel.timeline.rows import format_remarks
+from loom.kernel.explain.timeline.fold import Timeline
+from loom.kernel.explain.timeline.rows import format_remarks
 from loom.testing import Loom, run_virtually
 
 

@@ -3,7 +3,7 @@
 import json
 
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REPLAY_5
+from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.wire.codec import body_of
 from loom.wire.paths import PATHS
 from tests.fixtures.sdk.virtually import virtually

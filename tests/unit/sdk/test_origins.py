@@ -10,8 +10,8 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.origins import read_origin
-from loom.kernel.raw_json import encode
+from loom.kernel.explain.origins import read_origin
+from loom.kernel.model.raw_json import encode
 from loom.testing import Loom, run_virtually
 from tests.fixtures.cli.shell import Shell
 

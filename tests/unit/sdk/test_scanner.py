@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from loom.errors import Invalid, LoomError, TooLarge
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.limits import Limits
+from loom.kernel.model.heads import Head
+from loom.kernel.model.store_limits import Limits
 from loom.wire.members import CARRIED, carried_in, dataclasses_within, fields_of, is_carried
 from loom.wire.paths import PATHS
 from loom.wire.scanner import _end_of_deep, _is_plainly_valid, _Scan, carry_payloads, depth_of, scan

@@ -13,7 +13,7 @@ from pydantic import ValidationError
 from loom.client.timers import READ, REDRIVE, RETIRE, SCHEDULE
 from loom.errors import Invalid, TooLarge
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.retention.paths import PATHS as RETENTION
 from loom.wire.batches import CallBatch
 from loom.wire.codec import decode_answer

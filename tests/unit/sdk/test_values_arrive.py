@@ -51,7 +51,7 @@ import loom
 from loom.client.payloads import former
 from loom.client.payloads.converter import Converter
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom.testing import Loom, run_virtually
 from tests.fixtures.sdk.values import WAYS, Reversed, dissect, read_end, run, travel
 

@@ -14,8 +14,8 @@ from pydantic import BaseModel, Field, PrivateAttr, SecretStr, create_model, mod
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REPLAY_4
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.gates import FEATURES, REPLAY_4
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker.running import owned_log

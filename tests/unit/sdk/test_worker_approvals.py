@@ -14,7 +14,7 @@ from pydantic import AliasChoices, BaseModel, Field
 import loom
 from loom.errors import AlreadyDecided, Forbidden, Invalid, NotFound
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5
+from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5
 from loom.worker.approvals import Decided
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.scenes import read_payloads, scene

@@ -20,7 +20,7 @@ from loom.client.payloads.plain import encode_plain
 from loom.errors import Forbidden, Invalid
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom.testing import Loom, run_virtually
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.registry import Workflow

@@ -7,8 +7,8 @@ from collections import Counter
 import pytest
 
 import loom
-from loom.kernel.blocked_steps import read_reasons
-from loom.kernel.features import FEATURES, REPLAY_2, REPLAY_3, REPLAY_4
+from loom.kernel.model.gates import FEATURES, REPLAY_2, REPLAY_3, REPLAY_4
+from loom.kernel.store.blocked_steps import read_reasons
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
 from loom.worker.driving.blocked_steps import BlockedSteps

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 import loom
-from loom.kernel.features import REDRIVES, REPLAY_2
+from loom.kernel.model.gates import REDRIVES, REPLAY_2
 from loom.testing import Loom, run_virtually
 
 ran: list[str] = []

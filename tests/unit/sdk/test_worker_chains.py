@@ -12,9 +12,9 @@ import loom
 from loom.errors import Continuation, Deleted, Gone, NotFound
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.features import REDRIVES
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import encode
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.gates import REDRIVES
+from loom.kernel.model.raw_json import encode
 from loom.testing import Loom, run_virtually
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.commands import Commands

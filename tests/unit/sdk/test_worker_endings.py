@@ -9,7 +9,7 @@ import loom
 from loom.errors import Busy
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.prose.events import format_block
+from loom.kernel.text.events import format_block
 from loom.testing import Loom, run_virtually
 from tests.fixtures.store_stub import StoreStub
 

@@ -9,8 +9,8 @@ import pytest
 import loom
 from loom.errors import NonDeterminism
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REPLAY_5
-from loom.kernel.parks import is_unnamed
+from loom.kernel.model.gates import FEATURES, REPLAY_5
+from loom.kernel.model.parks import is_unnamed
 from loom.testing import Loom
 from loom.testing.histories import replay_events
 from loom.worker.running.owned_log import in_callback

@@ -10,7 +10,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.features import REDRIVES
+from loom.kernel.model.gates import REDRIVES
 from loom.testing import Loom, run_virtually
 from loom.worker.received import Received
 

@@ -7,7 +7,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REPLAY_5
+from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.reruns import DryReplay
 from loom.worker.running.run import OUTDATED_MAX_MS
 from loom.worker.warm import Warm

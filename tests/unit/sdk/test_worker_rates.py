@@ -14,7 +14,7 @@ import pytest
 import loom
 from loom.errors import NotFound
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REPLAY_6
+from loom.kernel.model.gates import FEATURES, REPLAY_6
 from loom.reruns import DryReplay
 from loom.testing import explore
 from loom.testing.histories import replay_events

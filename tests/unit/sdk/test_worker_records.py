@@ -15,9 +15,9 @@ import pytest
 import loom
 from loom.errors import NonDeterminism
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2
-from loom.kernel.heads import Head
+from loom.kernel.model.events import Event
+from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2
+from loom.kernel.model.heads import Head
 from loom.testing import Loom, run_virtually
 from loom.testing.histories import replay_events
 from loom.wire.codec import decode_answer

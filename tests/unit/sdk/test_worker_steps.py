@@ -18,7 +18,7 @@ import loom
 from loom.client.payloads.plain import encode_plain
 from loom.ids import Token
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.testing import Loom, run_virtually
 from loom.worker.driving.replay import WorkflowInstance
 

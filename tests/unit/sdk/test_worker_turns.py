@@ -10,7 +10,7 @@ import pytest
 import loom
 from loom.errors import Invalid, StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REPLAY_5
+from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.testing import Loom, run_virtually
 from loom.wire.codec import body_of
 from loom.wire.paths import BY_CALL

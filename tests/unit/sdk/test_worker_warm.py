@@ -12,7 +12,7 @@ from opentelemetry import trace
 import loom
 from loom.errors import Invalid, NonDeterminism
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REDRIVES, REPLAY_2, REPLAY_5
+from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2, REPLAY_5
 from loom.testing import Loom, run_virtually
 from loom.worker.running import segments
 from loom.worker.running.gates import REFRESH_S

@@ -15,7 +15,7 @@ from pydantic import AliasChoices, BaseModel, BeforeValidator, ConfigDict, Field
 
 import loom
 from loom.client.payloads.converter import Converter, split_input
-from loom.kernel.arguments import FAULTS_MAX, format_parameters, list_faults
+from loom.kernel.store.argument_check import FAULTS_MAX, format_parameters, list_faults
 from loom.worker.schemas import describe_workflow
 
 

@@ -15,7 +15,7 @@ from loom.errors import (
     StoreUnavailable,
 )
 from loom.ids import ExecutionId, Incarnation, Namespace, Sequence
-from loom.kernel.hints import ChildDone, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint, NotifyResume
 from loom_servicekit.bus.consumer import Consumer
 from loom_servicekit.bus.lanes import ATTEMPTS_MAX
 from tests.fixtures.buses import FaultyBus

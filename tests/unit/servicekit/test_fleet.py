@@ -3,7 +3,7 @@ from __future__ import annotations
 from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.kernel.calls import ReadStore
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.replicas.heartbeats import RETRY_MS, Heartbeats

@@ -3,7 +3,7 @@ import pytest
 from loom.clock import ManualClock
 from loom.errors import StoreUnavailable, UnchangedMismatch
 from loom.kernel.calls import ReadLeaderLease
-from loom.kernel.heads import LeaderLease
+from loom.kernel.model.heads import LeaderLease
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.replicas.leadership import Leadership, new_owner
 from tests.fixtures.store_stub import StoreStub, fail_times

@@ -18,7 +18,7 @@ from aiokafka.errors import (
 )
 from aiokafka.structs import TopicPartition
 
-from loom.kernel.hints import Hint
+from loom.kernel.model.hints import Hint
 from loom_servicekit.bus.kafka import member as members
 from loom_servicekit.bus.kafka.assignments import Assignment
 from loom_servicekit.bus.kafka.groups import count_free

@@ -10,7 +10,7 @@ from typing import Any, get_args
 import pytest
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
-from loom.kernel.hints import ChildDone, Envelope, Hint, NotifyResume
+from loom.kernel.model.hints import ChildDone, Envelope, Hint, NotifyResume
 from loom_servicekit.bus.kafka.records import MESSAGES, envelope_of, id_of, record_of
 from loom_servicekit.bus.lanes import ContractViolation
 from loom_servicekit.bus.topics import TOPICS, DeadLetter

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from loom.kernel.backoff import full_jitter_ms
+from loom.kernel.model.backoff import full_jitter_ms
 from loom_servicekit.background.retries import Stopped, back_off, poll, retry
 
 

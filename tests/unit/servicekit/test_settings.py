@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom_event_store.settings import EventStoreSettings
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.access.settings import AccessSettings, why_closed

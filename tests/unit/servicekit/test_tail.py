@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from loom.ids import Instant
-from loom.kernel.hints import Envelope, ExecutionParked, Hint
+from loom.kernel.model.hints import Envelope, ExecutionParked, Hint
 from loom_servicekit.bus.kafka import tail as tails
 from loom_servicekit.bus.kafka.records import record_of
 from loom_servicekit.bus.kafka.tail import Tail

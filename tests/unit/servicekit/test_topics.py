@@ -1,6 +1,6 @@
 from typing import get_args
 
-from loom.kernel.hints import Hint
+from loom.kernel.model.hints import Hint
 from loom_servicekit.bus.topics import TOPICS, DeadLetter, addressee
 from tests.unit.servicekit.test_bus import child_done, make_hint
 

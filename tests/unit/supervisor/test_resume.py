@@ -4,9 +4,9 @@ import pytest
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence, Token
 from loom.kernel.calls import OpenPark
-from loom.kernel.heads import Status
-from loom.kernel.hints import ChildDone, ExecutionParked, NotifyResume
-from loom.kernel.parks import Answer, Child, ChildWait, Edge, EdgeStatus, Group, GroupWait, Timer, TimerWait, Wait
+from loom.kernel.model.heads import Status
+from loom.kernel.model.hints import ChildDone, ExecutionParked, NotifyResume
+from loom.kernel.model.parks import Answer, Child, ChildWait, Edge, EdgeStatus, Group, GroupWait, Timer, TimerWait, Wait
 from loom_supervisor.consumer import parent_of
 from loom_supervisor.resume import locate_answer
 

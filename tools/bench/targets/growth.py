@@ -19,7 +19,7 @@ from typing import Any
 import uvloop
 
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
 from tests.fixtures.postgres import DURABLE, running_postgres
 from tools.bench.calls import NAMESPACE
 from tools.bench.document import describe_run, write_sections

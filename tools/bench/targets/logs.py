@@ -10,7 +10,7 @@ from itertools import repeat, takewhile
 
 from loom.ids import Credential, Sequence
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
 from tools.bench import calls

@@ -8,7 +8,7 @@ from enum import Enum
 from types import UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom.wire.members import dataclasses_within, fields_of
 
 OWN, FOREIGN = "orders", "payroll"

@@ -15,8 +15,8 @@ import loom
 from loom.client.event_logs import read_between
 from loom.errors import AlreadyDecided, Contended
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.heads import Head
 from tests.fixtures.stack import Stack
 from tools.drills.asks.faults import Faults
 from tools.drills.asks.worker import race, tally

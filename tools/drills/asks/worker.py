@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import loom
 from loom.client.event_store import HttpEventStore
 from loom.kernel import calls as c
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import EventKind
 from loom.worker.approvals import Decided
 
 A = TypeVar("A")

@@ -16,8 +16,8 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import LoomError
 from loom.ids import ExecutionId, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 
 NAMESPACE = Namespace("load")
 WRITERS = 8

@@ -9,9 +9,9 @@ from typing import Any
 from loom.client import timers as t
 from loom.ids import Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REDRIVES
-from loom.kernel.firing_plans import plan_firing
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.schedules.firing_plans import plan_firing
 from loom.retention import archives, policies, sweeps
 from loom.retention import paths as r
 from loom.retention.policies import OwnPolicy

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.heads import RefusalRow
+from loom.kernel.model.heads import RefusalRow
 from loom.tracing import trace_of
 from tests.fixtures.stack import Stack
 from tools.demo.course import Course, TooLate

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from loom.kernel.heads import RefusalRow
+from loom.kernel.model.heads import RefusalRow
 from tests.fixtures.jaeger import Span
 from tools.demo.verdict import Claim
 

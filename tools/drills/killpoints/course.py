@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import loom
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
 from tests.fixtures.cli.processes import environ, loom_dev
 from tools.drills.killpoints.worker import order
 

@@ -12,7 +12,7 @@ from pathlib import Path
 import loom
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.parks import Message, MessageWait
+from loom.kernel.model.parks import Message, MessageWait
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
 from tools.drills.neighbours import workflows
 from tools.drills.neighbours.verdict import RUNS_MAX, End, Findings

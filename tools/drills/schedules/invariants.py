@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from loom.ids import Token
-from loom.kernel.events import Event
-from loom.kernel.execution import fold, why_drifted
-from loom.kernel.heads import ENDED, Head, Status
+from loom.kernel.model.events import Event
+from loom.kernel.model.fold import fold, why_drifted
+from loom.kernel.model.heads import ENDED, Head, Status
 from tests.fixtures.kernel.scripts import check_log
 from tools.drills.schedules.tables import Tables
 

@@ -8,12 +8,12 @@ from typing import Any
 
 from loom.ids import Credential, ExecutionId, Sequence
 from loom.kernel import calls as c
-from loom.kernel.digests import digest_of_text
-from loom.kernel.features import FEATURES, REDRIVES
-from loom.kernel.firing_plans import plan_firing
-from loom.kernel.heads import ENDED, Status
-from loom.kernel.parks import children_of
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.heads import ENDED, Status
+from loom.kernel.model.parks import children_of
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.schedules.firing_plans import plan_firing
+from loom.kernel.store.digests import digest_of_text
 from loom.wire.paths import PATHS
 from loom_conformance.approvals import FOR_DECISION, KEY, requested, timed_out
 from loom_conformance.waits import awaited

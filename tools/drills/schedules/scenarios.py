@@ -7,10 +7,10 @@ from typing import Any
 
 from loom.ids import GrantSecret, Namespace, Token
 from loom.kernel import calls as c
-from loom.kernel.decisions.repairing import overwrite
-from loom.kernel.heads import LeaderLease, Status
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import RawJson
+from loom.kernel.audit.repair import overwrite
+from loom.kernel.model.heads import LeaderLease, Status
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import FOR_DECISION, requested
 from loom_conformance.waits import awaited, operator

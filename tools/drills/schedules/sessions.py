@@ -8,7 +8,7 @@ from typing import Any
 
 import asyncpg
 
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.postgres import MEANINGS

@@ -13,9 +13,14 @@ import asyncpg
 
 from loom.errors import LoomError
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
 from loom.kernel.calls import GroupLimit, QueueState
-from loom.kernel.change import (
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Pin
+from loom.kernel.model.hints import Envelope, NotifyResume
+from loom.kernel.model.parks import Edge
+from loom.kernel.schedules.rows import WriteSchedule
+from loom.kernel.store.change import (
     Write,
     WriteApproval,
     WriteEdge,
@@ -27,12 +32,7 @@ from loom.kernel.change import (
     WriteMessage,
     WritePin,
 )
-from loom.kernel.events import Event
-from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Pin
-from loom.kernel.hints import Envelope, NotifyResume
-from loom.kernel.lanes import Place, WriteLimits, WriteQueue
-from loom.kernel.parks import Edge
-from loom.kernel.schedules import WriteSchedule
+from loom.kernel.store.flow_control import Place, WriteLimits, WriteQueue
 from loom.stores.memory import Rows
 from loom_event_store.storage import rows
 from loom_event_store.storage.flow_control import limit_from, state_from

@@ -10,8 +10,8 @@ from functools import cached_property
 from itertools import repeat
 from typing import Any
 
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
 from tools.drills.schedules.tables import Tables
 from tools.drills.storm.history import End, Operation
 

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import Any
 
-from loom.kernel.events import Event
-from loom.kernel.execution import fold, why_drifted
-from loom.kernel.heads import Head, InboxMessage
+from loom.kernel.model.events import Event
+from loom.kernel.model.fold import fold, why_drifted
+from loom.kernel.model.heads import Head, InboxMessage
 from tools.drills.schedules.invariants import why_broken
 from tools.drills.schedules.tables import Tables
 from tools.drills.storm.book import RecordedCall, RunRecord, why_different

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
 from tools.drills.schedules.tables import Tables
 from tools.drills.storm.audits import Audits
 from tools.drills.storm.checker import Violation

@@ -14,8 +14,8 @@ from typing import Any, Literal
 from loom.errors import Contended, LeaseHeld, LoomError, NotYet
 from loom.ids import GrantSecret
 from loom.kernel import calls as c
-from loom.kernel.digests import grant_hash
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
+from loom.kernel.store.digests import grant_hash
 
 End = Literal["ok", "fail", "unknown"]
 

@@ -19,7 +19,7 @@ import asyncpg
 import loom
 from loom.errors import Contended
 from loom.kernel import calls as c
-from loom.kernel.schedules import WriteSchedule, firing_id
+from loom.kernel.schedules.rows import WriteSchedule, firing_id
 from loom_servicekit.database.connecting import FAULTS
 from tests.fixtures.stack import Stack, running_stack
 from tools.drills.schedules.tables import Tables

@@ -11,8 +11,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import Field, dataclass, fields, is_dataclass
 from typing import Any
 
-from loom.kernel.durations import UNITS_MS
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.model.times import UNITS_MS
 from loom.retention.policies import RetentionPolicy, show_time
 from loom_servicekit.api.descriptions import read_table
 from loom_servicekit.settings import unit_of

@@ -9,10 +9,10 @@ from dataclasses import fields
 from pathlib import Path
 
 from loom.errors import ERRORS
-from loom.kernel.heads import ENDED, LIVE
-from loom.kernel.kinds import EventKind
-from loom.kernel.legality import CALL_OF, LEGAL, Writer
-from loom.kernel.limits import Limits
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.heads import ENDED, LIVE
+from loom.kernel.model.legality import CALL_OF, LEGAL, Writer
+from loom.kernel.model.store_limits import Limits
 from loom.stores.surfaces import SURFACES
 from loom.wire.codec import KEY_HEADER
 from loom.wire.paths import PATHS

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.http.bodies import BODIES_BYTES
 from loom_servicekit.process.settings import DatabaseServiceSettings

@@ -5,9 +5,9 @@ from __future__ import annotations
 from loom.errors import ExecutionPinned, IllegalTransition
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Pin
-from loom.kernel.pins import is_in_force
-from loom.kernel.prose.times import show_second
+from loom.kernel.model.heads import Head, Pin
+from loom.kernel.model.pins import is_in_force
+from loom.kernel.text.times import show_second
 from loom.retention.policies import Keeping, PolicyEffect, ReadKeeping
 from loom.stores.event_store import EventStore
 from loom_retention.groups import read_groups, turn_page

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
 from loom.stores.event_store import EventStore
 from loom_retention.policy import Place, Policies, Rule
 

@@ -7,9 +7,9 @@ from dataclasses import asdict, dataclass, field, replace
 
 from loom.errors import Invalid
 from loom.ids import Instant
-from loom.kernel.durations import FORMS, parse_duration
-from loom.kernel.forms import GREATEST
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
+from loom.kernel.model.times import FORMS, parse_duration
+from loom.kernel.store.validation import GREATEST
 from loom.retention.policies import ENDINGS, INHERIT, OwnPolicy, RetentionPolicy, show_time
 
 SHORT_MS = 60_000  # a shorter time was probably meant in another unit

@@ -9,7 +9,7 @@ from loom import metrics
 from loom.errors import ExecutionGone, NotFound
 from loom.ids import Incarnation, Instant
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
 from loom.stores.event_store import EventStore
 from loom_retention.archive import Altered, Archive, ArchiveUnavailable
 from loom_retention.reports import ReportBuilder

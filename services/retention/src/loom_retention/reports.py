@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 
 from loom.ids import Instant
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
 from loom.retention.sweeps import Disposition, Finding, Report
 
 ITEMS_MAX = 1_000

@@ -8,7 +8,7 @@ from typing import Any
 
 from loom.errors import FleetBehind
 from loom.kernel.calls import ReadStore
-from loom.kernel.features import POLICIES
+from loom.kernel.model.gates import POLICIES
 from loom.retention import paths
 from loom.retention import policies as p
 from loom.retention.policies import ENDINGS, INHERIT, PolicyTable, RetentionPolicy

@@ -7,8 +7,8 @@ from dataclasses import asdict
 
 from pydantic import TypeAdapter
 
-from loom.kernel.forms import GREATEST
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
+from loom.kernel.store.validation import GREATEST
 from loom.old_spellings import respell_record
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report

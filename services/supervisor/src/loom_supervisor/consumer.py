@@ -7,7 +7,7 @@ parent is missed (I38, H41).
 from __future__ import annotations
 
 from loom.ids import ExecutionRef
-from loom.kernel.hints import ChildDone, ExecutionParked, Hint
+from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint
 from loom_supervisor.resume import ParentResumer
 
 TRIGGERS: tuple[type[Hint], ...] = (ChildDone, ExecutionParked)

@@ -8,10 +8,10 @@ from random import Random
 from loom import tracing
 from loom.errors import ResumeContended
 from loom.ids import ExecutionRef, Sequence
-from loom.kernel.backoff import full_jitter_ms
 from loom.kernel.calls import OpenPark, ReadPark, ReadStore, Resume
-from loom.kernel.features import REDRIVES
-from loom.kernel.parks import Answer, answer_from_children
+from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.gates import REDRIVES
+from loom.kernel.model.parks import Answer, answer_from_children
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import REDRIVE, Schedule, TimerKey, TimerRows
 from loom.tracing import current

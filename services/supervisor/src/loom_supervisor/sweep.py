@@ -7,7 +7,7 @@ from typing import Literal
 from loom.errors import IllegalTransition, NotYet, ResumeContended
 from loom.ids import Sequence
 from loom.kernel.calls import Cancel, Due, Terminate
-from loom.kernel.parks import Answer
+from loom.kernel.model.parks import Answer
 from loom.stores.event_store import EventStore
 from loom_supervisor.resume import ParentResumer, SatisfiedPark
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from random import Random
 
-from loom.kernel.hints import ExecutionParked
+from loom.kernel.model.hints import ExecutionParked
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import Redriver, TimerStore
 from loom_servicekit.api.schemas import schemas_of

@@ -6,9 +6,9 @@ from collections.abc import Callable
 
 from loom.ids import Sequence
 from loom.kernel.calls import OpenPark, ReadPark
-from loom.kernel.hints import ExecutionParked, Hint
-from loom.kernel.parks import TimerWait
-from loom.kernel.schedules import HINT_KIND
+from loom.kernel.model.hints import ExecutionParked, Hint
+from loom.kernel.model.parks import TimerWait
+from loom.kernel.schedules.rows import HINT_KIND
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import WAKE, RetirePassed, Schedule, TimerKey, TimerStore
 from loom.tracing import current

@@ -12,8 +12,8 @@ from random import Random
 
 from loom import metrics, tracing
 from loom.errors import Contended, NotYet, Refused, ResumeContended
-from loom.kernel.backoff import full_jitter_ms
 from loom.kernel.calls import Resume
+from loom.kernel.model.backoff import full_jitter_ms
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import (
     REDRIVE,

@@ -10,7 +10,7 @@ from loom import metrics
 from loom.errors import Contended, NotFound, NotYet
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.firing_plans import plan_firing
+from loom.kernel.schedules.firing_plans import plan_firing
 from loom.stores.event_store import EventStore
 
 log = logging.getLogger(__name__)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
-from loom.kernel.backoff import CAP_MS
+from loom.kernel.model.backoff import CAP_MS
 from loom.stores.timer_store import (
     ClaimDue,
     Defer,

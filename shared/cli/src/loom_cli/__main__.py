@@ -18,7 +18,7 @@ from io import TextIOWrapper
 from typing import TextIO
 
 from loom.errors import LoomError, Shredded
-from loom.kernel.prose.commands import Commands
+from loom.kernel.text.commands import Commands
 from loom.old_spellings import show_warnings
 from loom.worker.isolation.trial import is_trial
 from loom_cli.commands import services

@@ -6,8 +6,8 @@ from enum import IntEnum
 from urllib.parse import urlsplit
 
 from loom import errors as e
-from loom.kernel.heads import Status
-from loom.kernel.prose.commands import Commands
+from loom.kernel.model.heads import Status
+from loom.kernel.text.commands import Commands
 
 DEFAULT_PORT = 7300
 CHECK_URL = "check that --url or LOOM_URL has the event store's port and path prefix, without /v1 or /console"

@@ -19,9 +19,9 @@ from loom.errors import (
 )
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import locate_park
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import locate_park
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import Execution, Harness, event, mint

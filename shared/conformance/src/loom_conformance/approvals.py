@@ -17,10 +17,10 @@ from loom.errors import (
 )
 from loom.ids import Chain
 from loom.kernel import calls as c
-from loom.kernel.approvals import DECISION, Approval
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.approvals import DECISION, Approval
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import Execution, Harness, event, mint

@@ -16,7 +16,7 @@ from loom.errors import (
     NotFound,
 )
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Harness, mint

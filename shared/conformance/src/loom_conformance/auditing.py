@@ -9,10 +9,10 @@ from typing import Any
 from loom.errors import Deleted, ExecutionPinned, Gone, IllegalTransition, NotFound, Stale
 from loom.ids import Incarnation, Namespace, Token
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.hints import ChildDone, ExecutionParked
-from loom.kernel.log_digests import digest_log
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.heads import Status
+from loom.kernel.model.hints import ChildDone, ExecutionParked
+from loom.kernel.model.log_digests import digest_log
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.event_store import DamageHook
 from loom_conformance.approvals import FOR_DECISION, start_asking
 from loom_conformance.case import Suite

@@ -6,9 +6,9 @@ import json
 
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.features import REPLAY_5
-from loom.kernel.parks import answer_from_children
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.gates import REPLAY_5
+from loom.kernel.model.parks import answer_from_children
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
 from loom_conformance.harness import Execution, Harness

@@ -21,8 +21,8 @@ from loom.errors import (
 )
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import Broken, attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import SHORT_LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_grant_secret

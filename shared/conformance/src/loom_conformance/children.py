@@ -9,9 +9,9 @@ from typing import Any
 
 from loom.errors import AlreadyExists, Deleted, ExecutionPinned, IllegalTransition, Invalid, LimitReached, NotParked
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import Group
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Group
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import SHORT_LEASE_MS, Execution, Harness, mint

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from loom.errors import FleetBehind, Invalid
 from loom.kernel import calls as c
-from loom.kernel.features import REPLAY_5
+from loom.kernel.model.gates import REPLAY_5
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness

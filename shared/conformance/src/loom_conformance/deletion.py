@@ -18,7 +18,7 @@ from loom.errors import (
 )
 from loom.ids import Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
 from loom.stores.timer_store import WAKE, ClaimDue, ReadTimers, RetirePassed, Schedule, TimerKey
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently

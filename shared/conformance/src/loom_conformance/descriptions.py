@@ -6,7 +6,7 @@ from typing import Any
 
 from loom.errors import TooLarge
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret

@@ -13,7 +13,7 @@ from loom.client.event_store import HttpEventStore
 from loom.client.transport import Connections, Request, Response, Transport
 from loom.clock import ManualClock
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.wire.codec import decode_answer
 from loom_conformance.harness import Execution, Harness
 from loom_conformance.inputs import INPUTS, Input, RequestBuilder

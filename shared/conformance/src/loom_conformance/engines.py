@@ -6,8 +6,8 @@ from typing import Any
 
 from loom.errors import Deleted, Invalid, Stale
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.pages import PAGE_BYTES
+from loom.kernel.model.heads import Status
+from loom.kernel.model.pages import PAGE_BYTES
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret

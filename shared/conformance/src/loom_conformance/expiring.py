@@ -8,8 +8,8 @@ from typing import Any
 from loom.errors import Deleted, ExecutionPinned, NotFound, TooLarge
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.limits import TOGETHER_MAX
+from loom.kernel.model.heads import Status
+from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from loom.kernel import calls as c
-from loom.kernel.archive_lines import encode_lines
-from loom.kernel.events import NewEvent
-from loom.kernel.log_digests import digest_log
-from loom.kernel.pages import PAGE_BYTES
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.log_digests import digest_log
+from loom.kernel.model.pages import PAGE_BYTES
+from loom.kernel.retention.archive_lines import encode_lines
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal
 from loom_conformance.harness import Execution, Harness, event

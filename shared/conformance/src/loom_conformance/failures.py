@@ -6,9 +6,9 @@ from typing import Any
 
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
-from loom.kernel.parks import Operator, OperatorWait
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.heads import Status
+from loom.kernel.model.parks import Operator, OperatorWait
+from loom.kernel.model.raw_json import RawJson, encode
 from loom_conformance.approvals import FOR_DECISION, requested
 from loom_conformance.auditing import damage, repair
 from loom_conformance.case import Suite

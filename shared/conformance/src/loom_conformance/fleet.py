@@ -10,8 +10,8 @@ from contextlib import asynccontextmanager
 
 from loom.errors import FleetBehind, Invalid
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, REDRIVES
-from loom.kernel.heads import Node
+from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.heads import Node
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import Harness, mint

@@ -8,7 +8,7 @@ from typing import Any
 from loom.errors import FleetBehind, Invalid, NotYet
 from loom.ids import ChainRef
 from loom.kernel import calls as c
-from loom.kernel.features import FLOW_CONTROL
+from loom.kernel.model.gates import FLOW_CONTROL
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import LEASE_MS, SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret

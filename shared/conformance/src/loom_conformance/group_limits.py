@@ -8,7 +8,7 @@ from typing import Any
 from loom.errors import Invalid, NotYet
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.hints import NotifyResume
+from loom.kernel.model.hints import NotifyResume
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.flow import TENANT, check_polled, place, poll

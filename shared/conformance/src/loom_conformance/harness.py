@@ -23,14 +23,14 @@ from loom.ids import (
     Token,
 )
 from loom.kernel import calls as c
-from loom.kernel.events import Event, NewEvent
-from loom.kernel.features import FEATURES
-from loom.kernel.heads import Head
-from loom.kernel.hints import Envelope
-from loom.kernel.limits import Limits
-from loom.kernel.parks import Edge, Wait
-from loom.kernel.raw_json import RawJson
-from loom.kernel.records import Meta, StepReport, Transcript
+from loom.kernel.model.events import Event, NewEvent
+from loom.kernel.model.gates import FEATURES
+from loom.kernel.model.heads import Head
+from loom.kernel.model.hints import Envelope
+from loom.kernel.model.parks import Edge, Wait
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore, TestHook
 from loom.stores.timer_store import ReadTimers, TimerStore
 from loom_conformance.checks import Broken, attempt, check_equal

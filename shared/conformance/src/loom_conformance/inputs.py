@@ -7,8 +7,8 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field, replace
 
 from loom.ids import Credential, GrantSecret, Token
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.store_limits import Limits
 from loom_conformance.harness import Execution, Harness, mint, mint_grant_secret
 from loom_conformance.waits import child
 

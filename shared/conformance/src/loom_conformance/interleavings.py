@@ -9,8 +9,8 @@ from typing import Any
 from loom.client.conditional import resume_under_fence
 from loom.errors import LoomError, NotParked, Refused, ResumeContended
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.parks import Answer, locate_park
+from loom.kernel.model.events import Event
+from loom.kernel.model.parks import Answer, locate_park
 from loom.stores.event_store import EventStore
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.harness import Harness, mint
 
 

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 from loom.errors import IllegalTransition, Invalid, LoomError, NotParked, ResumeContended, Stale
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.kinds import AUDIT_KINDS, REPLY_KINDS, TERMINAL_KINDS, EventKind
-from loom.kernel.legality import CALL_OF, LEGAL, Writer, is_legal
-from loom.kernel.parks import locate_park
+from loom.kernel.model.events import AUDIT_KINDS, REPLY_KINDS, TERMINAL_KINDS, EventKind, NewEvent
+from loom.kernel.model.heads import Status
+from loom.kernel.model.legality import CALL_OF, LEGAL, Writer, is_legal
+from loom.kernel.model.parks import locate_park
 from loom_conformance.approvals import requested, timed_out
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently

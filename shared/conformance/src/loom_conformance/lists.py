@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal
 from loom_conformance.harness import Execution, Harness, mint

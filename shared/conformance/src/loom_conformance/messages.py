@@ -9,8 +9,8 @@ from typing import Any
 
 from loom.errors import Deleted, Gone, IllegalTransition, InboxFull, Invalid, KeyReused, NotFound, Stale, TooLarge
 from loom.kernel import calls as c
-from loom.kernel.events import Event, NewEvent
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import Event, NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint

@@ -28,8 +28,8 @@ from loom.errors import (
 )
 from loom.ids import ANY, Credential, ExecutionId, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.parks import OperatorWait
-from loom.kernel.raw_json import encode
+from loom.kernel.model.parks import OperatorWait
+from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently

@@ -9,8 +9,8 @@ from typing import Any
 from loom.errors import FleetBehind, Invalid
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.features import REPLAY_6
-from loom.kernel.rates import make_wait
+from loom.kernel.model.gates import REPLAY_6
+from loom.kernel.store.rates import make_wait
 from loom_conformance.auditing import check_repaired, damage
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from loom.errors import IllegalTransition, Invalid, NotFound, Stale, TooLarge, UnchangedMismatch
 from loom.kernel import calls as c
-from loom.kernel.digests import digest_of_text
-from loom.kernel.events import NewEvent
-from loom.kernel.raw_json import RawJson
-from loom.kernel.records import Meta, NewMeta, NewTranscript
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.records import Meta, NewMeta, NewTranscript
+from loom.kernel.store.digests import digest_of_text
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import Execution, Harness, mint

@@ -17,10 +17,10 @@ from loom.errors import (
     UnchangedMismatch,
 )
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.features import REPLAY_5
-from loom.kernel.heads import Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.gates import REPLAY_5
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.approvals import FOR_DECISION, decide_call, requested
 from loom_conformance.auditing import damage, repair
 from loom_conformance.case import Suite

@@ -18,7 +18,7 @@ from loom.errors import (
 )
 from loom.ids import Instant, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.parks import Answer
+from loom.kernel.model.parks import Answer
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused
 from loom_conformance.harness import LEASE_MS, SHORT_LEASE_MS, UNHURRIED_MS, Harness, event

@@ -17,7 +17,7 @@ from loom.errors import (
 )
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import LEASE_MS, SHORT_LEASE_MS, Harness, event, mint, mint_grant_secret

@@ -9,7 +9,7 @@ from loom.client.conditional import resume_under_fence
 from loom.errors import LoomError, NotParked, ResumeContended, Stale
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.parks import Answer
+from loom.kernel.model.parks import Answer
 from loom.stores.event_store import EventStore
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently

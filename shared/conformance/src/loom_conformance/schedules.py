@@ -11,10 +11,10 @@ from typing import Any
 from loom.errors import IllegalTransition, Invalid, NotFound, NotYet, TooLarge
 from loom.ids import ChainRef, ExecutionId, Instant
 from loom.kernel import calls as c
-from loom.kernel.firing_plans import plan_firing
-from loom.kernel.prose.times import show_second
-from loom.kernel.raw_json import RawJson
-from loom.kernel.schedules import firing_id
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.schedules.firing_plans import plan_firing
+from loom.kernel.schedules.rows import firing_id
+from loom.kernel.text.times import show_second
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint, mint_grant_secret

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 from loom.clock import ManualClock
-from loom.kernel.hints import Envelope
+from loom.kernel.model.hints import Envelope
 from loom.stores.event_store import EventStore, TestHook
 from loom.stores.timer_store import TimerStore
 

@@ -16,7 +16,7 @@ from loom.errors import (
 )
 from loom.ids import Credential, Token
 from loom.kernel import calls as c
-from loom.kernel.raw_json import NULL
+from loom.kernel.model.raw_json import NULL
 from loom.stores.surfaces import SURFACES
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.tails import TAIL_EVENTS, TAILS_BYTES
-from loom.kernel.events import Event
-from loom.kernel.features import REPLAY
+from loom.kernel.model.events import Event
+from loom.kernel.model.gates import REPLAY
+from loom.kernel.rules.tails import TAIL_EVENTS, TAILS_BYTES
 from loom.wire.codec import decode_answer
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal

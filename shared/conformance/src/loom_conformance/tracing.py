@@ -15,7 +15,7 @@ from opentelemetry.trace import NonRecordingSpan, SpanContext, TraceFlags
 from opentelemetry.trace.span import TraceState
 
 from loom.kernel import calls as c
-from loom.kernel.hints import ChildDone, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint, NotifyResume
 from loom.tracing import LENGTH
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal

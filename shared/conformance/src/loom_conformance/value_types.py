@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from loom.errors import Invalid, NotFound, TooLarge
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.features import REPLAY_4
-from loom.kernel.raw_json import NULL, RawJson, encode
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.gates import REPLAY_4
+from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint

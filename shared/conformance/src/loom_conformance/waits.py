@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Literal
 
 from loom.ids import Instant
-from loom.kernel import parks
+from loom.kernel.model import parks
 
 
 def timer(delay_ms: int | None = 0, *, wake_at: Instant | None = None, id: str = "timer") -> parks.TimerWait:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import KW_ONLY, dataclass
 
-from loom.kernel.forms import GROUP, SLOTS, WEIGHT
-from loom.kernel.groups import EVERY_GROUP
+from loom.kernel.store.flow_control import EVERY_GROUP
+from loom.kernel.store.validation import GROUP, SLOTS, WEIGHT
 
 
 @dataclass(frozen=True, slots=True)

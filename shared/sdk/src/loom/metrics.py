@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from loom.errors import Forbidden, LostHistory, NotFound, RateLimited, Stale, Unauthenticated
 from loom.instruments import Counter, Gauge, Histogram, Metric, Role
-from loom.kernel.features import FEATURES
-from loom.kernel.guards import SURFACE_OF
-from loom.kernel.hints import ChildDone, ExecutionParked, NotifyResume
+from loom.kernel.model.gates import FEATURES
+from loom.kernel.model.hints import ChildDone, ExecutionParked, NotifyResume
+from loom.kernel.rules.fence import SURFACE_OF
 from loom.wire.paths import PATHS
 
 _SERVICES: tuple[Role, ...] = ("event-store", "supervisor", "timers", "retention")

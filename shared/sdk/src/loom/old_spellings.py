@@ -21,8 +21,8 @@ from loom import errors
 from loom.client.executions import Client
 from loom.client.payloads.annotations import read_signature
 from loom.client.workflow_ref import WorkflowRef, as_ref
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.store_limits import Limits
 from loom.wire import codec
 from loom.wire.members import carried_in, fields_of
 from loom.wire.paths import Path

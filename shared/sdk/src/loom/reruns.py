@@ -13,10 +13,10 @@ from loom import ids
 from loom.client.reruns import Planned
 from loom.client.values import Values
 from loom.errors import Invalid, NonDeterminism, NotReplaySafe, UnsupportedValue
-from loom.kernel.approvals import DECISION
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.kinds import EventKind as K
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import Event
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head
 from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import find_replaced
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries

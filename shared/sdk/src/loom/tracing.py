@@ -23,8 +23,8 @@ from opentelemetry.trace.span import TraceFlags, TraceState
 
 from loom.errors import Contended, LoomError, OwnershipLost, StoreUnavailable, Superseded
 from loom.ids import ExecutionRef, Instant, Token
-from loom.kernel.events import TraceLength
-from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.events import TraceLength
+from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
 
 NAMESPACE: Final = "loom.namespace"
 EXECUTION: Final = "loom.execution.id"

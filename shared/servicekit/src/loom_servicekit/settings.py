@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, Field, TypeAdapter, ValidationError
 
-from loom.kernel.durations import FORMS, UNITS_MS, parse_duration
+from loom.kernel.model.times import FORMS, UNITS_MS, parse_duration
 from loom.old_spellings import respell_settings
 from loom.text_files import decode_text
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from loom.ids import Instant, Token
-from loom.kernel.heads import RefusalRow
+from loom.kernel.model.heads import RefusalRow
 from tests.fixtures.jaeger import Link, Span, SpanEvent
 from tools.drills.jaeger.findings import SERVICES, Findings, judge
 

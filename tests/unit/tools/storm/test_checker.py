@@ -13,10 +13,10 @@ from loom.clock import ManualClock
 from loom.errors import LoomError, StoreUnavailable
 from loom.ids import Chain, Credential, ExecutionId, GrantSecret, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.events import Event, NewEvent
-from loom.kernel.heads import GrantRow, Status
-from loom.kernel.parks import Child, ChildWait, Message, MessageWait, Wait
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import Event, NewEvent
+from loom.kernel.model.heads import GrantRow, Status
+from loom.kernel.model.parks import Child, ChildWait, Message, MessageWait, Wait
+from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from tools.drills.schedules.tables import Tables, from_memory
 from tools.drills.storm.checker import CHECKS, LOCK_WAIT_MS, check

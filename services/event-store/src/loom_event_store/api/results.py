@@ -14,8 +14,8 @@ from starlette.types import Receive, Scope, Send
 
 from loom.errors import Busy, Invalid, LoomError
 from loom.kernel import calls as c
-from loom.kernel.raw_json import encode
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.model.raw_json import encode
+from loom.kernel.store.validation import check_wellformed
 from loom.stores.event_store import EventStore, is_enough
 from loom.wire.batches import BatchedResponse
 from loom.wire.ends import ENDS, ENDS_MAX, Awaited, ReadEnds

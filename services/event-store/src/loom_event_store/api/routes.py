@@ -9,8 +9,8 @@ from typing import Any
 from loom import metrics, tracing
 from loom.errors import Contended, Superseded
 from loom.kernel import calls as c
-from loom.kernel.guards import SURFACE_OF
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.fence import SURFACE_OF
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import SURFACES, Surface
 from loom.wire.paths import PATHS, Path

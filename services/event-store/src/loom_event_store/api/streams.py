@@ -12,8 +12,8 @@ from starlette.responses import StreamingResponse
 from loom.errors import Invalid, LoomError
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.heads import ENDED, Status
-from loom.kernel.raw_json import encode
+from loom.kernel.model.heads import ENDED, Status
+from loom.kernel.model.raw_json import encode
 from loom_event_store.polls.long_polls import LongPolls
 from loom_servicekit.api.routes import Request
 from loom_servicekit.http.headers import STREAM_HEADERS, read_header

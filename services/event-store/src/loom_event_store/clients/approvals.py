@@ -7,7 +7,7 @@ from typing import Any
 from loom.client.payloads.plain import escape_look_alikes
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.forms import text_form
+from loom.kernel.store.validation import text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import TypeVar
 
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
 from loom_event_store.clients.capacity import Capacity
 from loom_event_store.polls.long_polls import LongPolls

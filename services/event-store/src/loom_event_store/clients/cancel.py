@@ -9,7 +9,7 @@ from typing import Any
 
 from loom.ids import ANY
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.wire.paths import BY_CALL
 from loom.wire.scanner import scan
 from loom_event_store.clients.client_request import as_json

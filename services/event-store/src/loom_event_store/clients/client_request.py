@@ -9,8 +9,8 @@ from typing import Any, NoReturn, TypeVar, cast
 
 from loom.errors import Invalid, TooLarge
 from loom.ids import ExecutionId, Namespace
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.model.store_limits import Limits
 from loom.wire.codec import split_query
 from loom.wire.scanner import depth_of
 from loom.wire.scopes import Scope

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.forms import text_form
-from loom.kernel.heads import Head, Status
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.store.validation import text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend

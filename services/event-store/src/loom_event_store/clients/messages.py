@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from loom.ids import ANY
 from loom.kernel import calls as c
-from loom.kernel.forms import text_form
+from loom.kernel.store.validation import text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend

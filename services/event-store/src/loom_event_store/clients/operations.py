@@ -8,7 +8,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest

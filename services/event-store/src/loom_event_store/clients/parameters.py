@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
 from loom.kernel import calls as c
-from loom.kernel.durations import FORMS, parse_duration
-from loom.kernel.forms import NumberForm, TextForm, text_form
+from loom.kernel.model.times import FORMS, parse_duration
+from loom.kernel.store.validation import NumberForm, TextForm, text_form
 from loom.wire.codec import KEY_HEADER
 
 T = TypeVar("T")

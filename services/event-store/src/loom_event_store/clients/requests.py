@@ -8,8 +8,8 @@ from urllib.parse import quote
 
 from loom.client.asking import check_replied
 from loom.kernel import calls as c
-from loom.kernel.forms import text_form
-from loom.kernel.raw_json import NULL
+from loom.kernel.model.raw_json import NULL
+from loom.kernel.store.validation import text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import messages, results
 from loom_event_store.clients.backend import Backend

@@ -11,10 +11,10 @@ from loom.client.values import CODED
 from loom.errors import Gone
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.guards import require_not_deleted
-from loom.kernel.heads import Status
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.rules.fence import require_not_deleted
 from loom.stores.event_store import is_enough
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend

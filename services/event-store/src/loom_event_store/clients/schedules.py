@@ -8,11 +8,10 @@ from typing import Any, get_args
 from loom.client.start_checks import doubt_schedule
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.durations import FORMS, parse_duration
-from loom.kernel.forms import SCHEDULE_NAME
-from loom.kernel.prose.times import show_second
-from loom.kernel.raw_json import RawJson, split_members
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.model.raw_json import RawJson, split_members
+from loom.kernel.model.times import FORMS, parse_duration
+from loom.kernel.store.validation import SCHEDULE_NAME, check_wellformed
+from loom.kernel.text.times import show_second
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest

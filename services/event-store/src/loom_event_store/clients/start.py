@@ -12,9 +12,9 @@ from loom.client.outgoing import derive_id
 from loom.errors import Contended
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel import forms
-from loom.kernel.forms import NEW_ID, TextForm, text_form
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
+from loom.kernel.store import validation
+from loom.kernel.store.validation import NEW_ID, TextForm, text_form
 from loom.stores.event_store import is_enough
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
@@ -36,8 +36,8 @@ QUEUE = text("queue", "The queue of the workers, by default `default`.", text_fo
 DELAY = duration("delay", "How long to wait before the workflow begins, such as `10m`.")
 TIMEOUT = duration("timeout", "The time after which the execution is cancelled, such as `1h`.")
 SUBJECT = text("subject", "Whose data the execution holds, such as a customer.", text_form(c.Start, "subject"))
-GROUP = text("group", "The group whose turns and limits it shares, such as a tenant.", forms.GROUP)
-PRIORITY = number("priority", "Workers get a higher priority first. The default is 0.", forms.PRIORITY)
+GROUP = text("group", "The group whose turns and limits it shares, such as a tenant.", validation.GROUP)
+PRIORITY = number("priority", "Workers get a higher priority first. The default is 0.", validation.PRIORITY)
 CHECK = flag(
     "check", "With `false`, start it although the name or the arguments don't fit what workers have published."
 )

@@ -6,8 +6,8 @@ from base64 import b64encode
 
 from loom.client.values import CODED, Values
 from loom.errors import TooLarge
-from loom.kernel.raw_json import RawJson, encode
-from loom.kernel.values import REFERENCE
+from loom.kernel.model.large_values import REFERENCE
+from loom.kernel.model.raw_json import RawJson, encode
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
 

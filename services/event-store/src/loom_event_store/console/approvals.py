@@ -13,9 +13,9 @@ from starlette.requests import Request
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
-from loom.kernel.prose.events import shorten
-from loom.kernel.raw_json import NULL, RawJson, split_members
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.raw_json import NULL, RawJson, split_members
+from loom.kernel.text.events import shorten
 from loom_event_store.console.buttons import DECIDE, Buttons, show_row
 from loom_event_store.console.links import APPROVALS, EXECUTIONS, section_of, shorten_id, show_lines, workflow_of
 from loom_event_store.console.visit import Visit

@@ -9,8 +9,8 @@ from htpy import Element, Node, a, code, div, li, p, span, strong, ul
 
 from loom.ids import ExecutionRef, Instant
 from loom.kernel import calls as c
-from loom.kernel.decisions.failing import make_need
-from loom.kernel.prose.needs import format_count
+from loom.kernel.failures.queries import make_need
+from loom.kernel.failures.text import format_count
 from loom_event_store.console.buttons import RERUN, RESUME, Buttons
 from loom_event_store.console.links import (
     APPROVALS,

@@ -11,8 +11,8 @@ from htpy import Element, Node, a, div
 from starlette.requests import Request
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.rerunning import why_not_rerunnable
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
+from loom.kernel.reruns.rules import why_not_rerunnable
 from loom.wire.paths import BY_CALL
 from loom.wire.scopes import Scope
 from loom_servicekit.access.gate import allows

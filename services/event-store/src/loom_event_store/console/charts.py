@@ -10,7 +10,7 @@ from itertools import accumulate
 from htpy import Element, Node, div, g, h2, h3, p, rect, section, span, strong, svg, title
 
 from loom.ids import Instant
-from loom.kernel.prose.times import show_duration, show_second
+from loom.kernel.text.times import show_duration, show_second
 from loom_event_store.console.visit import Visit
 from loom_event_store.storage.stats import BACKLOG_MAX, DAY, HOUR, WAITING, WAITING_NOW, Span, Tally
 from loom_servicekit.pages.parts import show_tabs

@@ -9,11 +9,11 @@ from htpy import Element, Node, a, button, datalist, div, form, input, label, op
 
 from loom.errors import Deleted, Invalid, NotFound
 from loom.ids import Incarnation, Instant
-from loom.kernel.decisions.listing import CHILDREN_MAX
-from loom.kernel.heads import Head
-from loom.kernel.prose.events import shorten
-from loom.kernel.prose.times import show_duration
-from loom.kernel.records import Meta
+from loom.kernel.model.heads import Head
+from loom.kernel.model.records import Meta
+from loom.kernel.rules.lists import CHILDREN_MAX
+from loom.kernel.text.events import shorten
+from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import (
     EXECUTIONS,

@@ -14,16 +14,15 @@ from dataclasses import dataclass, field, replace
 from loom.errors import Gone, NotFound
 from loom.ids import ExecutionId, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
-from loom.kernel.kinds import AUDIT_KINDS, TERMINAL_KINDS
-from loom.kernel.kinds import EventKind as K
-from loom.kernel.parks import Edge
-from loom.kernel.prose.events import format_event, shorten
-from loom.kernel.raw_json import NULL, RawJson, split_members
-from loom.kernel.timeline.folding import TEXT_MAX, Timeline
-from loom.kernel.timeline.present import apply_children, list_rows
-from loom.kernel.timeline.rows import Row
+from loom.kernel.explain.timeline.fold import TEXT_MAX, Timeline
+from loom.kernel.explain.timeline.present import apply_children, list_rows
+from loom.kernel.explain.timeline.rows import Row
+from loom.kernel.model.events import AUDIT_KINDS, TERMINAL_KINDS, Event
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.raw_json import NULL, RawJson, split_members
+from loom.kernel.text.events import format_event, shorten
 from loom.stores.event_store import EventStore
 from loom.tracing import trace_of
 

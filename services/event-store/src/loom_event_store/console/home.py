@@ -9,7 +9,7 @@ from htpy import Node, details, div, h2, p, section, summary
 
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.prose.needs import PARTIAL, format_headline
+from loom.kernel.failures.text import PARTIAL, format_headline
 from loom.wire.scopes import Scope
 from loom_event_store.console import charts
 from loom_event_store.console.attention import show_failures, show_needs

@@ -9,9 +9,9 @@ from urllib.parse import urlencode
 from htpy import Element, a, details, summary
 
 from loom.ids import ExecutionRef
-from loom.kernel.digests import chain_id
-from loom.kernel.heads import Head
-from loom.kernel.prose.commands import Commands
+from loom.kernel.model.heads import Head
+from loom.kernel.store.digests import chain_id
+from loom.kernel.text.commands import Commands
 from loom_servicekit.pages.parts import show_command
 from loom_servicekit.pages.parts import show_status as show_status
 

@@ -9,9 +9,9 @@ from loom.client.listing import read_page
 from loom.errors import Invalid
 from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Status
-from loom.kernel.moments import read_moment
-from loom.kernel.records import Meta
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.records import Meta
+from loom.kernel.model.times import read_moment
 from loom.stores.event_store import EventStore
 
 PAGE = 50

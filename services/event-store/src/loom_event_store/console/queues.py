@@ -8,9 +8,9 @@ from htpy import Element, Node, a, div, p, td, tr
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.decisions.explaining import POLL_SEEN_MS
-from loom.kernel.groups import EVERY_GROUP
-from loom.kernel.prose.queues import format_pause, format_setter
+from loom.kernel.explain.queries import POLL_SEEN_MS
+from loom.kernel.store.flow_control import EVERY_GROUP
+from loom.kernel.text.flow_control import format_pause, format_setter
 from loom_event_store.console.buttons import PAUSE_QUEUE, RESUME_QUEUE, Buttons, show_row
 from loom_event_store.console.links import QUEUES, link_to, listing_of, queue_of, section_of, show_lines, workflow_of
 from loom_event_store.console.visit import Visit

@@ -6,9 +6,9 @@ from htpy import Element, Node, a, div, p, span, td, tr
 
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.prose import schedules as prose
-from loom.kernel.prose.events import shorten
-from loom.kernel.raw_json import NULL
+from loom.kernel.model.raw_json import NULL
+from loom.kernel.schedules import text as prose
+from loom.kernel.text.events import shorten
 from loom_event_store.console.buttons import PAUSE_SCHEDULE, RESUME_SCHEDULE, RUN_SCHEDULE, Buttons, show_row
 from loom_event_store.console.links import (
     EXECUTIONS,

@@ -9,7 +9,7 @@ from typing import Any
 from starlette.requests import Request
 
 from loom.ids import ExecutionId, Namespace
-from loom.kernel.prose.commands import Commands
+from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
 from loom_event_store.console.folded_logs import FoldedLogs

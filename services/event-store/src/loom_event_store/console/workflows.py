@@ -12,10 +12,10 @@ from htpy import Element, Node, a, code, div, p, span, td, tr
 from loom.errors import Invalid
 from loom.ids import Instant, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.arguments import format_parameters
-from loom.kernel.decisions.starting import VERSION_SEEN_MS
-from loom.kernel.prose.events import shorten
-from loom.kernel.prose.needs import PARTIAL, format_count
+from loom.kernel.failures.text import PARTIAL, format_count
+from loom.kernel.rules.start import VERSION_SEEN_MS
+from loom.kernel.store.argument_check import format_parameters
+from loom.kernel.text.events import shorten
 from loom_event_store.console import charts
 from loom_event_store.console.attention import show_failures
 from loom_event_store.console.buttons import Buttons

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Iterator
 
 from loom.kernel import calls as c
-from loom.kernel.prose.times import show_duration
+from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.replicas.leadership import Leadership

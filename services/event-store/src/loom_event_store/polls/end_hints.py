@@ -8,7 +8,7 @@ from loom import tracing
 from loom.clock import Clock, SystemClock
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.hints import Envelope, NotifyResume
+from loom.kernel.model.hints import Envelope, NotifyResume
 from loom_servicekit.bus.port import MessageBus
 
 PUBLISH_S = 5.0

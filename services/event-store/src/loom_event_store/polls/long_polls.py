@@ -12,8 +12,8 @@ from typing import Any
 from starlette.types import Receive
 
 from loom.kernel import calls as c
-from loom.kernel.hints import REPLIED, ChildDone, Hint, NotifyResume
-from loom.kernel.kinds import REPLY_KINDS, TERMINAL_KINDS
+from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS
+from loom.kernel.model.hints import REPLIED, ChildDone, Hint, NotifyResume
 from loom.stores.event_store import EventStore, is_enough
 from loom_event_store.polls.waiting_claims import HandsOver, Offers
 from loom_servicekit.bus.port import MessageBus, Subscription

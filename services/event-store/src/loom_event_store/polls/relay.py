@@ -12,7 +12,7 @@ from math import ceil
 from loom import metrics, tracing
 from loom.clock import Clock, SystemClock
 from loom.errors import StoreUnavailable
-from loom.kernel.hints import Envelope
+from loom.kernel.model.hints import Envelope
 from loom.stores.event_store import EventStore, Outbox
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.bus.port import MessageBus, PublishResult

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.parks import TimerWait
+from loom.kernel.model.parks import TimerWait
 from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.long_polls import LongPolls, list_replied, may_end
 from loom_event_store.polls.relay import Relay

@@ -5,15 +5,14 @@ from __future__ import annotations
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.appending import is_next_position
-from loom.kernel.decisions.sizes import size_of
-from loom.kernel.digests import digest_of, digest_of_text
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.kinds import BEGINNING_KINDS, EventKind, kind_of
-from loom.kernel.legality import LEGAL
-from loom.kernel.limits import Limits
-from loom.kernel.values import has_references
+from loom.kernel.model.events import BEGINNING_KINDS, EventKind, NewEvent, kind_of
+from loom.kernel.model.heads import Status
+from loom.kernel.model.large_values import has_references
+from loom.kernel.model.legality import LEGAL
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.append import is_next_position
+from loom.kernel.rules.sizes import size_of
+from loom.kernel.store.digests import digest_of, digest_of_text
 from loom.tracing import current
 from loom_event_store.postgres.calls import FunctionCall, fits, identify_writer, read_pending_work
 from loom_event_store.storage.rows import Row

@@ -13,18 +13,18 @@ from typing import Any, Generic, TypeVar
 from loom import acting
 from loom.ids import ANY, Chain, Credential, ExecutionRef, Incarnation, Instant, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.decisions.carrying import can_carry
-from loom.kernel.decisions.resuming import build_claimed
-from loom.kernel.decisions.sizes import size_of
-from loom.kernel.decisions.starting import describe_parent, encode_child_started, encode_trace_length
-from loom.kernel.digests import child_id, digest_of, digest_of_text, grant_hash
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.kinds import kind_of
-from loom.kernel.limits import TOGETHER_MAX, Limits
-from loom.kernel.parks import MessageWait, TimerWait, Wait, children_of, is_unnamed, why_unsatisfiable
-from loom.kernel.raw_json import RawJson, encode
-from loom.kernel.values import has_references
+from loom.kernel.model.events import NewEvent, kind_of
+from loom.kernel.model.heads import Status
+from loom.kernel.model.large_values import has_references
+from loom.kernel.model.parks import MessageWait, TimerWait, Wait, children_of, is_unnamed, why_unsatisfiable
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
+from loom.kernel.rules.carried_events import can_carry
+from loom.kernel.rules.children import describe_parent, encode_child_started
+from loom.kernel.rules.resume import build_claimed
+from loom.kernel.rules.sizes import size_of
+from loom.kernel.rules.start import encode_trace_length
+from loom.kernel.store.digests import child_id, digest_of, digest_of_text, grant_hash
 from loom.tracing import current, current_length
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations

@@ -11,12 +11,12 @@ from functools import partial
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.claiming import add_logs, add_pending, choose_short_logs, claim_from, free
-from loom.kernel.decisions.resuming import build_claimed
-from loom.kernel.decisions.tails import TAIL_EVENTS, choose_tails
-from loom.kernel.digests import grant_hash
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head
+from loom.kernel.rules.polls import add_logs, add_pending, choose_short_logs, claim_from, free
+from loom.kernel.rules.resume import build_claimed
+from loom.kernel.rules.tails import TAIL_EVENTS, choose_tails
+from loom.kernel.store.digests import grant_hash
 from loom_event_store.postgres.calls import read_pending_work
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.tx_context import ContextSource

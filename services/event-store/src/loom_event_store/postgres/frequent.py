@@ -12,8 +12,8 @@ import asyncpg
 from loom import acting
 from loom.errors import Busy
 from loom.kernel import calls as c
-from loom.kernel.decisions.starting import VERSION_SEEN_MS
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom_event_store.polls.waiting_claims import Offers
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches

@@ -10,9 +10,9 @@ from typing import Any
 import asyncpg
 
 from loom.kernel import calls as c
-from loom.kernel.decisions.claiming import LOGS_BYTES, LOGS_EVENTS, add_logs
-from loom.kernel.decisions.tails import TAIL_EVENTS
-from loom.kernel.digests import grant_hash
+from loom.kernel.rules.polls import LOGS_BYTES, LOGS_EVENTS, add_logs
+from loom.kernel.rules.tails import TAIL_EVENTS
+from loom.kernel.store.digests import grant_hash
 from loom_event_store.polls.waiting_claims import Offer, Offers
 from loom_event_store.postgres.calls import FunctionCall
 from loom_event_store.postgres.claims import claimed_from

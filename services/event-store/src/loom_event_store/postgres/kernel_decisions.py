@@ -14,7 +14,12 @@ import asyncpg
 from loom.errors import Busy
 from loom.ids import Credential, ExecutionId, Incarnation
 from loom.kernel import calls as c
-from loom.kernel.change import (
+from loom.kernel.decide import decide
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import Edge, Wait, children_of
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.change import (
     Change,
     MoveEdge,
     Refusal,
@@ -25,13 +30,8 @@ from loom.kernel.change import (
     WriteHead,
     WriteTombstones,
 )
-from loom.kernel.decide import decide
-from loom.kernel.digests import child_id
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Head
-from loom.kernel.limits import Limits
-from loom.kernel.parks import Edge, Wait, children_of
-from loom.kernel.view import View
+from loom.kernel.store.digests import child_id
+from loom.kernel.store.view import View
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations, Unnumbered
 from loom_event_store.postgres.view import LockedView, Name, Unlocked, Unread

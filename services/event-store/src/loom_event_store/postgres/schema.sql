@@ -391,7 +391,7 @@ CREATE TABLE event_store.repairs (
     PRIMARY KEY (head, repair)
 );
 
--- A row for each execution that has failed and wasn't rerun, or is blocked (`loom.kernel.troubles`).
+-- A row for each execution that has failed and wasn't rerun, or is blocked (`loom.kernel.failures.rows`).
 -- Two triggers on `heads` add and remove the rows. The migration of this table has them.
 CREATE TABLE event_store.troubles (
     head        bigint PRIMARY KEY,

@@ -11,10 +11,10 @@ from loom.ids import ExecutionId, Namespace
 from loom.ids import Sequence as Seq
 from loom.kernel import calls as c
 from loom.kernel.decide import answer
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, InboxMessage
-from loom.kernel.limits import Limits
-from loom.kernel.parks import Edge
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, InboxMessage
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.store_limits import Limits
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.view import Name, PostgresView, Unread

@@ -9,8 +9,8 @@ from typing import Any
 
 from loom import acting
 from loom.ids import Incarnation, Instant
-from loom.kernel.change import TxContext
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.change import TxContext
 from loom.tracing import current, current_length
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.storage.rows import id_from

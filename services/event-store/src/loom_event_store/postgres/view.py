@@ -10,13 +10,13 @@ from typing import Any, TypeVar
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Pin
-from loom.kernel.lanes import Place, Room
-from loom.kernel.pages import PAGE_BYTES
-from loom.kernel.parks import Edge
-from loom.kernel.pins import Ties
-from loom.kernel.records import Meta
-from loom.kernel.view import PendingItems, Ts, View
+from loom.kernel.model.heads import Head, Pin
+from loom.kernel.model.pages import PAGE_BYTES
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.pins import Ties
+from loom.kernel.model.records import Meta
+from loom.kernel.store.flow_control import Place, Room
+from loom.kernel.store.view import PendingItems, Ts, View
 from loom_event_store.postgres.statements import From, Statements
 from loom_event_store.storage import rows
 from loom_event_store.storage.flow_control import name_place, room_from

@@ -6,9 +6,9 @@ import json
 from collections.abc import Iterable
 from typing import Any, assert_never
 
-from loom.kernel import change as k
-from loom.kernel.lanes import WriteLimits, WriteQueue
-from loom.kernel.schedules import RemoveSchedule, WriteSchedule
+from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
+from loom.kernel.store import change as k
+from loom.kernel.store.flow_control import WriteLimits, WriteQueue
 from loom_event_store.storage import rows, schedules
 from loom_event_store.storage.audit import audit_row, repair_row
 

@@ -8,11 +8,11 @@ from heapq import merge
 from itertools import product
 
 from loom.kernel import calls as c
-from loom.kernel.change import Change
-from loom.kernel.decisions.claiming import claim_runnable, free, is_still_held, list_still_held, place_in_queue
-from loom.kernel.digests import grant_hash
-from loom.kernel.heads import Head
-from loom.kernel.lanes import Place
+from loom.kernel.model.heads import Head
+from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_still_held, place_in_queue
+from loom.kernel.store.change import Change
+from loom.kernel.store.digests import grant_hash
+from loom.kernel.store.flow_control import Place
 from loom.stores.lanes import LanedClaim
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.snapshot import Snapshot

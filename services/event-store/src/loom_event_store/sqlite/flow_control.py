@@ -8,9 +8,8 @@ from sqlite3 import Row
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.groups import EVERY_GROUP
-from loom.kernel.heads import Head
-from loom.kernel.lanes import Lane, Place, Slot, WriteLimits, track_of
+from loom.kernel.model.heads import Head
+from loom.kernel.store.flow_control import EVERY_GROUP, Lane, Place, Slot, WriteLimits, track_of
 from loom.stores.lanes import LaneChange
 from loom_event_store.sqlite.statements import Statements
 from loom_event_store.storage import rows

@@ -12,17 +12,17 @@ from typing import Any, NamedTuple, TypeVar
 
 from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.audit_rows import Wanted
-from loom.kernel.change import TxContext
-from loom.kernel.events import Event, TraceLength
-from loom.kernel.heads import Head
-from loom.kernel.lanes import Place, Room
-from loom.kernel.limits import Limits
-from loom.kernel.pages import fit
-from loom.kernel.parks import Edge
-from loom.kernel.raw_json import encode
-from loom.kernel.records import Meta
-from loom.kernel.view import PendingItems
+from loom.kernel.audit.rows import Wanted
+from loom.kernel.model.events import Event, TraceLength
+from loom.kernel.model.heads import Head
+from loom.kernel.model.pages import fit
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.records import Meta
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.change import TxContext
+from loom.kernel.store.flow_control import Place, Room
+from loom.kernel.store.view import PendingItems
 from loom.stores.lanes import read_room
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import From, Statements

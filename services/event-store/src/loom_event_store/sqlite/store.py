@@ -13,18 +13,18 @@ from loom import acting
 from loom.clock import Clock
 from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.audit_rows import Noted
-from loom.kernel.change import ROWS_KEPT, Change, Refusal
+from loom.kernel.audit.repair import overwrite
+from loom.kernel.audit.rows import Noted
 from loom.kernel.decide import answer, decide
-from loom.kernel.decisions.parking import append_stamped
-from loom.kernel.decisions.repairing import overwrite
-from loom.kernel.decisions.sweeping import Unmet
-from loom.kernel.heads import RefusalRow
-from loom.kernel.hints import Envelope
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import encode
-from loom.kernel.troubles import Trouble
-from loom.kernel.view import View
+from loom.kernel.failures.rows import Trouble
+from loom.kernel.model.heads import RefusalRow
+from loom.kernel.model.hints import Envelope
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.park import append_stamped
+from loom.kernel.rules.sweeps import Unmet
+from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
+from loom.kernel.store.view import View
 from loom.tracing import current, current_length
 from loom_event_store.monitoring.gauges import Levels, count_from, levels_from
 from loom_event_store.sqlite.claims import decide_claims, has_work_for

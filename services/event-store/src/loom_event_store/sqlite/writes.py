@@ -6,11 +6,11 @@ import json
 from collections.abc import Iterable
 from typing import assert_never
 
-from loom.kernel import change as k
-from loom.kernel.audit_rows import AuditRow
-from loom.kernel.lanes import WriteLimits, WriteQueue, is_laned
-from loom.kernel.pins import AUDIT_OWNER
-from loom.kernel.schedules import RemoveSchedule, WriteSchedule
+from loom.kernel.audit.rows import AuditRow
+from loom.kernel.model.pins import AUDIT_OWNER
+from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
+from loom.kernel.store import change as k
+from loom.kernel.store.flow_control import WriteLimits, WriteQueue, is_laned
 from loom.stores.lanes import note_head
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import Statements

@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from loom.ids import Token
 from loom.kernel import calls as c
-from loom.kernel.change import Refusal
-from loom.kernel.heads import RefusalRow
+from loom.kernel.model.heads import RefusalRow
+from loom.kernel.store.change import Refusal
 from loom_event_store.storage.rows import GREATEST
 
 RECORD_S = 1.0

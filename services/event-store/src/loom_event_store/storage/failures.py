@@ -7,10 +7,10 @@ from dataclasses import asdict
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Instant, Namespace
 from loom.kernel.calls import Origin
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
-from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ
-from loom.kernel.troubles import InProgress, Trouble, TroubleGroup, is_troubled
+from loom.kernel.explain.origins import EVENTS_SEARCHED, FAILURES_READ
+from loom.kernel.failures.rows import InProgress, Trouble, TroubleGroup, is_troubled
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
 from loom_event_store.storage import rows
 from loom_event_store.storage.audit import SqlAuditView
 from loom_event_store.storage.rows import Parameters, Row

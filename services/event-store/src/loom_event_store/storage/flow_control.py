@@ -10,8 +10,8 @@ from typing import Any, Literal, TypeVar
 
 from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.lanes import Place, Room, Slot, Waiter
+from loom.kernel.model.heads import Head
+from loom.kernel.store.flow_control import Place, Room, Slot, Waiter
 from loom_event_store.storage import rows
 from loom_event_store.storage.rows import Parameters, Row
 

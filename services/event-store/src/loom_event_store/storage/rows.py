@@ -9,15 +9,15 @@ from typing import Any, Protocol, TypeVar, cast
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Token
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
-from loom.kernel.change import WriteHint
-from loom.kernel.events import Event
-from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
-from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
-from loom.kernel.parks import Edge, Wait, stored_form, waits_from
-from loom.kernel.rates import RateRow
-from loom.kernel.raw_json import RawJson, encode
-from loom.kernel.records import Meta, StepReport, Transcript
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.parks import Edge, Wait, stored_form, waits_from
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.store.change import WriteHint
+from loom.kernel.store.rates import RateRow
 
 T = TypeVar("T")
 Parameters = dict[str, Any]

@@ -12,9 +12,9 @@ from pydantic import ValidationError
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.raw_json import NULL, RawJson, encode
-from loom.kernel.schedules import FIRINGS_KEPT, WriteSchedule, trouble_at
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.schedules.rows import FIRINGS_KEPT, WriteSchedule, trouble_at
 from loom.wire.shapes import parser_of
 from loom_event_store.storage import rows
 from loom_event_store.storage.rows import Parameters, Row

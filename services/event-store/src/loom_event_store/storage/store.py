@@ -11,14 +11,14 @@ from typing import Any, TypeVar, cast
 
 from loom.errors import Busy, Contended, LoomError, ResumeContended
 from loom.kernel import calls as c
-from loom.kernel.audit_rows import Noted
-from loom.kernel.change import Change, Refusal, RemoveRows, Write, WriteTombstones
-from loom.kernel.decisions.sweeping import Looked, Unmet
-from loom.kernel.heads import RefusalRow
-from loom.kernel.limits import Limits
-from loom.kernel.troubles import SORTED_AT_ONCE, Sorted, Trouble, sort_troubles
-from loom.kernel.view import View
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.audit.rows import Noted
+from loom.kernel.failures.rows import SORTED_AT_ONCE, Sorted, Trouble, sort_troubles
+from loom.kernel.model.heads import RefusalRow
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.sweeps import Looked, Unmet
+from loom.kernel.store.change import Change, Refusal, RemoveRows, Write, WriteTombstones
+from loom.kernel.store.validation import check_wellformed
+from loom.kernel.store.view import View
 from loom_event_store.storage.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
 from loom_event_store.storage.stats import Tallies
 

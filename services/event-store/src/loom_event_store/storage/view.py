@@ -9,18 +9,18 @@ from typing import Any, TypeVar
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
-from loom.kernel.change import ForgetTombstones, ForgetValues
-from loom.kernel.decisions.listing import choose_index
-from loom.kernel.events import Event
-from loom.kernel.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
-from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
-from loom.kernel.parks import Edge, children_of
-from loom.kernel.pins import Ties
-from loom.kernel.rates import RateRow
-from loom.kernel.raw_json import RawJson
-from loom.kernel.records import Meta, StepReport, Transcript
-from loom.kernel.view import PendingItems, StoreRow, Ts, UncheckedEdge, View
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
+from loom.kernel.model.parks import Edge, children_of
+from loom.kernel.model.pins import Ties
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.rules.lists import choose_index
+from loom.kernel.store.change import ForgetTombstones, ForgetValues
+from loom.kernel.store.rates import RateRow
+from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge, View
 from loom_event_store.storage import rows
 from loom_event_store.storage.failures import SqlTroubleView, range_of
 from loom_event_store.storage.flow_control import SqlFlowView

@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from pydantic import TypeAdapter
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
-from loom.kernel.forms import GREATEST
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
+from loom.kernel.store.validation import GREATEST
 from loom.old_spellings import respell_record
 from loom.retention.archives import Manifest
 from loom_retention.archive.buckets import ArchiveUnavailable

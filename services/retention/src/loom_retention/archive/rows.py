@@ -8,12 +8,12 @@ from typing import Any
 from loom.errors import NotFound
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.archive_lines import LargeValue, Row
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, InboxMessage
-from loom.kernel.parks import Edge
-from loom.kernel.records import NewTranscript
-from loom.kernel.values import list_digests
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, InboxMessage
+from loom.kernel.model.large_values import list_digests
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.records import NewTranscript
+from loom.kernel.retention.archive_lines import LargeValue, Row
 from loom.stores.event_store import EventStore
 
 PAGE = 500

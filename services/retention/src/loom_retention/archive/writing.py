@@ -10,11 +10,11 @@ from dataclasses import dataclass, field
 from loom.errors import Contended
 from loom.ids import Incarnation, Instant
 from loom.kernel import calls as c
-from loom.kernel.archive_lines import KINDS, Seal, encode_lines
-from loom.kernel.decisions.exporting import estimate_lines
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.log_digests import EMPTY_LOG, digest_log
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head
+from loom.kernel.model.log_digests import EMPTY_LOG, digest_log
+from loom.kernel.retention.archive_lines import KINDS, Seal, encode_lines
+from loom.kernel.retention.exports import estimate_lines
 from loom.retention.archives import Frame, Manifest
 from loom.retention.policies import DAY_MS
 from loom.stores.event_store import EventStore

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 
 from loom.client.approvals import list_approvals
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
-from loom.kernel.prose.commands import Commands
-from loom.kernel.prose.events import shorten
-from loom.kernel.prose.times import show_second
+from loom.kernel.model.approvals import Approval
+from loom.kernel.text.commands import Commands
+from loom.kernel.text.events import shorten
+from loom.kernel.text.times import show_second
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Command, Session

@@ -8,10 +8,10 @@ from dataclasses import replace
 
 from loom.errors import Invalid, NotFound
 from loom.ids import ExecutionId, ExecutionRef, Incarnation
-from loom.kernel.digests import ended_link_id
-from loom.kernel.heads import Head, Status
-from loom.kernel.kinds import EventKind
-from loom.kernel.prose.times import show_second
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.store.digests import ended_link_id
+from loom.kernel.text.times import show_second
 from loom.retention.archives import Manifest, ReadArchives
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit

@@ -10,7 +10,7 @@ from loom.client.values import Values
 from loom.errors import LoomError, ReplyTimeout, Shredded
 from loom.ids import ANY
 from loom.kernel import calls as c
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_execution, duration, filled_text
 from loom_cli.frame.command import Command, Session

@@ -14,7 +14,7 @@ from loom.errors import ExecutionGone, Invalid, NotFound
 from loom.ids import ANY, ExecutionRef
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
-from loom.kernel.prose.times import show_duration, show_instant
+from loom.kernel.text.times import show_duration, show_instant
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text

@@ -5,7 +5,7 @@ from __future__ import annotations
 from argparse import ArgumentParser, Namespace
 from typing import TYPE_CHECKING
 
-from loom.kernel.prose.events import shorten
+from loom.kernel.text.events import shorten
 from loom_cli.commands.topics import NoBrokers, read_brokers
 from loom_cli.exits import Exit
 from loom_cli.frame.command import Command, Session

@@ -6,7 +6,7 @@ import secrets
 from argparse import ArgumentParser, Namespace
 
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom_cli.commands.terminate import report_ended
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import (

@@ -5,9 +5,9 @@ from __future__ import annotations
 from argparse import ArgumentParser, Namespace
 
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, NODE_LIVE_MS
-from loom.kernel.heads import Node
-from loom.kernel.prose.times import show_instant
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
+from loom.kernel.model.heads import Node
+from loom.kernel.text.times import show_instant
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Command, Session

@@ -8,8 +8,8 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from pathlib import Path
 
 from loom.ids import Instant
-from loom.kernel.forms import NEW_ID
-from loom.kernel.prose.times import show_instant
+from loom.kernel.store.validation import NEW_ID
+from loom.kernel.text.times import show_instant
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import duration
 from loom_cli.frame.command import Command, Session

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.prose.queues import format_setter
+from loom.kernel.text.flow_control import format_setter
 from loom.stores.event_store import EventStore
 from loom_cli.commands.queues import warn_if_unknown
 from loom_cli.exits import Exit

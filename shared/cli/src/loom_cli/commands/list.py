@@ -11,10 +11,10 @@ from typing import Any
 from loom import ids
 from loom.client.listing import read_page
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Status
-from loom.kernel.moments import read_moment
-from loom.kernel.prose.times import show_duration, show_second
-from loom.kernel.records import Meta
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.records import Meta
+from loom.kernel.model.times import read_moment
+from loom.kernel.text.times import show_duration, show_second
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server

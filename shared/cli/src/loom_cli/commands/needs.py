@@ -7,9 +7,9 @@ from collections.abc import Iterator
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.prose.commands import Commands
-from loom.kernel.prose.needs import PARTIAL, format_headline
-from loom.kernel.prose.times import show_duration
+from loom.kernel.failures.text import PARTIAL, format_headline
+from loom.kernel.text.commands import Commands
+from loom.kernel.text.times import show_duration
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Command, Session

@@ -7,10 +7,10 @@ from collections.abc import Iterable
 
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, RefusalRow
-from loom.kernel.prose.times import show_instant
-from loom.kernel.token_records import list_token_records
+from loom.kernel.explain.ownership import list_token_records
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, RefusalRow
+from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_execution

@@ -7,9 +7,9 @@ from contextlib import suppress
 
 from loom.errors import Invalid, LoomError
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Status
-from loom.kernel.pins import AUDIT_OWNER
-from loom.kernel.prose.times import show_second
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.pins import AUDIT_OWNER
+from loom.kernel.text.times import show_second
 from loom_cli.commands.policy import read_span
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_execution, declare_incarnation, filled_text

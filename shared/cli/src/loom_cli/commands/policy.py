@@ -11,7 +11,7 @@ from dataclasses import asdict, replace
 
 from loom.errors import Forbidden, Invalid, LeaseHeld
 from loom.kernel import calls as c
-from loom.kernel.durations import parse_duration
+from loom.kernel.model.times import parse_duration
 from loom.retention import policies as p
 from loom.retention.policies import DAY_MS, ENDINGS, INHERIT, OwnPolicy, PolicyTable, show_time
 from loom.retention.sweeps import Report, SweepNow

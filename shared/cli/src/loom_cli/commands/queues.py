@@ -8,8 +8,8 @@ from contextlib import suppress
 from loom.errors import Invalid, LoomError
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.prose.queues import format_pause
-from loom.kernel.prose.times import show_duration
+from loom.kernel.text.flow_control import format_pause
+from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text

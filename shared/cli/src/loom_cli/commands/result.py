@@ -13,11 +13,11 @@ from loom.errors import Gone, LoomError, Shredded
 from loom.ids import ExecutionId, Sequence
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.guards import require_not_deleted
-from loom.kernel.heads import Head, Status
-from loom.kernel.prose.events import format_event, format_wait, why_blocked
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.rules.fence import require_not_deleted
+from loom.kernel.text.events import format_event, format_wait, why_blocked
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit, exit_of_status
 from loom_cli.frame.archived import choose_source

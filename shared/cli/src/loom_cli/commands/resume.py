@@ -9,9 +9,9 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from loom.errors import Invalid, NotParked, Refused, ResumeContended
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel import calls as c
-from loom.kernel import parks as p
-from loom.kernel.heads import Head
-from loom.kernel.prose.events import why_blocked
+from loom.kernel.model import parks as p
+from loom.kernel.model.heads import Head
+from loom.kernel.text.events import why_blocked
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import iterate_heads
 from loom_cli.exits import Exit

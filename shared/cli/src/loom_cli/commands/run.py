@@ -14,8 +14,8 @@ from loom.client.payloads.annotations import read_signature
 from loom.client.values import Codec, Values
 from loom.errors import Contended
 from loom.kernel import calls as c
-from loom.kernel.prose.commands import quote
-from loom.kernel.prose.schedules import format_timing
+from loom.kernel.schedules.text import format_timing
+from loom.kernel.text.commands import quote
 from loom.stores.event_store import EventStore
 from loom.worker.isolation.trial import is_trial
 from loom.worker.leases.names import NameTaken

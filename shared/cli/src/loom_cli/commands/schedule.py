@@ -16,9 +16,9 @@ from loom.client.values import Values
 from loom.client.workflow_ref import workflow_ref
 from loom.errors import Invalid, LoomError, NotFound
 from loom.kernel import calls as c
-from loom.kernel.prose import schedules as prose
-from loom.kernel.prose.events import shorten
-from loom.kernel.prose.times import show_duration
+from loom.kernel.schedules import text as prose
+from loom.kernel.text.events import shorten
+from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.commands.start import report_started
 from loom_cli.exits import Exit

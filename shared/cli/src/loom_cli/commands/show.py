@@ -8,17 +8,17 @@ from dataclasses import replace
 
 from loom.client.status import read_status
 from loom.kernel import calls as c
-from loom.kernel.digests import chain_id
-from loom.kernel.heads import Head, Status
-from loom.kernel.parks import Edge
-from loom.kernel.prose.events import format_wait
-from loom.kernel.prose.times import show_instant
-from loom.kernel.raw_json import encode
-from loom.kernel.records import Meta
-from loom.kernel.timeline.folding import Timeline
-from loom.kernel.timeline.groups import Group, arrange, sort_by_task
-from loom.kernel.timeline.present import list_rows
-from loom.kernel.timeline.rows import Row
+from loom.kernel.explain.timeline.fold import Timeline
+from loom.kernel.explain.timeline.layout import Group, arrange, sort_by_task
+from loom.kernel.explain.timeline.present import list_rows
+from loom.kernel.explain.timeline.rows import Row
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.records import Meta
+from loom.kernel.store.digests import chain_id
+from loom.kernel.text.events import format_wait
+from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import format_lifetime
 from loom_cli.commands.result import WaitResult

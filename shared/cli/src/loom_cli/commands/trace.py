@@ -12,9 +12,8 @@ from typing import Literal
 
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.kinds import AUDIT_KINDS, EventKind
-from loom.kernel.prose.times import show_instant
+from loom.kernel.model.events import AUDIT_KINDS, Event, EventKind
+from loom.kernel.text.times import show_instant
 from loom.tracing import trace_of
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_execution

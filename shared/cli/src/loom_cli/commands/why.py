@@ -10,10 +10,10 @@ from loom.errors import ExecutionGone, IllegalTransition, NotFound, StoreUnavail
 from loom.ids import ExecutionId, Incarnation
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Status
-from loom.kernel.prose.commands import Commands
-from loom.kernel.prose.times import show_instant
-from loom.kernel.why import locate_culprit
+from loom.kernel.explain.why import locate_culprit
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.text.commands import Commands
+from loom.kernel.text.times import show_instant
 from loom.retention.archives import Manifest
 from loom.retention.policies import Keeping, ReadKeeping
 from loom.stores.event_store import EventStore

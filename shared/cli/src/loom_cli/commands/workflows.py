@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.arguments import format_parameters
-from loom.kernel.prose.events import shorten
-from loom.kernel.prose.times import show_duration
+from loom.kernel.store.argument_check import format_parameters
+from loom.kernel.text.events import shorten
+from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text

@@ -13,11 +13,11 @@ from typing import Any, TypeVar, cast
 from loom.errors import Invalid, NotFound, StoreUnavailable
 from loom.ids import ExecutionId, Incarnation, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
-from loom.kernel.parks import Edge
-from loom.kernel.prose.times import show_instant, show_second
-from loom.kernel.records import Meta
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.records import Meta
+from loom.kernel.text.times import show_instant, show_second
 from loom.retention.archives import Manifest, ReadArchive, ReadArchives
 from loom.stores.event_store import EventStore
 from loom.wire.shapes import parser_of

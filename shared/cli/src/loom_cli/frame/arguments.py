@@ -9,7 +9,7 @@ from collections.abc import Callable
 from urllib.parse import urlsplit
 
 from loom.ids import ANY, Chain, DecimalString, Incarnation
-from loom.kernel.durations import FORMS, parse_duration
+from loom.kernel.model.times import FORMS, parse_duration
 from loom_cli.frame.command import DEFAULT_URL
 
 

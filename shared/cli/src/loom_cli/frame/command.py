@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass, replace
 
-from loom.kernel.prose.commands import Commands
+from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import TimerRows
 from loom_cli.exits import DEFAULT_PORT

@@ -14,8 +14,8 @@ from loom.client.payloads.converter import Packed, decode_note, encode_note
 from loom.client.payloads.notes import Note
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.prose.events import shorten
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.text.events import shorten
 from loom.stores.event_store import EventStore
 from loom.text_files import decode_text
 from loom_cli.frame.output import Output

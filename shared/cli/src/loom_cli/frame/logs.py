@@ -6,13 +6,12 @@ from collections.abc import AsyncIterator, Iterable, Iterator
 
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.kinds import TERMINAL_KINDS
-from loom.kernel.prose.events import format_events, shorten
-from loom.kernel.prose.times import show_duration
-from loom.kernel.timeline.groups import Group
-from loom.kernel.timeline.rows import Row, format_lasted, format_remarks, format_task
+from loom.kernel.explain.timeline.layout import Group
+from loom.kernel.explain.timeline.rows import Row, format_lasted, format_remarks, format_task
+from loom.kernel.model.events import TERMINAL_KINDS, Event
+from loom.kernel.model.heads import Head
+from loom.kernel.text.events import format_events, shorten
+from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.frame.output import TableBlock
 

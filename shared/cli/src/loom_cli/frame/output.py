@@ -11,8 +11,8 @@ from io import TextIOWrapper
 from typing import TYPE_CHECKING, Any, TextIO
 
 from loom.errors import LoomError
-from loom.kernel.prose.commands import Commands
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.text.commands import Commands
 from loom_cli.exits import advise, exit_of_error
 
 if TYPE_CHECKING:

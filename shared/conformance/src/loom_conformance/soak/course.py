@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.heads import LIVE
+from loom.kernel.model.heads import LIVE
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import SURFACES
 from loom_conformance.harness import Harness, mint

@@ -10,9 +10,8 @@ from typing import Any
 from loom.client.event_logs import read_between
 from loom.errors import AlreadyDecided, IllegalTransition
 from loom.kernel import calls as c
-from loom.kernel.approvals import DECISION
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import EventKind, NewEvent
 from loom_conformance.approvals import decide_call, requested, timed_out
 from loom_conformance.checks import check_equal
 from loom_conformance.harness import Execution, mint

@@ -10,9 +10,9 @@ from itertools import pairwise, zip_longest
 from loom.errors import Refused
 from loom.ids import Chain, ChainRef, ExecutionId, ExecutionRef, Incarnation
 from loom.kernel import calls as c
-from loom.kernel.digests import child_id, ended_link_id
-from loom.kernel.events import Event
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import Event
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.digests import child_id, ended_link_id
 from loom_conformance.harness import Execution, Harness
 from loom_conformance.soak.observations import CLAIM, RECREATE, Observation, Standing
 from loom_conformance.soak.writer import Ground

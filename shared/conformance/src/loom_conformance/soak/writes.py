@@ -8,7 +8,7 @@ from random import Random
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom_conformance.harness import SHORT_LEASE_MS, Execution, event, mint
 from loom_conformance.waits import operator
 

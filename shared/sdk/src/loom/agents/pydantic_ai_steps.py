@@ -69,7 +69,7 @@ class _Outcome:
 
 @dataclass(frozen=True, slots=True)
 class _IsolatedOperation(BoundDurableOperation[Any, Any, Any]):
-    """An operation that changes the run only through its recorded outcome (`loom.kernel.features`, replay rules 4)."""
+    """An operation that changes the run only through its recorded outcome (replay rules 4)."""
 
     direct: BoundDurableOperation[Any, Any, Any]
     isolated: BoundDurableOperation[Any, Any, _Outcome]

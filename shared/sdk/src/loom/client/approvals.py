@@ -10,7 +10,7 @@ from loom.client.payloads.converter import Converter, Packed
 from loom.client.payloads.plain import escape_look_alikes
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
+from loom.kernel.model.approvals import Approval
 from loom.stores.event_store import EventStore
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from loom.client.event_logs import PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS
 from loom.errors import NO_ROUTE, Contended, Invalid, NotFound, ReplyTimeout, RequestRejected, Unanswered
 from loom.kernel import calls as c
-from loom.kernel.raw_json import NULL
+from loom.kernel.model.raw_json import NULL
 from loom.stores.event_store import EventStore
 
 

@@ -13,7 +13,7 @@ import aiohttp
 from pydantic import TypeAdapter, ValidationError
 
 from loom.client.transport import Connections, HungUp, NoResponse, Request, Response, read_response
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
 
 LANES = 4

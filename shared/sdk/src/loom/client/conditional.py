@@ -8,7 +8,7 @@ from uuid import uuid4
 from loom.errors import IllegalTransition, LoomError, NotParked, ResumeContended, Stale
 from loom.ids import ExecutionRef, GrantSecret, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.parks import Answer, MessageWait, answer_from_children, is_for_children
+from loom.kernel.model.parks import Answer, MessageWait, answer_from_children, is_for_children
 from loom.stores.event_store import EventStore
 
 ATTEMPTS = 3

@@ -8,9 +8,8 @@ from collections.abc import AsyncIterator
 from loom.errors import Gone
 from loom.ids import ANY, Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, SeenChain, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import ENDED, Head
-from loom.kernel.kinds import TERMINAL_KINDS
+from loom.kernel.model.events import TERMINAL_KINDS, Event
+from loom.kernel.model.heads import ENDED, Head
 from loom.stores.event_store import EventStore
 
 POLL_WAIT_MS = 10_000  # how long a service holds a long poll open; proxies may give up after 15 s

@@ -42,9 +42,9 @@ from loom.ids import (
     Sequence,
 )
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import NULL, RawJson
 from loom.stores.event_store import EventStore
 
 P = ParamSpec("P")

@@ -9,7 +9,7 @@ from typing import Any
 
 from loom.client.payloads.plain import encode_plain
 from loom.errors import ChildFailed, StepFailed
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 
 MESSAGE_CHARS_MAX = 2_000
 TRACEBACK_CHARS_MAX = 8_000

@@ -7,9 +7,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from loom.kernel.events import Event
-from loom.kernel.kinds import EventKind
-from loom.kernel.records import StepReport
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.records import StepReport
 
 _ENDS = (EventKind.STEP_COMPLETED, EventKind.STEP_FAILED)
 

@@ -9,9 +9,9 @@ from datetime import datetime, timedelta
 from loom.clock import ms_of
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.decisions.listing import matches
-from loom.kernel.heads import Head
-from loom.kernel.moments import instant_of
+from loom.kernel.model.heads import Head
+from loom.kernel.model.times import instant_of
+from loom.kernel.rules.lists import matches
 from loom.stores.event_store import EventStore
 
 PAGE = 100

@@ -14,7 +14,7 @@ from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import ms_of
 from loom.ids import ANY, ExecutionId, Namespace, SeenChain
 from loom.kernel import calls as c
-from loom.kernel.forms import NEW_ID
+from loom.kernel.store.validation import NEW_ID
 
 DEFAULT_QUEUE = "default"
 

@@ -14,8 +14,8 @@ from loom.client.transport import NoResponse
 from loom.errors import Contended, LoomError
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.validation import check_wellformed
 from loom.wire.batches import BatchedResponse
 from loom.wire.ends import ENDS, ENDS_MAX, Awaited, ReadEnds
 from loom.wire.paths import BY_CALL

@@ -14,11 +14,11 @@ from loom.client.values import Values
 from loom.errors import Invalid
 from loom.ids import ExecutionId, Namespace, lenient_dataclass
 from loom.kernel import calls as c
-from loom.kernel.digests import chain_id
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
-from loom.kernel.parks import Edge
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.previews import UNREACHED, explain_served
+from loom.kernel.store.digests import chain_id
 from loom.stores.event_store import EventStore
 
 

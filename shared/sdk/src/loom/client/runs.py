@@ -11,9 +11,9 @@ from loom.client.event_logs import PAGE, PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS, rea
 from loom.errors import Contended, ExecutionGone, Gone, NotFound
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.digests import ended_link_id
-from loom.kernel.heads import ENDED, Head, Status
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.heads import ENDED, Head, Status
+from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
 
 

@@ -11,8 +11,8 @@ from loom.client.values import Asker
 from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
 from loom.ids import ExecutionId, Namespace, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.arguments import format_parameters, list_faults
-from loom.kernel.decisions.explaining import POLL_SEEN_MS
+from loom.kernel.explain.queries import POLL_SEEN_MS
+from loom.kernel.store.argument_check import format_parameters, list_faults
 
 PAGES_MAX = 10  # of workflows, among which the nearest name is looked for
 

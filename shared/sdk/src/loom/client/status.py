@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from loom.client.payloads.plain import encode_plain
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
 
 
 def encode_status(value: Any) -> RawJson:

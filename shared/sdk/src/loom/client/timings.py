@@ -6,9 +6,9 @@ from typing import get_args
 
 from loom.clock import Duration, ms_of
 from loom.errors import Invalid
-from loom.kernel.calendars import read_calendar
 from loom.kernel.calls import CatchUp, Overlap, Timing
-from loom.kernel.prose.schedules import format_timing
+from loom.kernel.schedules.cron import read_calendar
+from loom.kernel.schedules.text import format_timing
 
 
 class When:

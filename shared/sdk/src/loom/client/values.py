@@ -13,11 +13,10 @@ from loom.client.payloads.plain import escape_look_alikes
 from loom.errors import NotFound, StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.events import Event, NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.kinds import EventKind, kind_of
-from loom.kernel.raw_json import RawJson, encode
-from loom.kernel.values import REFERENCE, has_references
+from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
+from loom.kernel.model.heads import Status
+from loom.kernel.model.large_values import REFERENCE, has_references
+from loom.kernel.model.raw_json import RawJson, encode
 from loom.subjects import KeyedCodec
 
 INLINE_BYTES = 256 << 10

@@ -10,7 +10,7 @@ from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import Converter, Packed
 from loom.clock import Duration, ms_of
 from loom.kernel.calls import StartIfAbsent
-from loom.kernel.forms import GROUP, PRIORITY
+from loom.kernel.store.validation import GROUP, PRIORITY
 
 P = ParamSpec("P")
 R = TypeVar("R")

@@ -11,9 +11,9 @@ from loom.client.payloads.converter import Converter
 from loom.client.values import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
-from loom.kernel.values import Reference
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.model.large_values import Reference
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.validation import check_wellformed
 from loom.outbox.drivers import AsyncConnection, insert_row
 from loom.outbox.relay import Pool, Relay
 from loom.outbox.table import Entry

@@ -17,8 +17,8 @@ from typing import Any, NamedTuple, Protocol
 from loom import tracing
 from loom.errors import NO_ROUTE, PREFIXED_ROUTE, Forbidden, InboxFull, Invalid, Refused, Unauthenticated
 from loom.ids import Namespace
-from loom.kernel.backoff import full_jitter_ms
-from loom.kernel.pages import PAGE_BYTES
+from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.pages import PAGE_BYTES
 from loom.outbox.table import Entry, Row
 from loom.stores.event_store import EventStore
 

@@ -10,8 +10,8 @@ from typing import NamedTuple
 from loom import tracing
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import Encoders
+from loom.kernel.model.raw_json import Encoders
+from loom.kernel.model.store_limits import Limits
 from loom.wire.members import carried_in
 from loom.wire.scanner import scan
 from loom.wire.shapes import parse_request

@@ -6,8 +6,8 @@ from dataclasses import field, fields
 
 from loom.ids import ExecutionId, Instant, Namespace, lenient_dataclass, strict_dataclass
 from loom.kernel.calls import Call, Query
-from loom.kernel.durations import UNITS_MS
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
+from loom.kernel.model.times import UNITS_MS
 
 DAY_MS = 24 * 3600 * 1000
 INHERIT = "default"

@@ -7,8 +7,8 @@ from typing import Any, Protocol, TypeVar, runtime_checkable
 
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel.calls import Call, Claims, Log, News, Reply
-from loom.kernel.heads import ENDED, Status
-from loom.kernel.hints import Envelope
+from loom.kernel.model.heads import ENDED, Status
+from loom.kernel.model.hints import Envelope
 
 A = TypeVar("A")
 

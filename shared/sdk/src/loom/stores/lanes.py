@@ -8,14 +8,25 @@ from typing import NamedTuple, Protocol
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.change import Change, TxContext, Write, WriteHint
-from loom.kernel.decisions.claiming import build_claims, claim_from, place_in_queue
-from loom.kernel.decisions.limiting import hint_queue
-from loom.kernel.decisions.owning import claim
-from loom.kernel.groups import EVERY_GROUP
-from loom.kernel.heads import Head, Status
-from loom.kernel.lanes import READY, Lane, Place, Room, Slot, choose_limits, has_slot, is_laned, is_new, track_of
-from loom.kernel.view import View
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.rules.flow_control import hint_queue
+from loom.kernel.rules.leases import claim
+from loom.kernel.rules.polls import build_claims, claim_from, place_in_queue
+from loom.kernel.store.change import Change, TxContext, Write, WriteHint
+from loom.kernel.store.flow_control import (
+    EVERY_GROUP,
+    READY,
+    Lane,
+    Place,
+    Room,
+    Slot,
+    choose_limits,
+    has_slot,
+    is_laned,
+    is_new,
+    track_of,
+)
+from loom.kernel.store.view import View
 
 FREED = 1_000
 """The priority of the change for a freed slot. It may let an execution of any priority run."""

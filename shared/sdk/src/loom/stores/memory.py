@@ -14,9 +14,26 @@ from loom.clock import Clock, SystemClock
 from loom.errors import LoomError
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
-from loom.kernel.audit_rows import Noted
-from loom.kernel.change import (
+from loom.kernel.audit.repair import overwrite
+from loom.kernel.audit.rows import Noted
+from loom.kernel.decide import answer, decide
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
+from loom.kernel.model.gates import FEATURES
+from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.hints import Envelope
+from loom.kernel.model.large_values import list_digests
+from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
+from loom.kernel.model.parks import Edge, children_of
+from loom.kernel.model.pins import Ties
+from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
+from loom.kernel.rules.lists import matches
+from loom.kernel.rules.park import append_stamped
+from loom.kernel.rules.polls import claim_runnable, free, list_still_held, place_in_queue
+from loom.kernel.rules.sweeps import Looked, Unmet
+from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
+from loom.kernel.store.change import (
     ROWS_KEPT,
     Change,
     ForgetNodes,
@@ -55,27 +72,9 @@ from loom.kernel.change import (
     WriteTranscript,
     WriteValue,
 )
-from loom.kernel.decide import answer, decide
-from loom.kernel.decisions.claiming import claim_runnable, free, list_still_held, place_in_queue
-from loom.kernel.decisions.listing import matches
-from loom.kernel.decisions.parking import append_stamped
-from loom.kernel.decisions.repairing import overwrite
-from loom.kernel.decisions.sweeping import Looked, Unmet
-from loom.kernel.events import Event
-from loom.kernel.features import FEATURES
-from loom.kernel.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
-from loom.kernel.hints import Envelope
-from loom.kernel.kinds import TERMINAL_KINDS, kind_of
-from loom.kernel.lanes import Place, Waiter, WriteLimits, WriteQueue, is_laned
-from loom.kernel.limits import TOGETHER_MAX, Limits
-from loom.kernel.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
-from loom.kernel.parks import Edge, children_of
-from loom.kernel.pins import Ties
-from loom.kernel.records import Meta, StepReport, Transcript
-from loom.kernel.schedules import RemoveSchedule, WriteSchedule
-from loom.kernel.values import list_digests
-from loom.kernel.view import PendingItems, StoreRow, T, Ts, UncheckedEdge, View
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.store.flow_control import Place, Waiter, WriteLimits, WriteQueue, is_laned
+from loom.kernel.store.validation import check_wellformed
+from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge, View
 from loom.stores.lanes import LanedClaim
 from loom.stores.memory_lanes import is_free
 from loom.stores.memory_rates import RateRows

@@ -10,15 +10,15 @@ from typing import Any
 
 from loom.ids import Chain, ExecutionId, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
-from loom.kernel.audit_rows import REPAIRS_SHOWN, AuditRow, Noted, ParentEdge, Subject, Tally, Wanted
-from loom.kernel.change import WriteValue
-from loom.kernel.digests import digest_of_text
-from loom.kernel.events import Event
-from loom.kernel.heads import LIVE, GrantRow, Head, InboxMessage, Pin, Status
-from loom.kernel.pages import fit, size_of_event
-from loom.kernel.parks import Edge
-from loom.kernel.pins import AUDIT_OWNER
+from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditRow, Noted, ParentEdge, Subject, Tally, Wanted
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, Pin, Status
+from loom.kernel.model.pages import fit, size_of_event
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.pins import AUDIT_OWNER
+from loom.kernel.store.change import WriteValue
+from loom.kernel.store.digests import digest_of_text
 
 
 class AuditRows:

@@ -10,11 +10,11 @@ from typing import Literal
 
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.change import WriteHint
-from loom.kernel.decisions.claiming import place_in_queue
-from loom.kernel.groups import EVERY_GROUP
-from loom.kernel.heads import LIVE, Head, Status
-from loom.kernel.lanes import (
+from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.rules.polls import place_in_queue
+from loom.kernel.store.change import WriteHint
+from loom.kernel.store.flow_control import (
+    EVERY_GROUP,
     FREED_MS,
     READY,
     Lane,

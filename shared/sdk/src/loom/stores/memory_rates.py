@@ -6,9 +6,9 @@ import heapq
 from collections.abc import MutableMapping
 
 from loom.ids import Instant, Namespace
-from loom.kernel.change import ForgetRates, WriteRate
-from loom.kernel.heads import Head
-from loom.kernel.rates import RateRow, rate_of
+from loom.kernel.model.heads import Head
+from loom.kernel.store.change import ForgetRates, WriteRate
+from loom.kernel.store.rates import RateRow, rate_of
 
 _Place = tuple[Namespace, str, str]
 

@@ -8,8 +8,8 @@ from itertools import islice
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.schedules import FIRINGS_KEPT, RemoveSchedule, WriteSchedule, trouble_at, without_input
+from loom.kernel.model.heads import Head
+from loom.kernel.schedules.rows import FIRINGS_KEPT, RemoveSchedule, WriteSchedule, trouble_at, without_input
 
 
 class ScheduleRows:

@@ -7,13 +7,12 @@ from collections.abc import Iterable
 from itertools import islice
 
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace
-from loom.kernel.approvals import list_wanted
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
-from loom.kernel.kinds import EventKind
-from loom.kernel.origins import EVENTS_SEARCHED, FAILURES_READ
-from loom.kernel.parks import ChildWait, GroupWait, MessageWait
-from loom.kernel.troubles import InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
+from loom.kernel.explain.origins import EVENTS_SEARCHED, FAILURES_READ
+from loom.kernel.failures.rows import InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
+from loom.kernel.model.approvals import list_wanted
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import ChildWait, GroupWait, MessageWait
 from loom.stores.memory_audits import AuditRows
 from loom.stores.memory_lanes import LaneRows
 

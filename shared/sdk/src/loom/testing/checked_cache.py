@@ -8,9 +8,8 @@ from typing import Any
 
 from loom.client.values import Codec, Values
 from loom.ids import Incarnation
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.kinds import kind_of
+from loom.kernel.model.events import Event, kind_of
+from loom.kernel.model.heads import Head
 from loom.stores.memory import MemoryEventStore
 from loom.testing.histories import replay_events
 from loom.worker.registry import Workflow

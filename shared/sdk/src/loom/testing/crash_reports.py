@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, fields
 from typing import Any
 
-from loom.kernel.prose.events import shorten
+from loom.kernel.text.events import shorten
 
 DIFFERENCES_SHOWN = 5
 VALUE_CHARS_MAX = 400

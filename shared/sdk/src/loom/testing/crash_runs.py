@@ -15,10 +15,9 @@ from loom.client.executions import Execution
 from loom.errors import ExecutionFailed, LoomError, Stale
 from loom.hooks import HOOKS
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.heads import Status
-from loom.kernel.kinds import EventKind
-from loom.kernel.prose.events import shorten
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.heads import Status
+from loom.kernel.text.events import shorten
 from loom.testing.crash_reports import Ending
 from loom.testing.crashes import WRITES
 from loom.testing.local_loom import Loom

@@ -8,7 +8,7 @@ from typing import Any
 
 from loom.errors import Stale
 from loom.kernel import calls as c
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import EventKind
 from loom.stores.event_store import EventStore
 
 WRITES = (c.Append, c.Park, c.StartChild, c.StartChildren, c.Attach, c.Send, c.ContinueAsNew)

@@ -12,8 +12,8 @@ from loom.client.values import INLINE_BYTES, Codec, Values
 from loom.errors import Invalid, NonDeterminism
 from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head
 from loom.text_files import decode_text
 from loom.wire.codec import decode_answer
 from loom.worker.driving import defaults

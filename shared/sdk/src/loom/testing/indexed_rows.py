@@ -9,9 +9,9 @@ from itertools import chain, islice, takewhile
 
 from loom.clock import Clock
 from loom.ids import ExecutionRef, Incarnation, Instant
-from loom.kernel.heads import LIVE, Head, InboxMessage, Status
-from loom.kernel.parks import Edge
-from loom.kernel.view import UncheckedEdge
+from loom.kernel.model.heads import LIVE, Head, InboxMessage, Status
+from loom.kernel.model.parks import Edge
+from loom.kernel.store.view import UncheckedEdge
 from loom.stores.memory import Rows, has_unread_outcome
 from loom.testing.tables import Indexes, Table
 

@@ -9,8 +9,8 @@ from typing import Any, Self
 
 from loom.client.executions import Client
 from loom.client.values import Codec
-from loom.kernel.heads import Head
-from loom.kernel.limits import Limits
+from loom.kernel.model.heads import Head
+from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
 from loom.testing.checked_cache import CheckedCache
 from loom.testing.crashes import CrashingStore

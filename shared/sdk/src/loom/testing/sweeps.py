@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 from loom.errors import LoomError
 from loom.kernel import calls as c
-from loom.kernel.firing_plans import plan_firing
+from loom.kernel.schedules.firing_plans import plan_firing
 from loom.stores.event_store import EventStore
 
 KINDS: tuple[Literal["overdue", "satisfied", "cancels", "deadlines", "closes"], ...] = (

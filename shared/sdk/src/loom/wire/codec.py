@@ -16,8 +16,8 @@ from pydantic import ValidationError
 from loom.errors import Invalid
 from loom.ids import DecimalString
 from loom.kernel.calls import StoredBytes
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import Encoder, Encoders, Members, RawJson, encode
+from loom.kernel.model.raw_json import Encoder, Encoders, Members, RawJson, encode
+from loom.kernel.model.store_limits import Limits
 from loom.wire.members import NAMES, carried_in, fields_of, parts_of
 from loom.wire.paths import Path
 from loom.wire.scanner import carry_payloads, scan

@@ -18,7 +18,7 @@ from json.decoder import JSONDecodeError, scanstring  # type: ignore[attr-define
 from typing import Any, NoReturn
 
 from loom.errors import Invalid, TooLarge
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.wire.members import CARRIED
 
 VALUE_BYTES = 12

@@ -18,8 +18,8 @@ from pydantic_core import SchemaValidator
 
 from loom.errors import Invalid, TooLarge
 from loom.kernel import calls as c
-from loom.kernel.limits import TOGETHER_MAX, Limits
-from loom.kernel.records import NewMeta
+from loom.kernel.model.records import NewMeta
+from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.wire.batches import BATCH_CALLS, CallBatch
 from loom.wire.members import fields_of
 

@@ -10,10 +10,9 @@ from typing import Any, Generic, TypeVar, get_args, get_origin
 
 from loom.client.payloads.plain import encode_plain
 from loom.errors import MessageTimeout, StepFailed
-from loom.kernel.approvals import DECISION
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.raw_json import RawJson, encode
 from loom.worker.decision_schemas import make_schema
 from loom.worker.effects.commands import Announce, AwaitDecision, Commands, Sleep, check_name
 from loom.worker.event_loop import waiting

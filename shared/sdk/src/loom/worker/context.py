@@ -17,7 +17,7 @@ from loom.client.workflow_ref import Close, Scope, WorkflowRef, as_ref
 from loom.clock import Duration, ms_of
 from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
-from loom.kernel.kinds import kind_of
+from loom.kernel.model.events import kind_of
 from loom.worker.approvals import Approvals
 from loom.worker.effects.bugs import has_workflow_bug
 from loom.worker.effects.commands import (
@@ -65,7 +65,7 @@ class Context:
         self, commands: Commands, execution: ExecutionRef, run: int, replay: int, workflow: WorkflowRef[..., Any]
     ) -> None:
         self.execution = execution
-        self.replay = replay  # the log's replay rules (`loom.kernel.features`), for the adapters of agents
+        self.replay = replay  # the log's replay rules (`loom.kernel.model.gates`), for the adapters of agents
         self.own_keys: set[str] = set()  # generated keys of children, which no later run can use
         self._run = run if replay > 1 else None
         self._wait = waiting.wait if replay > 2 else old_waiting.wait
@@ -363,7 +363,7 @@ class Context:
         return self._ask_for_child("attach", request, {"execution_id": execution_id})
 
     def _own_key(self, key: str) -> str:
-        """Add this run's number to a generated key (`loom.kernel.features`, replay rules 2)."""
+        """Add this run's number to a generated key (`loom.kernel.model.gates`, replay rules 2)."""
         if self._run is None:
             return key
         self.own_keys.add(f"{key}@{self._run}")

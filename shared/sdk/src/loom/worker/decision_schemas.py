@@ -10,8 +10,8 @@ from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
 
 from loom.client.payloads.annotations import locate_adapter
 from loom.client.payloads.plain import encode_plain
-from loom.kernel.raw_json import RawJson
-from loom.kernel.schemas import ALIASES, CLASS, shorten_class
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.decision_check import ALIASES, CLASS, shorten_class
 
 
 def make_schema(annotation: Any) -> RawJson:
@@ -26,7 +26,7 @@ def make_schema(annotation: Any) -> RawJson:
 
 
 class _Generator(GenerateJsonSchema):
-    """Adds the keywords of `loom.kernel.schemas`, and closes objects unless their class allows extra members."""
+    """Adds the keywords of `decision_check`, and closes objects unless their class allows extra members."""
 
     def model_schema(self, schema: Any) -> JsonSchemaValue:
         generated = super().model_schema(schema)

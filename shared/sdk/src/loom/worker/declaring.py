@@ -14,9 +14,9 @@ from loom.client.schedules import ask_about_schedules
 from loom.errors import Contended, LoomError
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.digests import digest_of_text
-from loom.kernel.forms import SCHEDULE_NAME
-from loom.kernel.limits import YEAR_MS
+from loom.kernel.model.store_limits import YEAR_MS
+from loom.kernel.store.digests import digest_of_text
+from loom.kernel.store.validation import SCHEDULE_NAME
 from loom.stores.event_store import EventStore
 from loom.worker.registry import Workflow
 

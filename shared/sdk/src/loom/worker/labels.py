@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any
 
 from loom.client.failures import RAISED_BY_USERS
-from loom.kernel.prose.events import shorten
+from loom.kernel.text.events import shorten
 from loom.worker.rate import call_as_step
 
 CHARS_MAX = 200

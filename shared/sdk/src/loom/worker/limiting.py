@@ -12,8 +12,8 @@ from loom.errors import Contended, FleetBehind, LoomError, NotFound
 from loom.flow import Limit
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.groups import EVERY_GROUP
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
+from loom.kernel.store.flow_control import EVERY_GROUP
 from loom.stores.event_store import EventStore
 from loom.worker.registry import Workflow
 

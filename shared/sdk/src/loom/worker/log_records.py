@@ -7,8 +7,7 @@ import logging
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from loom.kernel.events import Event
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import Event, EventKind
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.this_step import locate_step
 

@@ -10,8 +10,8 @@ from typing import Any
 from loom.errors import Contended, LoomError, NotFound
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.pages import size_of
-from loom.kernel.raw_json import encode
+from loom.kernel.model.pages import size_of
+from loom.kernel.model.raw_json import encode
 from loom.stores.event_store import EventStore
 from loom.worker.registry import Workflow
 from loom.worker.schemas import describe_workflow

@@ -17,7 +17,7 @@ from uuid import UUID
 
 from loom.client.payloads.annotations import read_signature
 from loom.clock import Duration
-from loom.kernel.rates import INTERVAL_MAX_US
+from loom.kernel.store.rates import INTERVAL_MAX_US
 
 NAME_CHARS_MAX = 200
 

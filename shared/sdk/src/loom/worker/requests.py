@@ -8,9 +8,8 @@ from typing import Any, Generic, TypeVar
 
 from loom.client.failures import describe
 from loom.errors import StepFailed
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.raw_json import RawJson
 from loom.worker.effects.commands import Announce, Commands
 
 R_co = TypeVar("R_co", covariant=True)

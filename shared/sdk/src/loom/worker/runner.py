@@ -18,9 +18,9 @@ from loom.client.values import Codec
 from loom.errors import Contended, Invalid
 from loom.ids import GrantSecret
 from loom.kernel import calls as c
-from loom.kernel.backoff import full_jitter_ms
-from loom.kernel.features import REPLAY
-from loom.kernel.limits import Limits
+from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.gates import REPLAY
+from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import why_unguarded
 from loom.worker.client_options import choose_codec, choose_namespace

@@ -12,10 +12,10 @@ from pydantic.json_schema import GenerateJsonSchema, JsonSchemaMode, JsonSchemaV
 
 from loom.client.payloads.annotations import locate_adapter, read_annotation, read_signature
 from loom.kernel import calls as c
-from loom.kernel.arguments import OTHER_NAME, POSITIONAL, POSITIONAL_ONLY, REST, UNCHECKED
-from loom.kernel.forms import text_form
-from loom.kernel.pages import size_of
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.pages import size_of
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.argument_check import OTHER_NAME, POSITIONAL, POSITIONAL_ONLY, REST, UNCHECKED
+from loom.kernel.store.validation import text_form
 from loom.worker.registry import Workflow
 
 

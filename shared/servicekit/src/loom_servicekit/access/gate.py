@@ -18,7 +18,7 @@ from starlette.types import Scope as ASGIScope
 
 from loom import acting, metrics
 from loom.errors import LoomError, RateLimited, Unauthenticated
-from loom.kernel.forms import NEW_ID
+from loom.kernel.store.validation import NEW_ID
 from loom.wire.scopes import Scope
 from loom_servicekit.access.cookies import read_plain_cookies
 from loom_servicekit.access.judge import EVERYWHERE, Caller, is_judged_by_path, judge, judge_call

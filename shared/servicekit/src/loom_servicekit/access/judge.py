@@ -10,7 +10,7 @@ from typing import Any
 
 from loom.errors import Forbidden, NotFound
 from loom.kernel import calls as c
-from loom.kernel.forms import NEW_ID
+from loom.kernel.store.validation import NEW_ID
 from loom.wire.members import dataclasses_within, fields_of
 from loom.wire.scopes import NONE, Scope, parse_scope
 

@@ -14,7 +14,7 @@ from starlette.types import Receive, Scope, Send
 
 from loom import tracing
 from loom.errors import Invalid
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
 from loom.wire.scanner import scan
 from loom.wire.shapes import parse_request

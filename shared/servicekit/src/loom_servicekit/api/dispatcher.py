@@ -14,7 +14,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from loom import tracing
 from loom.errors import LoomError
 from loom.kernel.calls import StoredBytes
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.old_spellings import respell_route
 from loom.wire.codec import BYTES_TYPE
 from loom_servicekit.access.gate import Gate, admit_call

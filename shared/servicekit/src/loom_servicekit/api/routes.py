@@ -15,8 +15,8 @@ from typing import Any
 from starlette.types import Receive
 
 from loom.errors import Invalid, TooLarge
-from loom.kernel.limits import Limits
-from loom.kernel.wellformed import check_wellformed
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.validation import check_wellformed
 from loom.old_spellings import read_call
 from loom.text_files import decode_text
 from loom.wire.codec import CREDENTIAL_HEADER, KEY_HEADER

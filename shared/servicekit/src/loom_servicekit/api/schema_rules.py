@@ -6,11 +6,10 @@ from collections.abc import Callable, Mapping
 from typing import Any, get_args
 
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
-from loom.kernel.limits import TOGETHER_MAX, Limits
-from loom.kernel.parks import Group, OperatorWait, Timer, Wait
-from loom.kernel.records import NewMeta
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.parks import Group, OperatorWait, Timer, Wait
+from loom.kernel.model.records import NewMeta
+from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 
 Rule = dict[str, Any]
 

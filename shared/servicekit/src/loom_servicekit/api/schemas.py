@@ -12,8 +12,8 @@ from pydantic import TypeAdapter
 
 from loom.errors import ERRORS
 from loom.kernel.calls import StoredBytes
-from loom.kernel.forms import number_form, text_form
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.validation import number_form, text_form
 from loom.wire.codec import BYTES_TYPE, CREDENTIAL_HEADER, KEY_HEADER, is_in_query, takes_body
 from loom.wire.members import dataclasses_within, fields_of, is_carried
 from loom.wire.paths import Path

@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from random import Random
 
 from loom.errors import LoomError
-from loom.kernel.backoff import CAP_MS, full_jitter_ms
+from loom.kernel.model.backoff import CAP_MS, full_jitter_ms
 from loom_servicekit.background.pauses import Waiter, pause
 
 log = logging.getLogger(__name__)

@@ -9,7 +9,7 @@ from typing import Any
 
 from tenacity import AsyncRetrying, RetryCallState, retry_if_not_result, stop_after_delay, wait_fixed
 
-from loom.kernel.backoff import CAP_MS, full_jitter_ms
+from loom.kernel.model.backoff import CAP_MS, full_jitter_ms
 from loom_servicekit.background.pauses import Waiter, pause
 
 

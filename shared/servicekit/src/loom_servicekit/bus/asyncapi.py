@@ -8,7 +8,7 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from loom.kernel.hints import ChildDone
+from loom.kernel.model.hints import ChildDone
 from loom_servicekit.bus.kafka.records import CONTENT_TYPE, SPEC_VERSION, schema_of
 from loom_servicekit.bus.topics import TOPICS, DeadLetter, ServiceName, Topic, group_of
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from loom.kernel.hints import Hint
+from loom.kernel.model.hints import Hint
 from loom_servicekit.bus.port import Handler, MessageBus, Subscription
 
 

@@ -11,7 +11,7 @@ from random import Random
 from zlib import crc32
 
 from loom.clock import Clock, SystemClock
-from loom.kernel.hints import Envelope, Hint
+from loom.kernel.model.hints import Envelope, Hint
 from loom_servicekit.background.pauses import Waiter, pause
 from loom_servicekit.bus.lanes import Lanes
 from loom_servicekit.bus.port import Handler, OnGap, PublishResult, ignore_gap

@@ -26,7 +26,7 @@ from loom.errors import (
     RateLimited,
     StoreUnavailable,
 )
-from loom.kernel.hints import Envelope, Hint
+from loom.kernel.model.hints import Envelope, Hint
 from loom_servicekit.background.pauses import Waiter, pause
 from loom_servicekit.background.retries import Stopped, back_off, retry
 from loom_servicekit.bus.port import Handler

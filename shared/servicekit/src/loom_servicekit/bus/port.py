@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from enum import StrEnum
 from typing import Protocol
 
-from loom.kernel.hints import Envelope, Hint
+from loom.kernel.model.hints import Envelope, Hint
 
 Handler = Callable[[Hint], Awaitable[None]]
 """Handles one hint. It is acknowledged if this returns or raises NotParked, ExecutionGone or NotFound.

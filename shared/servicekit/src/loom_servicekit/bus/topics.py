@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from loom.ids import Incarnation
-from loom.kernel.hints import ChildDone, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint, NotifyResume
 
 ServiceName = Literal["event-store", "supervisor", "timers", "retention"]
 

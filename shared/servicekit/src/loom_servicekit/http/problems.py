@@ -16,7 +16,7 @@ from starlette.routing import Match
 
 from loom import tracing
 from loom.errors import NO_ROUTE, PREFIXED_ROUTE, Invalid, LoomError, NotFound, Unauthenticated
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
 from loom_servicekit.http.addresses import redirect_without_slash
 
 log = logging.getLogger(__name__)

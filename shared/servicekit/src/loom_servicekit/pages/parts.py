@@ -30,7 +30,7 @@ from htpy import (
 )
 
 from loom.ids import Instant
-from loom.kernel.prose.times import show_instant
+from loom.kernel.text.times import show_instant
 from loom_servicekit.pages.icons import show_icon
 
 _STATUSES = {

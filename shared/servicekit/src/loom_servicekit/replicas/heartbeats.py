@@ -7,7 +7,7 @@ from importlib.metadata import version
 from loom import metrics
 from loom.errors import LoomError
 from loom.kernel.calls import Heartbeat
-from loom.kernel.features import FEATURES
+from loom.kernel.model.gates import FEATURES
 from loom.stores.event_store import EventStore
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.bus.topics import ServiceName

@@ -8,7 +8,7 @@ import socket
 from loom.errors import LeaseHeld, Refused
 from loom.ids import Instant
 from loom.kernel.calls import AcquireLeadership, ReadLeaderLease, ResignLeadership
-from loom.kernel.heads import LeaderLease
+from loom.kernel.model.heads import LeaderLease
 from loom.stores.event_store import EventStore
 
 TTL_MS = 15_000

@@ -9,7 +9,7 @@ from random import uniform
 
 from loom.client.runs import Page, Place
 from loom.errors import LoomError, NotFound
-from loom.kernel.heads import Status
+from loom.kernel.model.heads import Status
 from loom_event_store.api.streams import STREAM_S
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.capacity import SMALL_BYTES, Share

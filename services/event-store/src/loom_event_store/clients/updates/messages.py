@@ -7,8 +7,8 @@ from typing import Literal
 
 from loom.client.runs import Place
 from loom.ids import Chain, Incarnation, Sequence, lenient_dataclass
-from loom.kernel.forms import GREATEST
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.store.validation import GREATEST
 from loom_event_store.api.streams import ONE_LINE
 
 LAST_ID = "end"

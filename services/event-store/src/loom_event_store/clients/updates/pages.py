@@ -9,12 +9,11 @@ from dataclasses import replace
 from loom.client.failures import read_failure
 from loom.client.following import identify_step
 from loom.client.runs import Page, Place
-from loom.kernel.events import Event
-from loom.kernel.heads import ENDED
-from loom.kernel.kinds import EventKind, kind_of
-from loom.kernel.pages import size_of_event, size_of_report
-from loom.kernel.raw_json import encode, split_members
-from loom.kernel.records import StepReport
+from loom.kernel.model.events import Event, EventKind, kind_of
+from loom.kernel.model.heads import ENDED
+from loom.kernel.model.pages import size_of_event, size_of_report
+from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.records import StepReport
 from loom_event_store.clients.updates import messages as m
 
 _COMMAND = re.compile(r"[^/]*/(.+)/[0-9]+")

@@ -11,12 +11,12 @@ from loom.client.values import Values
 from loom.errors import NotFound
 from loom.ids import ANY, ExecutionId, Namespace, SeenIncarnation
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.guards import of_chain
-from loom.kernel.heads import Head, Status
-from loom.kernel.pages import PAGE_BYTES
-from loom.kernel.raw_json import NULL, RawJson, split_members
-from loom.kernel.values import read_reference
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.large_values import read_reference
+from loom.kernel.model.pages import PAGE_BYTES
+from loom.kernel.model.raw_json import NULL, RawJson, split_members
+from loom.kernel.rules.fence import of_chain
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.capacity import Share
 from loom_event_store.clients.updates import messages as m

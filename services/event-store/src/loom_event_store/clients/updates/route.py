@@ -8,7 +8,7 @@ from typing import get_args
 from starlette.responses import Response
 
 from loom.errors import Contended
-from loom.kernel.forms import TextForm
+from loom.kernel.store.validation import TextForm
 from loom.wire.scopes import Scope
 from loom_event_store.api.streams import MEDIA_TYPE, STREAM_S
 from loom_event_store.clients.backend import Backend

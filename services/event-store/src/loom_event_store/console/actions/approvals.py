@@ -9,10 +9,10 @@ from loom.client.payloads.plain import escape_look_alikes
 from loom.errors import AlreadyDecided, Invalid
 from loom.ids import ExecutionId, Incarnation, Instant, lenient_dataclass
 from loom.kernel import calls as c
-from loom.kernel.approvals import Approval
-from loom.kernel.kinds import EventKind
-from loom.kernel.prose.events import format_event
-from loom.kernel.raw_json import NULL, RawJson, encode
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.text.events import format_event
 from loom.wire.codec import decode_answer
 from loom_event_store.console.actions.press import SEEN, Press
 from loom_event_store.console.actions.questions import Action, Choice, Question, pin, show_tick

@@ -15,9 +15,9 @@ from starlette.responses import Response
 from loom.errors import IllegalTransition, Invalid
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.prose.times import show_second
-from loom.kernel.raw_json import encode
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import encode
+from loom.kernel.text.times import show_second
 from loom_event_store.console.actions.press import SEEN, Press
 from loom_event_store.console.actions.questions import Choice, Question, pin, show_rows, show_tick
 from loom_event_store.console.actions.reports import Report, format_count, show_left, show_report

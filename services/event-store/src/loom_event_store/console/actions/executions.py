@@ -8,8 +8,8 @@ from htpy import Element, div, span
 from starlette.responses import Response
 
 from loom.errors import Invalid, Refused
-from loom.kernel.heads import Head
-from loom.kernel.raw_json import encode
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_event_store.console.actions import bulk
 from loom_event_store.console.actions.press import SEEN, Press

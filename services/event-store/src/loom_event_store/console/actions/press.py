@@ -16,8 +16,8 @@ from loom import acting
 from loom.errors import Gone, Invalid, TooLarge
 from loom.ids import ExecutionId, Incarnation
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.raw_json import encode
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import encode
 from loom.wire.paths import BY_CALL
 from loom_event_store.clients.backend import Backend
 from loom_event_store.console.links import EXECUTIONS

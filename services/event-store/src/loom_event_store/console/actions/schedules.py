@@ -7,9 +7,9 @@ from starlette.responses import Response
 
 from loom.errors import UnchangedMismatch
 from loom.kernel import calls as c
-from loom.kernel.digests import digest_of_text
-from loom.kernel.prose.schedules import format_holder
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
+from loom.kernel.schedules.text import format_holder
+from loom.kernel.store.digests import digest_of_text
 from loom_event_store.console.actions.press import SEEN, Press
 from loom_event_store.console.actions.questions import Action, Choice, Question, pin
 from loom_event_store.console.buttons import PAUSE_SCHEDULE, RESUME_SCHEDULE, RUN_SCHEDULE

@@ -12,12 +12,12 @@ from loom.client.values import Values
 from loom.errors import IllegalTransition
 from loom.ids import ExecutionId, Incarnation, Sequence, lenient_dataclass
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.parks import OperatorWait
-from loom.kernel.prose.events import why_blocked
-from loom.kernel.raw_json import NULL
-from loom.kernel.reruns import wording
+from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import OperatorWait
+from loom.kernel.model.raw_json import NULL
+from loom.kernel.reruns import text as rerun_text
 from loom.kernel.reruns.previews import SUPERSEDED, explain_served
+from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.press import Press
 from loom_event_store.console.actions.questions import READABLE, show_rows
@@ -159,7 +159,7 @@ class Rerun(Treatment):
     verb, title, done = buttons.RERUN, "Rerun {}", "Reran {}"
     text = "A new run keeps the results before the cut, and goes on from there. Loom undoes nothing behind the cut."
     note = "To start at another step, or to keep results behind the cut, use the command with --from or --code."
-    columns = wording.SUMMARY_COLUMNS
+    columns = rerun_text.SUMMARY_COLUMNS
 
     async def foresee(self, press: Press, head: Head) -> Prospect:
         seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation)
@@ -169,7 +169,7 @@ class Rerun(Treatment):
         parentless = (SUPERSEDED, explain_served(head.execution_id.rpartition("~c")[0]))
         return Prospect(
             replace(seen, seq=result.last_seq, cut=result.cut),
-            wording.summarize_rerun(result, preview),
+            rerun_text.summarize_rerun(result, preview),
             _show_preview(result, preview),
             next((note for note in preview.notes if note in parentless), None),
         )
@@ -192,12 +192,12 @@ _TONES = {"kept": "good", "again": "again", "behind": "wanted"}
 
 def _show_preview(result: c.RerunResult, preview: c.RerunPreview) -> Node:
     rows: list[tuple[Node, ...]] = [
-        (show_status(group, _TONES[group]), *others) for group, *others in wording.list_effects(preview)
+        (show_status(group, _TONES[group]), *others) for group, *others in rerun_text.list_effects(preview)
     ]
     return (
-        show_facts({"Starts at": wording.format_start(result), "Effects": wording.format_counts(preview)}),
+        show_facts({"Starts at": rerun_text.format_start(result), "Effects": rerun_text.format_counts(preview)}),
         [p(".notice.tone-wanted")[f"Note: {note}."] for note in preview.notes],
-        rows and show_rows("Effects", wording.EFFECT_COLUMNS, rows),
+        rows and show_rows("Effects", rerun_text.EFFECT_COLUMNS, rows),
     )
 
 

@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import accumulate, pairwise
 
-from loom.kernel.prose.times import show_duration
-from loom.kernel.timeline.rows import Row
+from loom.kernel.explain.timeline.rows import Row
+from loom.kernel.text.times import show_duration
 
 CUT_MIN_MS = 5_000
 CUT_FACTOR = 3  # a wait is cut if it is this many times as long as all that isn't cut

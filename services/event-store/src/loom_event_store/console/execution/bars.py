@@ -8,9 +8,9 @@ from urllib.parse import urlencode
 from htpy import Element, Node, a, div, li, line, ol, p, rect, span, svg, text, title
 
 from loom.ids import Instant
-from loom.kernel.prose.times import show_duration, show_instant
-from loom.kernel.timeline.groups import OTHERS, Group, name_group
-from loom.kernel.timeline.rows import OPEN, TROUBLED, Row, format_lasted, format_remarks, format_task
+from loom.kernel.explain.timeline.layout import OTHERS, Group, name_group
+from loom.kernel.explain.timeline.rows import OPEN, TROUBLED, Row, format_lasted, format_remarks, format_task
+from loom.kernel.text.times import show_duration, show_instant
 from loom_event_store.console.execution.axis import LABEL_WIDTH, Axis
 from loom_event_store.console.folded_logs import Reading
 from loom_event_store.console.links import EXECUTIONS, address_of

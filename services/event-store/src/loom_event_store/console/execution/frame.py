@@ -5,8 +5,8 @@ from __future__ import annotations
 from htpy import Element, Node, a, header, section
 
 from loom.kernel import calls as c
-from loom.kernel.guards import require_not_deleted
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
+from loom.kernel.rules.fence import require_not_deleted
 from loom_event_store.console.links import EXECUTIONS, address_of, link_to, listing_of, name_of
 from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.frame import Page

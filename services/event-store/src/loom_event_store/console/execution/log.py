@@ -9,12 +9,11 @@ from urllib.parse import urlencode
 from htpy import Element, Node, a, button, code, form, input, label, option, select, td, tr
 
 from loom.errors import NotFound
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.kinds import EventKind
-from loom.kernel.prose.events import format_event, shorten
-from loom.kernel.prose.times import show_instant
-from loom.kernel.timeline.folding import TEXT_MAX
+from loom.kernel.explain.timeline.fold import TEXT_MAX
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.heads import Head
+from loom.kernel.text.events import format_event, shorten
+from loom.kernel.text.times import show_instant
 from loom_event_store.console.execution.frame import LOG, make_page, make_view, read_head, read_number
 from loom_event_store.console.execution.relatives import link_to_trace
 from loom_event_store.console.execution.values import show_content

@@ -9,13 +9,13 @@ from htpy import Element, Node, a, code, details, div, h2, header, li, ol, p, se
 from loom.client.status import read_status
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, RefusalRow
-from loom.kernel.kinds import EventKind as K
-from loom.kernel.prose.events import shorten
-from loom.kernel.prose.times import show_duration
-from loom.kernel.raw_json import encode
-from loom.kernel.records import Meta
-from loom.kernel.timeline.groups import arrange, format_counts
+from loom.kernel.explain.timeline.layout import arrange, format_counts
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head, RefusalRow
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.records import Meta
+from loom.kernel.text.events import shorten
+from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.execution.bars import show_timeline
 from loom_event_store.console.execution.frame import OVERVIEW, show_title, show_views

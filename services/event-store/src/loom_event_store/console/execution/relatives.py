@@ -10,9 +10,9 @@ from htpy import Element, Node, a, code
 from loom.errors import NotFound
 from loom.ids import ExecutionId, ExecutionRef, Incarnation
 from loom.kernel import calls as c
-from loom.kernel.digests import chain_id, ended_link_id
-from loom.kernel.heads import Head, Status
-from loom.kernel.raw_json import NULL
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import NULL
+from loom.kernel.store.digests import chain_id, ended_link_id
 from loom_event_store.console.folded_logs import Reading
 from loom_event_store.console.links import address_of, link_to, schedule_of
 from loom_event_store.console.visit import Visit

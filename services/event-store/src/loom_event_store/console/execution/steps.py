@@ -9,10 +9,10 @@ from htpy import Element, a, button, form, input, label
 
 from loom.errors import NotFound
 from loom.ids import Instant
-from loom.kernel.prose.times import show_instant
-from loom.kernel.timeline.folding import ATTEMPTS_KEPT
-from loom.kernel.timeline.groups import format_counts, name_group, put_failures_first, sort_by_task
-from loom.kernel.timeline.rows import Kind, Row, State, format_lasted, format_remarks, format_task
+from loom.kernel.explain.timeline.fold import ATTEMPTS_KEPT
+from loom.kernel.explain.timeline.layout import format_counts, name_group, put_failures_first, sort_by_task
+from loom.kernel.explain.timeline.rows import Kind, Row, State, format_lasted, format_remarks, format_task
+from loom.kernel.text.times import show_instant
 from loom_event_store.console.execution.bars import choose_tone, show_timeline
 from loom_event_store.console.execution.frame import STEPS, make_page, make_view, read_number
 from loom_event_store.console.execution.log import show_choice, show_event

@@ -11,11 +11,11 @@ from htpy import Element, Node, a, details, div, p, pre, span, strong, summary
 
 from loom.client.values import CODED
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.kinds import EventKind as K
-from loom.kernel.raw_json import RawJson, split_members
-from loom.kernel.values import REFERENCE
+from loom.kernel.model.events import Event
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head
+from loom.kernel.model.large_values import REFERENCE
+from loom.kernel.model.raw_json import RawJson, split_members
 from loom_event_store.console.execution.frame import make_page, read_head, read_number
 from loom_event_store.console.links import address_of
 from loom_event_store.console.visit import Visit

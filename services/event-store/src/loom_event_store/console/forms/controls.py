@@ -8,7 +8,7 @@ from typing import Any
 
 from htpy import Node, div, fieldset, input, label, legend, option, p, select, span, textarea
 
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom_event_store.console.forms.fields import Field
 
 _KINDS = {"integer": "whole number", "number": "number", "json": "JSON"}

@@ -10,8 +10,8 @@ from typing import Any, Literal
 from urllib.parse import quote
 from uuid import UUID
 
-from loom.kernel.arguments import UNCHECKED
-from loom.kernel.raw_json import NULL, RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.store.argument_check import UNCHECKED
 
 FIELDS_MAX = 200  # further objects are typed as JSON, because models within models multiply
 DEPTH_MAX = 8  # of objects and references

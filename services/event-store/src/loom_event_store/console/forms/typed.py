@@ -14,9 +14,9 @@ from uuid import UUID
 from pydantic import TypeAdapter, ValidationError
 
 from loom.errors import Invalid
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import NULL, RawJson, encode
-from loom.kernel.schemas import why_unfit
+from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.decision_check import why_unfit
 from loom.wire.scanner import depth_of
 from loom_event_store.console.forms.fields import DEPTH_MAX, FORMATS, Field
 

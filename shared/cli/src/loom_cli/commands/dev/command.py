@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from loom.errors import Contended
-from loom.kernel.prose.commands import quote
+from loom.kernel.text.commands import quote
 from loom_cli.commands.dev.workers import DevWorkers
 from loom_cli.commands.services import PORTS
 from loom_cli.exits import DEFAULT_PORT, Exit

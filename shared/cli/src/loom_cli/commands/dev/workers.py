@@ -14,7 +14,7 @@ from asyncio.subprocess import Process, create_subprocess_exec
 from collections.abc import Sequence
 from contextlib import suppress
 
-from loom.kernel.prose.commands import list_words
+from loom.kernel.text.commands import list_words
 from loom_cli.exits import Exit
 from loom_cli.frame.output import Output
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from loom.clock import SystemClock
 from loom.errors import StoreUnavailable
-from loom.kernel.prose.commands import Commands
+from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom_cli.exits import CHECK_URL, Exit, is_server_absent
 from loom_cli.frame.arguments import declare_server

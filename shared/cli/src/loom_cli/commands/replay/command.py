@@ -11,7 +11,7 @@ from loom.client.values import Codec
 from loom.errors import Deleted, Invalid
 from loom.ids import WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Status
+from loom.kernel.model.heads import Head, Status
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay.logs import list_open_heads
 from loom_cli.commands.replay.processes import NotImported, Stage

@@ -8,9 +8,8 @@ from loom.client.values import Codec, Values
 from loom.errors import Gone
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.heads import LIVE, Head, Status
-from loom.kernel.kinds import kind_of
+from loom.kernel.model.events import Event, kind_of
+from loom.kernel.model.heads import LIVE, Head, Status
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import iterate_heads
 

@@ -24,8 +24,8 @@ from loom.errors import (
 )
 from loom.ids import WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.features import REPLAY
-from loom.kernel.heads import Head
+from loom.kernel.model.gates import REPLAY
+from loom.kernel.model.heads import Head
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay import logs
 from loom_cli.commands.replay.processes import Stage

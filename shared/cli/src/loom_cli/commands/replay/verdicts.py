@@ -8,8 +8,8 @@ from enum import StrEnum
 from typing import Any
 
 from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
-from loom.kernel.events import Event
-from loom.kernel.heads import Head, Status
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
 from loom.worker.driving import defaults
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.bugs import locate_bug

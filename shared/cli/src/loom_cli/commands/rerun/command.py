@@ -9,7 +9,7 @@ from loom.client.payloads.converter import Packed
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
 from loom.client.values import Values
 from loom.errors import Invalid
-from loom.kernel.reruns.wording import EFFECT_COLUMNS, format_counts, format_start, list_effects
+from loom.kernel.reruns.text import EFFECT_COLUMNS, format_counts, format_start, list_effects
 from loom.reruns import DryReplay
 from loom.stores.event_store import EventStore
 from loom_cli.commands.rerun import plans

@@ -11,10 +11,10 @@ from loom.client.reruns import Planned, Planner, Wish, apply_plan
 from loom.errors import Forbidden, Invalid, LoomError, Refused, Shredded, StoreUnavailable
 from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
-from loom.kernel.heads import Head
-from loom.kernel.raw_json import encode
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import encode
 from loom.kernel.reruns.previews import SUPERSEDED
-from loom.kernel.reruns.wording import SUMMARY_COLUMNS, summarize_rerun
+from loom.kernel.reruns.text import SUMMARY_COLUMNS, summarize_rerun
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom_cli.commands.list import iterate_heads

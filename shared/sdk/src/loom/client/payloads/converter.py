@@ -21,7 +21,7 @@ from loom.client.payloads.packing import Packer
 from loom.client.payloads.plain import encode_form, encode_plain, refusing_cycles
 from loom.client.payloads.unpacking import unpack
 from loom.errors import UnsupportedValue
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 
 Function = Callable[..., Any]
 Arguments = tuple[list[Any], dict[str, Any]]

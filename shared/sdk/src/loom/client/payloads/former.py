@@ -16,7 +16,7 @@ from pydantic import BaseModel, TypeAdapter
 from pydantic.errors import PydanticUserError
 from pydantic_core import to_jsonable_python
 
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 
 logger = logging.getLogger("loom.client.payloads")
 

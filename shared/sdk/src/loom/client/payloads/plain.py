@@ -17,7 +17,7 @@ from loom.client.payloads.annotations import locate_adapter
 from loom.client.payloads.records import is_record, read_fields
 from loom.client.payloads.standard import SCALAR_NAMES, SCALARS, locate_standard
 from loom.errors import UnsupportedValue
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 
 T = TypeVar("T")
 

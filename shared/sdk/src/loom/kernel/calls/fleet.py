@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from loom.ids import Instant, lenient_dataclass, strict_dataclass
 from loom.kernel.calls.call import Call, Query
-from loom.kernel.heads import LeaderLease, Node
-from loom.kernel.limits import Limits
+from loom.kernel.model.heads import LeaderLease, Node
+from loom.kernel.model.store_limits import Limits
 
 
 @strict_dataclass

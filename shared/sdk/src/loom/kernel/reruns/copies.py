@@ -12,12 +12,12 @@ from typing import Any
 
 from loom import ids
 from loom.errors import Invalid
-from loom.kernel.approvals import DECISION
 from loom.kernel.calls import NewResult
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.kinds import EventKind as K
-from loom.kernel.raw_json import RawJson, encode, split_members
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import Event
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.reruns.entries import KEYED, SLEEP, Entry, name_in
 
 

@@ -8,12 +8,11 @@ from itertools import pairwise
 
 from loom.errors import Invalid
 from loom.kernel.calls import NewResult
-from loom.kernel.heads import Head, Status
-from loom.kernel.kinds import TERMINAL_KINDS
-from loom.kernel.kinds import EventKind as K
-from loom.kernel.prose.events import why_blocked
-from loom.kernel.requests import request_in
+from loom.kernel.model.events import TERMINAL_KINDS, request_in
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.entries import Entry
+from loom.kernel.text.events import why_blocked
 
 NAMES_SHOWN = 10
 _TIMEOUTS = ("MessageTimeout", "TimeoutError")

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from loom.errors import IllegalTransition
-from loom.kernel.events import Event
-from loom.kernel.kinds import EventKind as K
+from loom.kernel.model.events import Event
+from loom.kernel.model.events import EventKind as K
 
 SLEEP = "sleep"
 KEYED = ("step", "send")

@@ -6,10 +6,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from loom.kernel.approvals import DECISION
 from loom.kernel.calls import PastEffect
-from loom.kernel.kinds import REPLY_KINDS
-from loom.kernel.kinds import EventKind as K
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import REPLY_KINDS
+from loom.kernel.model.events import EventKind as K
 from loom.kernel.reruns.copies import Selection
 from loom.kernel.reruns.entries import KEYED, Entry
 

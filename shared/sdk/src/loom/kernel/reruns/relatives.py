@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any
 
-from loom.kernel.digests import chain_id
-from loom.kernel.heads import EDGE_STATUS, LIVE, Head, Status
-from loom.kernel.parks import Edge
-from loom.kernel.view import View
+from loom.kernel.model.heads import EDGE_STATUS, LIVE, Head, Status
+from loom.kernel.model.parks import Edge
+from loom.kernel.store.digests import chain_id
+from loom.kernel.store.view import View
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,7 +17,7 @@ from typing import Any, Protocol
 from loom import metrics, tracing
 from loom.hooks import HOOKS
 from loom.ids import Credential, Instant
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.raw_json import RawJson
 from loom.worker.checkpoint import Checkpoint, CheckpointStore
 from loom.worker.driving.permits import Delayed, Permits
 from loom.worker.effects.bugs import outline_error

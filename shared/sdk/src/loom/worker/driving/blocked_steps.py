@@ -8,7 +8,7 @@ from typing import Any
 
 from loom.client.failures import read_failure
 from loom.errors import StepFailed
-from loom.kernel.blocked_steps import MEMBER
+from loom.kernel.store.blocked_steps import MEMBER
 from loom.worker.effects.bugs import explain_error, outline_error
 from loom.worker.effects.commands import Command, RunStep
 

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from functools import partial
 
-from loom.kernel.parks import Group, GroupWait
+from loom.kernel.model.parks import Group, GroupWait
 from loom.worker.effects.commands import AwaitGroup, Command
 from loom.worker.event_loop import groups
 

@@ -13,9 +13,8 @@ from loom.client.payloads.plain import ATOMS
 from loom.client.payloads.records import is_record, list_fields, read_fields, write_field
 from loom.client.payloads.sameness import is_same
 from loom.errors import UnsupportedValue
-from loom.kernel.events import Event
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.raw_json import RawJson, encode
 
 TYPE = "defaults"
 """The `type` of the STEP_COMPLETED that records defaults. Its result has the value of each field by its path."""

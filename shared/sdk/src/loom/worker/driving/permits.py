@@ -9,7 +9,7 @@ from dataclasses import replace
 from loom.errors import FleetBehind, Invalid, LoomError, NotFound, StepFailed
 from loom.ids import Credential, Instant
 from loom.kernel import calls as c
-from loom.kernel.features import REPLAY_6
+from loom.kernel.model.gates import REPLAY_6
 from loom.worker.effects.commands import Command, RunStep
 from loom.worker.rate import Rate, digest_key, interval_us_of
 from loom.worker.step_calls.places import Seat

@@ -9,11 +9,10 @@ from loom.client.failures import RAISED_BY_USERS, read_failure
 from loom.client.payloads.converter import choose_converter, split_input
 from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
 from loom.ids import ExecutionRef, Instant, Sequence, Token
-from loom.kernel import progress, rates
-from loom.kernel.events import Event
-from loom.kernel.heads import Head
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store import map_progress, rates
 from loom.worker.context import ChildHandle, Context
 from loom.worker.driving import child_waits, defaults
 from loom.worker.driving.blocked_steps import BlockedSteps
@@ -61,7 +60,7 @@ class WorkflowInstance:
         self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
         self._uses_cancel_heard = (
             head.replay_rules > 2
-        )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.features`)
+        )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.model.gates`)
         self.child_waits = ChildWaits()
         self._payload_bytes = 0
         self.blocked_steps = BlockedSteps()
@@ -531,7 +530,7 @@ class WorkflowInstance:
             command.future.set_result(result)
 
 
-_NO_COMMANDS = (defaults.TYPE, progress.TYPE)  # types of STEP_COMPLETED that end no command
+_NO_COMMANDS = (defaults.TYPE, map_progress.TYPE)  # types of STEP_COMPLETED that end no command
 _WITH_PROGRESS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED)
 _PARSED = frozenset(
     {

@@ -18,11 +18,11 @@ from loom.client.workflow_ref import Close, Scope
 from loom.errors import UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel import rates
-from loom.kernel.events import NewEvent
-from loom.kernel.forms import text_form
-from loom.kernel.parks import Child, ChildWait, Group, GroupWait, Message, MessageWait, Timer, TimerWait, Wait
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Child, ChildWait, Group, GroupWait, Message, MessageWait, Timer, TimerWait, Wait
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store import rates
+from loom.kernel.store.validation import text_form
 from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.fingerprints import Fingerprint
 from loom.worker.effects.snapshots import Snapshot

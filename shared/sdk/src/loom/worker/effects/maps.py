@@ -1,4 +1,4 @@
-"""The running maps of a workflow function, and what its event log says about them (`loom.kernel.progress`)."""
+"""The running maps of a workflow function, and what its event log says about them (`map_progress`)."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from itertools import islice
 from typing import Any
 
-from loom.kernel.progress import EVENTS_READ, MEMBER
+from loom.kernel.store.map_progress import EVENTS_READ, MEMBER
 from loom.worker.event_loop.mapping import Progress
 
 MAPS_SHOWN = 3  # the oldest ones; otherwise maps within a map would make each event large

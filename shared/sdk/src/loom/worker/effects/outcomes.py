@@ -9,9 +9,8 @@ from typing import Any
 from loom.client.failures import RAISED_BY_USERS, describe_exception
 from loom.client.payloads.converter import Packed
 from loom.errors import Continuation
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import NULL, encode
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.raw_json import NULL, encode
 
 
 class ResultTooLarge(ValueError):

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from loom.kernel.events import Event
-from loom.kernel.kinds import TERMINAL_KINDS, EventKind
+from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
 
 _COPIED = (EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME)
 _ENDS = (EventKind.STEP_COMPLETED, EventKind.STEP_FAILED)

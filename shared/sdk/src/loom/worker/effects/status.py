@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from loom.client.status import encode_status
-from loom.kernel.forms import text_form
-from loom.kernel.limits import Limits
-from loom.kernel.records import Meta, NewMeta
+from loom.kernel.model.records import Meta, NewMeta
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.validation import text_form
 
 _LIMITS = Limits()
 

@@ -14,7 +14,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 
 from loom.kernel import calls as c
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 

@@ -15,7 +15,7 @@ from dataclasses import replace
 from pydantic import TypeAdapter
 
 from loom.kernel import calls as c
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.worker.isolation.memory import Memory, read_memory, read_resident
 from loom.worker.isolation.trial import BYTES_MAX, END, VARIABLE, TrialStatus
 from loom.worker.leases.lease import Lease

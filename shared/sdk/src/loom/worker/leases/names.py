@@ -14,7 +14,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from loom.ids import Credential
 from loom.kernel import calls as c
-from loom.kernel.raw_json import encode
+from loom.kernel.model.raw_json import encode
 from loom.stores.event_store import EventStore
 
 _FORM = re.compile(r"[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}")

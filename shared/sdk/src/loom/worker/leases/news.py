@@ -9,8 +9,8 @@ from itertools import islice
 from random import Random
 
 from loom.kernel import calls as c
-from loom.kernel.backoff import full_jitter_ms
-from loom.kernel.limits import TOGETHER_MAX
+from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom.stores.event_store import EventStore
 from loom.worker.leases.lease import Lease
 

@@ -20,8 +20,8 @@ from typing import Any
 from loom.errors import Refused, Superseded
 from loom.ids import Credential
 from loom.kernel import calls as c
-from loom.kernel.backoff import full_jitter_ms
-from loom.kernel.limits import TOGETHER_MAX
+from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom.stores.event_store import EventStore
 from loom.worker.leases.lease import Lease
 from loom.worker.leases.news import SETTLE_S, NewsPoll

@@ -8,8 +8,8 @@ from loom.client.payloads.converter import Packed
 from loom.errors import AlreadyDecided, IllegalTransition, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.features import REPLAY_5
-from loom.kernel.kinds import APPROVAL_KINDS
+from loom.kernel.model.events import APPROVAL_KINDS
+from loom.kernel.model.gates import REPLAY_5
 from loom.worker.effects.commands import Announce, Command
 from loom.worker.requests import build_rejection, explain_misfit
 from loom.worker.running import event_factory

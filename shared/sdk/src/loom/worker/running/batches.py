@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator
 from typing import TypeVar
 
 from loom.kernel.calls import NewChild
-from loom.kernel.decisions.sizes import size_of
-from loom.kernel.events import NewEvent
-from loom.kernel.limits import Limits
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.sizes import size_of
 
 T = TypeVar("T")
 

@@ -7,8 +7,8 @@ from contextlib import suppress
 
 from loom.errors import Invalid, Refused, StepFailed
 from loom.kernel import calls as c
-from loom.kernel.blocked_steps import REF, STEPS_MAX, write_note
-from loom.kernel.prose.events import shorten
+from loom.kernel.store.blocked_steps import REF, STEPS_MAX, write_note
+from loom.kernel.text.events import shorten
 from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.effects.commands import Command, RunStep
 from loom.worker.running.owned_log import OwnedLog

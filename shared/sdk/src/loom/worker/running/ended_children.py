@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from loom.kernel import calls as c
-from loom.kernel.limits import TOGETHER_MAX
+from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom.worker.driving.child_waits import ChildWaits
 from loom.worker.running.owned_log import OwnedLog
 

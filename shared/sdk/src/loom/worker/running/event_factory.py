@@ -9,10 +9,9 @@ from loom.client.failures import describe, describe_exception
 from loom.client.payloads.converter import Packed
 from loom.errors import StepFailed
 from loom.ids import Instant, Sequence
-from loom.kernel import blocked_steps, progress
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.store import blocked_steps, map_progress
 from loom.worker.driving import defaults
 from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, Command, Emit, RunStep
@@ -57,7 +56,7 @@ def defaults_made(result: Packed, at: Instant) -> NewEvent:
 
 def progress_made(number: int, **maps: Any) -> NewEvent:
     """Build the event that only records the progress of maps. `number` makes its id unique."""
-    payload = {"command": f"{FIRST_BRANCH}/~{progress.TYPE}/{number}", "type": progress.TYPE, **maps}
+    payload = {"command": f"{FIRST_BRANCH}/~{map_progress.TYPE}/{number}", "type": map_progress.TYPE, **maps}
     return NewEvent(kind=EventKind.STEP_COMPLETED, payload=encode(payload))
 
 

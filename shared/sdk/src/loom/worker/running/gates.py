@@ -6,7 +6,7 @@ import asyncio
 import math
 
 from loom.kernel import calls as c
-from loom.kernel.features import REPLAY_5
+from loom.kernel.model.gates import REPLAY_5
 from loom.stores.event_store import EventStore
 
 REFRESH_S = 60.0

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from loom.kernel import calls as c
-from loom.kernel.heads import InboxMessage
+from loom.kernel.model.heads import InboxMessage
 from loom.worker.effects.commands import AwaitMessage, Command
 from loom.worker.running.owned_log import OwnedLog
 

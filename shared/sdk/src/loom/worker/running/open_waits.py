@@ -9,8 +9,8 @@ from itertools import islice
 
 from loom.errors import Invalid, Refused
 from loom.kernel import calls as c
-from loom.kernel.open_waits import REF, write_note
-from loom.kernel.parks import Wait
+from loom.kernel.model.open_waits import REF, write_note
+from loom.kernel.model.parks import Wait
 from loom.worker.effects.commands import Command
 from loom.worker.running.owned_log import OwnedLog
 

@@ -12,10 +12,9 @@ from loom.client.payloads.converter import Packed
 from loom.errors import Invalid, Refused, Shredded
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.kinds import EventKind
-from loom.kernel.limits import Limits
-from loom.kernel.raw_json import encode
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.store_limits import Limits
 from loom.worker.effects.commands import BeginChild, ChildRequest, Command, SendMessage
 from loom.worker.running import event_factory
 from loom.worker.running.batches import split_children

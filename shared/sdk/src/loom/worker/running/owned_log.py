@@ -30,14 +30,13 @@ from loom.errors import (
 from loom.ids import Instant
 from loom.ids import Sequence as Seq
 from loom.kernel import calls as c
-from loom.kernel.backoff import full_jitter_ms
-from loom.kernel.decisions.carrying import can_carry
-from loom.kernel.decisions.sizes import size_of
-from loom.kernel.events import Event, NewEvent
-from loom.kernel.kinds import EventKind, kind_of
-from loom.kernel.limits import Limits, filling_of
-from loom.kernel.parks import Wait
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
+from loom.kernel.model.parks import Wait
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.store_limits import Limits, filling_of
+from loom.kernel.rules.carried_events import can_carry
+from loom.kernel.rules.sizes import size_of
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom.worker.driving import defaults

@@ -7,8 +7,7 @@ import json
 
 from loom import metrics
 from loom.kernel import calls as c
-from loom.kernel.events import Event
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import Event, EventKind
 
 _TRIGGERS = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED, EventKind.EXECUTION_RERUN})
 

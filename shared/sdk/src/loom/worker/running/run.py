@@ -30,10 +30,10 @@ from loom.errors import (
 )
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.events import NewEvent
-from loom.kernel.parks import Operator, OperatorWait, Wait
-from loom.kernel.prose.events import format_block
-from loom.kernel.raw_json import RawJson
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Operator, OperatorWait, Wait
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.events import format_block
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.deadlines import Deadlines
 from loom.worker.driving.pauses import Pauses

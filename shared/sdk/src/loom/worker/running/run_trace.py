@@ -10,7 +10,7 @@ from loom import tracing
 from loom.errors import OwnershipLost
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.events import Event
+from loom.kernel.model.events import Event
 from loom.worker.running.segments import TraceLog, is_over
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from random import Random
 
 from loom.client.values import Codec
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
 from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.retry import Retry

@@ -10,8 +10,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from loom.ids import Instant
-from loom.kernel.events import Event
-from loom.kernel.kinds import EventKind
+from loom.kernel.model.events import Event, EventKind
 from loom.tracing import Tally, trace_of
 
 SPANS_MAX = 1_000

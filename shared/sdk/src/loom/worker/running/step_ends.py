@@ -9,7 +9,7 @@ from collections.abc import Callable
 from loom.client.failures import RAISED_BY_USERS
 from loom.errors import Shredded, UnsupportedValue
 from loom.ids import Instant
-from loom.kernel.events import NewEvent
+from loom.kernel.model.events import NewEvent
 from loom.worker.driving.attempts import RunningAttempt
 from loom.worker.driving.permits import Delayed, Unanswered
 from loom.worker.driving.replay import WorkflowInstance

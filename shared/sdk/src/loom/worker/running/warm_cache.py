@@ -11,7 +11,7 @@ from typing import Any
 
 from loom import metrics
 from loom.ids import Incarnation, Sequence, Token
-from loom.kernel.heads import Head
+from loom.kernel.model.heads import Head
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.registry import Workflow
 from loom.worker.running.segments import TraceLog

@@ -9,7 +9,7 @@ from typing import Any
 
 from loom.client.payloads.plain import encode_plain
 from loom.errors import LoomError, OwnershipLost
-from loom.kernel.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson, encode
 
 logger = logging.getLogger("loom.worker.reporter")
 

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
 
-from loom.kernel.hints import Envelope, Hint
+from loom.kernel.model.hints import Envelope, Hint
 from loom_servicekit.bus.kafka.consumer import GroupSubscription
 from loom_servicekit.bus.kafka.dead_letters import DeadLetters
 from loom_servicekit.bus.kafka.logs import limit_logs

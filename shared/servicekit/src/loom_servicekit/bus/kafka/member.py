@@ -20,7 +20,7 @@ from aiokafka.errors import (
 from aiokafka.structs import ConsumerRecord, TopicPartition
 
 from loom import metrics
-from loom.kernel.hints import Envelope
+from loom.kernel.model.hints import Envelope
 from loom_servicekit.bus.kafka.assignments import Assignment
 from loom_servicekit.bus.kafka.dead_letters import DeadLetters
 from loom_servicekit.bus.kafka.faults import DENIED, GRANT

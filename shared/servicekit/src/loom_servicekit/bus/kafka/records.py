@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 
 from loom.errors import LoomError
 from loom.ids import Instant
-from loom.kernel.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
-from loom.kernel.raw_json import encode
+from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_servicekit.bus.lanes import ContractViolation
 

@@ -15,7 +15,7 @@ from aiokafka.structs import ConsumerRecord, TopicPartition
 from tenacity import RetryCallState
 
 from loom.errors import StoreUnavailable
-from loom.kernel.hints import Hint
+from loom.kernel.model.hints import Hint
 from loom_servicekit.background.pauses import pause
 from loom_servicekit.background.retries import Stopped, back_off
 from loom_servicekit.bus.kafka.member import POLL_MS, close_consumer, consumer_of

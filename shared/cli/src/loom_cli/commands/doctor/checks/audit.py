@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from loom.errors import NotFound
 from loom.kernel import calls as c
-from loom.kernel.prose.commands import Commands
+from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom_cli.commands.audit import format_finding
 from loom_cli.commands.doctor.checks.findings import Finding, ok, skip, wrong

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 from loom.client.keys import ApiKey
 from loom.client.proxies import BODY_ADVICE, TIMEOUT_ADVICE
 from loom.client.transport import Connections, NoResponse, Request, Response
-from loom.kernel.limits import Limits
+from loom.kernel.model.store_limits import Limits
 from loom_cli.commands.doctor.checks.findings import Finding, ok, wrong
 from loom_event_store.polls.long_polls import HELD_S
 from loom_servicekit.http.hosts import is_loopback

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from loom.errors import Contended
-from loom.kernel.prose.times import show_duration
+from loom.kernel.text.times import show_duration
 from loom.retention.policies import ENDINGS, RetentionPolicy
 from loom_cli.commands.doctor.checks.findings import Finding, skip, warn
 from loom_cli.commands.doctor.checks.settings import DoctorSettings

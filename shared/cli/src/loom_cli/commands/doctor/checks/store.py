@@ -9,10 +9,10 @@ from typing import get_args
 from loom.clock import Clock
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.features import FEATURES, NODE_LIVE_MS, REPLAY_4
-from loom.kernel.heads import LeaderLease, Node
-from loom.kernel.prose.commands import Commands
-from loom.kernel.prose.times import show_duration, show_instant
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, REPLAY_4
+from loom.kernel.model.heads import LeaderLease, Node
+from loom.kernel.text.commands import Commands
+from loom.kernel.text.times import show_duration, show_instant
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import why_unguarded
 from loom_cli.commands.doctor.checks.findings import Finding, ok, skip, wrong

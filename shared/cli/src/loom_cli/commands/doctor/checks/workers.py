@@ -7,8 +7,8 @@ from collections.abc import AsyncIterator
 from loom.errors import ExecutionGone, NotFound
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.heads import Head, Status
-from loom.kernel.prose.commands import Commands
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom_cli.commands.doctor.checks.findings import Finding, ok, wrong
 

@@ -1,0 +1,69 @@
+"""Queries for everything that needs attention, as `loom needs` and the console list it."""
+
+from __future__ import annotations
+
+from loom.ids import ExecutionRef, Instant, Namespace, lenient_dataclass, strict_dataclass
+from loom.kernel.calls.call import Query
+from loom.kernel.calls.failures import FailureGroup
+
+
+@lenient_dataclass
+class Need:
+    """Executions that need the same action from you. `more`: there may be more than `count`.
+
+    `since`: when the first of them began to wait. `oldest`: the few that have waited longest. `workflow` is set if all
+    have the same, `queue` if it is paused or has no worker for them.
+
+    `failure`: their error, if the code is `failed` or `blocked`. `message`: always null, because an execution that
+    listens for a message needs no action.
+
+    `schedule`: the name of the first of `count` schedules that need action. `oldest` then has at most the execution
+    that holds it up.
+    """
+
+    code: str
+    text: str
+    namespace: Namespace
+    workflow: str | None = None
+    queue: str | None = None
+    message: str | None = None
+    key: str | None = None  # of the approval that the first of `oldest` waits for
+    schedule: str | None = None
+    count: int
+    more: bool
+    since: Instant
+    oldest: tuple[ExecutionRef, ...]
+    failure: FailureGroup | None = None
+
+
+@lenient_dataclass
+class Needs:
+    """Executions that need action. `others` is a sentence about those that continue by themselves.
+
+    `other_failures`: the groups that need no action, because they are children whose parents got the error, or because
+    their latest failure is more than three days old. `is_partial`: the store is still finding the causes of some
+    failures, which are missing. Ask again.
+    """
+
+    now: Instant
+    items: tuple[Need, ...]
+    others: str
+    other_failures: tuple[FailureGroup, ...] = ()
+    is_partial: bool = False
+
+
+@strict_dataclass
+class ListNeeds(Query[Needs]):
+    """List executions that need action, in all namespaces.
+
+    They have a finding of the audit, are blocked, have failed, have no worker, are overdue or wait for an approval.
+    Paused queues and schedules in trouble are listed, too, perhaps without executions.
+    The call reads a limited number of rows, however many executions there are.
+    """
+
+
+@strict_dataclass
+class ListNamespaceNeeds(Query[Needs]):
+    """List the executions of one namespace that need action."""
+
+    namespace: Namespace

@@ -1,0 +1,136 @@
+"""Calls that start children, or attach an execution as a child."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from typing import Literal
+
+from loom.ids import (
+    Credential,
+    ExecutionId,
+    ExecutionRef,
+    Namespace,
+    SeenChain,
+    SeenIncarnation,
+    Sequence,
+    lenient_dataclass,
+    strict_dataclass,
+)
+from loom.kernel.calls.append import PendingWork
+from loom.kernel.calls.call import Call
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import NULL, RawJson
+
+
+@lenient_dataclass
+class ChildStarted:
+    """The child under the key. `created` is false if the key already had this child."""
+
+    child: ExecutionRef
+    seq: Sequence | None  # of CHILD_STARTED in the parent's log
+    created: bool
+
+
+@strict_dataclass
+class StartChild(Call[ChildStarted]):
+    """Start a child. Its parent's credential is checked in the same transaction (I30).
+
+    The child's id is derived from its parent and `child_key` (I39). Without a `queue` it gets its parent's.
+
+    If the key already has a child, that child is returned. It must have been started with the same workflow and input,
+    and with `exact_version` also with the same `code_version`, otherwise the call fails with `already-exists`. Without
+    a `code_version` a new child gets the newest one, as with `start`. `types` aren't compared.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    credential: Credential | None = None
+    incarnation: SeenIncarnation | None = None
+    batch_id: str
+    child_key: str
+    workflow: str
+    code_version: str | None = None
+    queue: str | None = None
+    input: RawJson = NULL
+    types: RawJson | None = None
+    on_parent_close: Literal["terminate", "cancel", "abandon"] = "cancel"
+    scope: Literal["run", "chain"] = "chain"
+    delay_ms: int | None = None
+    timeout_ms: int | None = None
+    exact_version: bool = False
+    group: str | None = None
+    priority: int | None = None
+
+
+@strict_dataclass
+class NewChild:
+    """A child to start together with others. Its fields are those of `StartChild`."""
+
+    batch_id: str
+    child_key: str
+    workflow: str
+    code_version: str | None = None
+    queue: str | None = None
+    input: RawJson = NULL
+    types: RawJson | None = None
+    on_parent_close: Literal["terminate", "cancel", "abandon"] = "cancel"
+    scope: Literal["run", "chain"] = "chain"
+    delay_ms: int | None = None
+    timeout_ms: int | None = None
+    exact_version: bool = False
+    group: str | None = None
+    priority: int | None = None
+
+    def start_alone(self, namespace: Namespace, execution_id: ExecutionId, credential: Credential) -> StartChild:
+        """Return the call that starts only this child. The store recognises it as a retry of the call for several."""
+        members = {each.name: getattr(self, each.name) for each in fields(self)}
+        return StartChild(namespace=namespace, execution_id=execution_id, credential=credential, **members)
+
+
+@lenient_dataclass
+class ChildrenStarted:
+    """One item for each child, in the same order. It is null if this child was not started.
+
+    `pending`: the work that waits for the parent, as after an append. It is only returned to calls with `events`.
+    """
+
+    items: tuple[ChildStarted | None, ...]
+    pending: PendingWork | None = None
+
+
+@strict_dataclass
+class StartChildren(Call[ChildrenStarted]):
+    """Start up to 100 children of one parent, each independently of the others.
+
+    If a child was not started, send `start_child` with its `batch_id` as the Idempotency-Key to get the reason.
+
+    `events`: events of steps or of the application, without positions, to append right before those of the children.
+    The call is then all or nothing: unless every child is new and can start, nothing is written, and all items are
+    null.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    credential: Credential
+    children: tuple[NewChild, ...]  # each key once
+    events: tuple[NewEvent, ...] = ()
+
+
+@strict_dataclass
+class Attach(Call[ChildStarted]):
+    """Adopt an existing execution as a child, so that the parent can wait for its outcome.
+
+    The parent's credential is checked in the same transaction (I30). `child_id` and `chain` name the execution to
+    attach, which must be in the parent's namespace. If it has ended, its outcome is available at once.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    credential: Credential | None = None
+    incarnation: SeenIncarnation | None = None
+    batch_id: str
+    child_key: str
+    child_id: ExecutionId
+    chain: SeenChain
+    on_parent_close: Literal["terminate", "cancel", "abandon"] = "abandon"
+    scope: Literal["run", "chain"] = "chain"

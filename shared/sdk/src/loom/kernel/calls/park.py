@@ -1,0 +1,60 @@
+"""The call that parks an execution."""
+
+from __future__ import annotations
+
+from loom.ids import (
+    Credential,
+    ExecutionId,
+    Namespace,
+    SeenIncarnation,
+    Sequence,
+    Token,
+    lenient_dataclass,
+    strict_dataclass,
+)
+from loom.kernel.calls.call import Call
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Wait
+from loom.kernel.model.records import NewMeta
+
+
+@lenient_dataclass
+class Parked:
+    """The park. `answered_seq` is set if it was answered in the same transaction: the sequence of its RESUMED event."""
+
+    park_seq: Sequence
+    token: Token
+    answered_seq: Sequence | None = None
+
+
+@strict_dataclass
+class Park(Call[Parked]):
+    """Suspend the execution until one of `waits` is answered.
+
+    `seen_cancel_seq`: the cancel request that the workflow has seen. An open request that it hasn't seen answers the
+    park at once, as does a message that is already in the inbox.
+
+    `events`: events of steps or of the application, without positions, to append right before the park. The store
+    writes both or neither.
+
+    `take_outcomes`: if children that have already ended satisfy a wait, answer the park with their outcomes at once.
+    Otherwise the supervisor does that a little later.
+
+    `begun`: keys of children to mark as awaited, for groups without `members`. A mark lasts until the outcome is in
+    the log, or the execution continues as new.
+
+    `ceased`: keys of children whose mark to remove.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    credential: Credential | None = None
+    incarnation: SeenIncarnation | None = None
+    batch_id: str
+    waits: tuple[Wait, ...]
+    seen_cancel_seq: Sequence | None = None
+    set_meta: NewMeta | None = None
+    events: tuple[NewEvent, ...] = ()
+    take_outcomes: bool = False
+    begun: tuple[str, ...] = ()
+    ceased: tuple[str, ...] = ()

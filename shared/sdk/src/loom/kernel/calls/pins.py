@@ -1,0 +1,63 @@
+"""Calls that mark an execution for people and for retention: pins, its note and the mark of the archive."""
+
+from __future__ import annotations
+
+from loom.ids import ExecutionId, Namespace, SeenIncarnation, Sequence, lenient_dataclass, strict_dataclass
+from loom.kernel.calls.call import Call
+from loom.kernel.model.heads import Head, Pin
+
+
+@lenient_dataclass
+class Pins:
+    items: tuple[Pin, ...]
+
+
+@strict_dataclass
+class SetPin(Call[Pins]):
+    """Protect an execution from deletion. Each `owner` has one pin, so setting it again replaces it.
+
+    `ttl_ms`: how long the pin lasts. Without it, the pin lasts until you remove it.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    owner: str
+    reason: str
+    ttl_ms: int | None = None
+
+
+@strict_dataclass
+class RemovePin(Call[Pins]):
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    owner: str
+
+
+@strict_dataclass
+class SetNote(Call[Head]):
+    """Set a note for operators, for example who is looking into a problem. The next links of a chain keep it.
+
+    A `note` of null removes it.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    note: str | None = None  # at most 255 characters
+
+
+@lenient_dataclass
+class Archived:
+    archived_seq: Sequence
+
+
+@strict_dataclass
+class MarkArchived(Call[Archived]):
+    """Record that the log is archived up to `seq`."""
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    seq: Sequence

@@ -1,0 +1,54 @@
+"""Calls for requests, which are messages whose sender waits for a reply. An owner replies with an event."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from loom.ids import ANY, ExecutionId, Namespace, SeenChain, lenient_dataclass, strict_dataclass
+from loom.kernel.calls.call import Call, Query
+from loom.kernel.model.raw_json import RawJson
+
+
+@lenient_dataclass
+class Reply:
+    """The state of a request.
+
+    `status`: `waiting` in the inbox, or `received` by the workflow. The others are final: `replied`, `rejected`,
+    `withdrawn` before the workflow received it, or `unanswered` because the run ended without a reply.
+
+    `payload`: the reply, or the reason of a rejection. `types`: notes on the types of the values in it.
+    """
+
+    status: Literal["waiting", "received", "replied", "rejected", "withdrawn", "unanswered"]
+    payload: RawJson | None = None
+    types: RawJson | None = None
+
+    @property
+    def is_final(self) -> bool:
+        return self.status not in ("waiting", "received")
+
+
+@strict_dataclass
+class ReadReply(Query[Reply]):
+    """Read the reply to a message, or wait for it. `message_id`: the id with which the message was sent."""
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    message_id: str
+    chain: SeenChain = ANY
+    wait_ms: int = 0
+
+
+@strict_dataclass
+class WithdrawMessage(Call[Reply]):
+    """Take a message out of the inbox, unless the workflow has received it. The response says which was first.
+
+    It only has the `status`, because reading a reply needs the scope `read`.
+
+    `message_id`: the id with which the message was sent.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    message_id: str
+    chain: SeenChain = ANY

@@ -1,0 +1,106 @@
+"""The call that runs an execution again from a place in its log."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from loom.ids import (
+    Chain,
+    ExecutionId,
+    ExecutionRef,
+    Namespace,
+    SeenIncarnation,
+    Sequence,
+    lenient_dataclass,
+    strict_dataclass,
+)
+from loom.kernel.calls.call import Call
+from loom.kernel.model.raw_json import RawJson
+
+
+@lenient_dataclass
+class PastEffect:
+    """Something that the old run did or began.
+
+    `id`: the step's id, the child's key, or the name of anything else. `type`: `step`, `child`, `send`, `emit`,
+    `message`, `reply` or `approval`. `status`: `completed`, `failed`, `cancelled` or `unfinished`.
+    `keeps_key`: it runs again with its old idempotency key, unless its arguments have changed.
+    """
+
+    id: str
+    type: str
+    status: Literal["completed", "failed", "cancelled", "unfinished"]
+    keeps_key: bool = False
+
+
+@lenient_dataclass
+class RerunPreview:
+    """The consequences of a rerun.
+
+    `kept`: the effects that the new run takes over. `again`: those that it begins with. `behind`: those that the old
+    run had after the cut. Nothing undoes them, and they happen again if the workflow reaches them.
+    `children`: the kept children that have failed or were cancelled. Rerun them first.
+    `notes`: further consequences, in words.
+    """
+
+    kept: tuple[PastEffect, ...]
+    again: tuple[PastEffect, ...]
+    behind: tuple[PastEffect, ...]
+    children: tuple[ExecutionId, ...]
+    notes: tuple[str, ...]
+
+
+@lenient_dataclass
+class RerunResult:
+    """A rerun, or with `dry_run` its `preview`.
+
+    `of`: the old run, with the id that it has now. `last_seq`: its last event before the call. `cut`: its first event
+    that isn't simply copied. `start_at`: the step, wait or child at which the new run starts, if there is one.
+    `execution` and `chain` are those of the new run, and null in a dry run.
+    """
+
+    of: ExecutionRef
+    last_seq: Sequence
+    cut: Sequence
+    start_at: str | None
+    execution: ExecutionRef | None = None
+    chain: Chain | None = None
+    preview: RerunPreview | None = None
+
+
+@strict_dataclass
+class NewResult:
+    """A result in place of the recorded one. `step`: the step's id, or its name if no other step has it."""
+
+    step: str
+    payload: RawJson
+    types: RawJson | None = None
+
+
+@strict_dataclass
+class Rerun(Call[RerunResult]):
+    """Run a failed, cancelled, blocked or completed execution again. A new run gets a copy of its log up to a cut.
+
+    `start_at`: the id or name of a step, wait or child, or the sequence of an event. By default it is the failure.
+    `dry_run`: change nothing, and return a preview. To apply just that, send its `incarnation`, `last_seq` and `cut`.
+    `new_id`: fork the execution under this id, and leave it as it is. `results`: replace the results of these steps.
+    `new_keys`: give new idempotency keys to the steps that are open at the cut. A fork always does.
+    `keep`: later events to copy too, in their new order. `loom rerun --code` finds them.
+    `keep_children`: keep failed and cancelled children, because you rerun them first. Otherwise they start anew.
+    `code_version`: the version of the workflow for the new run, by default that of the old one.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    last_seq: Sequence | None = None
+    cut: Sequence | None = None
+    start_at: str | None = None
+    new_id: ExecutionId | None = None
+    results: tuple[NewResult, ...] = ()
+    new_keys: bool = False
+    keep: tuple[Sequence, ...] = ()
+    keep_children: bool = False
+    code_version: str | None = None
+    dry_run: bool = False
+    batch_id: str | None = None

@@ -1,0 +1,59 @@
+"""Calls that answer a park."""
+
+from __future__ import annotations
+
+from loom.ids import (
+    Credential,
+    ExecutionId,
+    GrantSecret,
+    Namespace,
+    SeenIncarnation,
+    Sequence,
+    Token,
+    lenient_dataclass,
+    strict_dataclass,
+)
+from loom.kernel.calls.call import Call
+from loom.kernel.calls.leases import Claimed
+
+
+@lenient_dataclass
+class Resumed:
+    resumed_seq: Sequence
+    token: Token
+
+
+@strict_dataclass
+class Resume(Call[Resumed]):
+    """Answer the park at `park_seq`. `wait` is the id of the wait, `keys` are those of its ended children (I17).
+
+    Without a `wait` the execution continues although none of its waits is satisfied. Only operators should do this.
+
+    `credential`: the one from `acquire-if-parked`, if you have called it. The token then stays the same.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    park_seq: Sequence
+    wait: str | None = None
+    keys: tuple[str, ...] = ()
+    credential: Credential | None = None
+    batch_id: str | None = None
+
+
+@strict_dataclass
+class AcquireIfParked(Call[Claimed]):
+    """Acquire a parked execution, to resume it with the credential returned. For engines that append events themselves.
+
+    Fails with `stale` and the current token, if the execution is not parked there or `token` is not current.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    park_seq: Sequence
+    token: Token
+    grant_secret: GrantSecret
+    owner: str
+    ttl_ms: int

@@ -1,0 +1,81 @@
+"""The call that starts an execution."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from loom.ids import (
+    Chain,
+    ExecutionId,
+    ExecutionRef,
+    Namespace,
+    Token,
+    lenient_dataclass,
+    strict_dataclass,
+)
+from loom.kernel.calls.call import Call
+from loom.kernel.model.heads import Status
+from loom.kernel.model.raw_json import NULL, RawJson
+
+
+@lenient_dataclass
+class Started:
+    execution: ExecutionRef
+    chain: Chain
+    token: Token
+    status: Status
+    created: bool
+
+
+@strict_dataclass
+class Start(Call[Started]):
+    """Start an execution. Without a `queue` it is in unfenced mode, and workers never get it from `claims`.
+
+    `if_exists`: if the id is taken, `raise` fails with `already-exists`. `return` returns the existing execution, which
+    must be of the same workflow. To start a deleted id again, set `recreate` and use a new Idempotency-Key (I5).
+
+    Without a `code_version`, the execution gets the newest version: the one that appeared last among the workers of
+    this queue. A version for which no worker has polled for ten minutes only counts if there is no other.
+
+    `types`: notes on the types of the values in `input`. The store only keeps them, with the first event.
+
+    `subject`: whose data the execution holds, such as a customer. Its children and its next links inherit it.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    batch_id: str
+    workflow: str
+    code_version: str | None = None
+    queue: str | None = None
+    input: RawJson = NULL
+    types: RawJson | None = None
+    if_exists: Literal["raise", "return"] = "raise"
+    recreate: bool = False
+    delay_ms: int | None = None
+    timeout_ms: int | None = None
+    subject: str | None = None
+    group: str | None = None
+    priority: int | None = None
+
+
+@strict_dataclass
+class StartIfAbsent:
+    """The start of a message's receiver or of a claimed execution, if it doesn't exist. A message needs the chain `*`.
+
+    Without a `code_version` it gets the newest one, as with `start`. `recreate`: also start it if the execution with
+    this id was deleted, unless the same message or grant secret had started that one. `subject`: whose data the
+    execution holds.
+    """
+
+    workflow: str
+    code_version: str | None = None
+    queue: str | None = None
+    input: RawJson = NULL
+    types: RawJson | None = None
+    recreate: bool = False
+    delay_ms: int | None = None
+    timeout_ms: int | None = None
+    subject: str | None = None
+    group: str | None = None
+    priority: int | None = None

@@ -1,0 +1,176 @@
+"""The origin of a failure or a block: the error, and the line of the user's code that raised it.
+
+Origins are read from texts that every worker has always written and that no codec covers: the type, message and
+traceback of a failure, and the reason of a block. The `details` of a failure are never read.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from pathlib import PureWindowsPath
+from typing import Any, NamedTuple, Protocol
+
+from loom.ids import Incarnation
+from loom.kernel.calls import Origin
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import OperatorWait
+from loom.kernel.text.events import format_block, shorten
+
+FAILURES_READ, EVENTS_SEARCHED = 10, 1_000
+"""The step or child that ended an execution is looked for in this many failures, among this many last events."""
+
+DEPTH_MAX = 5  # of children whose logs are read
+NAME_CHARS_MAX, MESSAGE_CHARS_MAX = 120, 300
+READ_CHARS_MAX = 10_000  # of a message or traceback; Loom's workers write less, but other engines may not
+
+_WRAPPERS = ("StepFailed", "ChildFailed")  # their message is `name: Type: message`
+_FRAME = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?$', re.MULTILINE)
+_FIRST_OF_GROUP = re.compile(r"^( +)\+-\+-+ 1 -+\n((?:\1  (?!\+-{4}).*\n)+)", re.MULTILINE)
+_RAISED = re.compile(r"^(?:[\w.<>]+\.)?(\w+)(?:: (.*))?$", re.MULTILINE)
+_BLOCK = re.compile(r"(?:(\S+): )??([A-Z_]\w*|\w+(?= at ))(?: at (.+?):(\d+) in (\S+)(?: `(.*?)`)?)?: (.*)", re.DOTALL)
+_NOT_OWN = re.compile(r"^<frozen |/(loom/(worker|client|kernel)|pydantic)/|/(python3\.\d+t?|Lib)/(?!\w+-packages)")
+_INSTALLED = re.compile(r"/(site|dist)-packages/")
+
+
+class OriginView(Protocol):
+    """The part of `View` that origins are read from."""
+
+    def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]: ...
+
+    def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        """Return the last FAILURES_READ failures of each head, newest first: its own, those of steps and children."""
+
+
+class _Raised(NamedTuple):
+    error: str
+    message: str = ""
+    traceback: str = ""
+
+
+class _Lead(NamedTuple):
+    """The origin by an execution's own log, and the child whose log may be more exact."""
+
+    origin: Origin
+    child: Incarnation | None = None
+
+
+def trace_origins(view: OriginView, heads: Iterable[Head], depth: int = DEPTH_MAX) -> dict[int, Origin]:
+    """Return the origin of each failed or blocked head, by `row_id`. Follow a failure into its step or child."""
+    heads = tuple(heads)
+    failed = tuple(head.row_id for head in heads if head.status == "failed")
+    logs = view.last_failures(failed) if failed else {}
+    leads = {number: _read_lead(logs.get(number, [])) for number in failed}
+    wanted = sorted({lead.child for lead in leads.values() if lead.child is not None})
+    children = view.heads_of(wanted) if wanted and depth else {}
+    deeper = trace_origins(view, children.values(), depth - 1) if children else {}
+    below: dict[Incarnation | None, Origin | None] = {key: deeper.get(each.row_id) for key, each in children.items()}
+    return {
+        **{head.row_id: _read_block(w) for head in heads for w in head.waits[::-1] if isinstance(w, OperatorWait)},
+        **{number: _refine(lead.origin, below.get(lead.child)) for number, lead in leads.items()},
+    }
+
+
+def read_origin(failure: Any) -> Origin:
+    """Return the origin by the parsed payload of a failure alone, whatever its form."""
+    error, message, traceback = _read_raised(failure)
+    through: list[str] = []
+    while error in _WRAPPERS and len(parts := message.split(": ", 2)) > 1 and len(through) <= DEPTH_MAX:
+        through.append(parts[0])
+        error, message = parts[1].removesuffix(":"), "".join(parts[2:])
+    return _make_origin(error, message, _locate_frame(traceback), tuple(through))
+
+
+def _read_lead(failures: list[Event]) -> _Lead:
+    forms = [(event.kind, _parse(event)) for event in failures]
+    own = next((form for kind, form in forms if kind == EventKind.EXECUTION_FAILED), None)
+    origin, raised = read_origin(own), _read_raised(own)
+    if not origin.through:
+        return _Lead(origin)
+    passed = raised.message.partition(": ")[2]
+    alike = [each for each in _list_passed(forms) if passed.startswith(f"{each[0]['type']}:")]
+    same = [each for each in alike if f"{each[0]['type']}: {each[0].get('message')}".startswith(passed.rstrip("…"))]
+    for failure, child in same or alike:
+        return _Lead(_refine(origin, read_origin(failure)), child)
+    return _Lead(origin)
+
+
+def _list_passed(forms: Iterable[tuple[str, Any]]) -> Iterator[tuple[Mapping[str, Any], Incarnation | None]]:
+    """Yield the failures of steps and children, the latter with their incarnation."""
+    for kind, form in forms:
+        match kind, form:
+            case EventKind.STEP_FAILED, {"failure": {"type": str()} as failure}:
+                yield failure, None
+            case EventKind.CHILD_OUTCOME, {"outcome": {"type": str()} as failure, "child": {"incarnation": str(child)}}:
+                yield failure, Incarnation(int(child)) if re.fullmatch("[0-9]{1,19}", child) else None
+
+
+def _refine(outer: Origin, inner: Origin | None) -> Origin:
+    """Return the origin that a step or child has recorded. If that has no place, keep the line that awaited it."""
+    if inner is None:
+        return outer
+    placed = inner if inner.place else outer
+    return replace(inner, place=placed.place, source=placed.source, through=(*outer.through[:1], *inner.through))
+
+
+def _read_raised(failure: Any) -> _Raised:
+    """Return the exception, or the first one of an exception group."""
+    if not isinstance(failure, dict) or not isinstance(failure.get("type"), str):
+        return _Raised("failed", failure if isinstance(failure, str) else "")
+    message, traceback = (str(failure.get(name) or "") for name in ("message", "traceback"))
+    raised = _Raised(failure["type"], message[:READ_CHARS_MAX], traceback[-READ_CHARS_MAX:])
+    for _ in range(DEPTH_MAX):
+        found = raised.error.endswith("ExceptionGroup") and _FIRST_OF_GROUP.search(raised.traceback)
+        if not found:
+            break
+        traceback = re.sub(rf"(?m)^{found[1]}  (?:[|+] ?)?", "", found[2])
+        if last := _RAISED.search(_cut_causes(traceback)):
+            raised = _Raised(last[1], last[2] or "", traceback)
+    return raised._replace(traceback=raised.traceback.replace(f": {raised.message}\n", "\n"))  # it may quote frames
+
+
+def _cut_causes(traceback: str) -> str:
+    return traceback.rpartition("Traceback (most recent call last):\n")[2]
+
+
+def _locate_frame(traceback: str) -> tuple[str, ...] | None:
+    """Return the innermost frame of the user's own code. If that is installed as a package, the outermost."""
+    every = [(file.replace("\\", "/"), *rest) for file, *rest in _FRAME.findall(_cut_causes(traceback))]
+    frames = [frame for frame in every if not _NOT_OWN.search(frame[0])]
+    own = [frame for frame in frames if not _INSTALLED.search(frame[0])]
+    return own[-1] if own else next(iter(frames), None)
+
+
+def _read_block(wait: OperatorWait) -> Origin:
+    reason = format_block(wait.operator)
+    if found := _BLOCK.fullmatch(reason):
+        name, error, *frame, message = found.groups("")
+        return _make_origin(error, message, tuple(frame) if frame[0] else None, (name,) if name else ())
+    return _make_origin("", reason, None, ())
+
+
+def _make_origin(error: str, message: str, frame: tuple[str, ...] | None, through: tuple[str, ...]) -> Origin:
+    """Return short texts. The place leaves out the folder, which differs between machines and releases."""
+    file, line, function, source = frame or ("", "", "", "")
+    place = f"{PureWindowsPath(file).name}:{line} in {function}" if frame else ""
+    return Origin(
+        error=_clean(error, NAME_CHARS_MAX),
+        message=_clean(message, MESSAGE_CHARS_MAX),
+        place=_clean(place, MESSAGE_CHARS_MAX),
+        source=_clean(source, MESSAGE_CHARS_MAX),
+        through=tuple(_clean(name, NAME_CHARS_MAX) for name in through),
+    )
+
+
+def _clean(text: str, chars_max: int) -> str:
+    """Return one short line that every database can store."""
+    return "".join(char if char.isprintable() else "?" for char in shorten(" ".join(text.split()), chars_max))
+
+
+def _parse(event: Event) -> Any:
+    try:
+        return event.payload.parse()
+    except (ValueError, RecursionError):
+        return None

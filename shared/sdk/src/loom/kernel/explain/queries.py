@@ -1,0 +1,172 @@
+"""Explanations for people: why an execution does not progress, and its whole story."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.explain.missed_messages import list_missed
+from loom.kernel.explain.origins import trace_origins
+from loom.kernel.explain.ownership import list_token_records
+from loom.kernel.explain.text import format_next, format_origin, format_why
+from loom.kernel.explain.why import CHILDREN_SHOWN, Diagnostics, locate_culprit, why
+from loom.kernel.model import open_waits
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.model.records import Meta
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.awaited import read_all_awaited
+from loom.kernel.rules.deadlocks import locate_way
+from loom.kernel.rules.fence import require_found
+from loom.kernel.rules.flow_control import why_limited
+from loom.kernel.rules.reads import read_ownership
+from loom.kernel.store import blocked_steps, map_progress
+from loom.kernel.store.view import View
+from loom.kernel.text.events import format_event, list_running_steps, shorten
+
+POLL_SEEN_MS = 60_000  # a worker that polled this recently counts as polling
+DEPTH_MAX = 8
+CAUSES_MAX = 40
+CHILDREN_MAX = 100
+ERROR_CHARS = 300
+EVENTS_READ = 200  # to find the running steps of a cancelled execution
+
+
+def read_why(view: View, call: c.ReadWhy, limits: Limits) -> c.Why:
+    """Explain why the execution and the children that it waits for do not progress. Raises NotFound."""
+    now = view.now()
+    head = require_found(view.head_named(call.namespace, call.execution_id), call.execution_id)
+    events = view.last_events(head.row_id, map_progress.EVENTS_READ) if head.status in LIVE else ()
+    first = _cause(view, 0, head, now, limits, events)
+    causes = tuple(_follow(view, first, limits, now))
+    way, reason = locate_culprit(causes)
+    return c.Why(
+        now=now,
+        head=first.head,
+        reasons=first.reasons,
+        causes=causes[1:],
+        culprit=way[-1].head.ref,
+        sentence=format_why(way, reason),
+        next=format_next(way[-1].head, reason, now),
+    )
+
+
+def _follow(view: View, first: c.Cause, limits: Limits, now: Instant) -> Iterator[c.Cause]:
+    """Yield `first` and the children that it waits for, each below its parent; at most `CAUSES_MAX`."""
+    pending = [first]
+    seen = {first.head.incarnation}
+    while pending and len(seen) <= CAUSES_MAX:
+        cause = pending.pop(0)
+        yield cause
+        below = []
+        for reason in cause.reasons if cause.depth < DEPTH_MAX else ():
+            child = view.head_of(reason.execution.incarnation) if reason.execution else None
+            if child is not None and child.incarnation not in seen:
+                seen.add(child.incarnation)
+                below.append(_cause(view, cause.depth + 1, child, now, limits))
+        pending = [*below, *pending]
+
+
+def explain_alone(view: View, head: Head, limits: Limits) -> c.Reason:
+    """Return the first reason why this execution does not progress, without looking at its children."""
+    return locate_culprit([_cause(view, 0, head, view.now(), limits)])[1]
+
+
+def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits, events: tuple[Event, ...] = ()) -> c.Cause:
+    """Explain one execution. Only with its last `events`, also mention its maps and the messages that it has missed."""
+    is_owned = head.status is Status.RUNNING and head.holds_lease(now)
+    noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token) if is_owned else ()
+    blocked = _read_blocked_steps(view, head, CHILDREN_SHOWN if depth else blocked_steps.STEPS_MAX)
+    diagnostics = Diagnostics(
+        noted=noted,
+        edges=read_all_awaited(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
+        blocked_steps=blocked,
+        circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
+        outbox=view.hints(head.row_id),
+        pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),
+        busy=view.busy(head, now),
+        outdated=count_outdated(view, head, now),
+        known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
+        running_steps=_read_running_steps(view, head),
+        maps=map_progress.list_progress(events, has_blocked_steps=bool(blocked)),
+        missed=tuple(list_missed(view, head, head.waits or noted, events)),
+        error=_read_error(view, head),
+        limited=why_limited(view, head, now),
+        pins=view.pins(head.row_id),
+        approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
+        limits=limits,
+        now=now,
+    )
+    return c.Cause(depth=depth, head=head, reasons=why(head, diagnostics))
+
+
+def _read_error(view: View, head: Head) -> str | None:
+    """Return the error of a failed execution with the line that raised it, also if that is in a step or child.
+
+    For a cancelled one, return who has ended it and why.
+    """
+    if head.status is Status.CANCELLED:
+        return _read_end(view, head)
+    if head.status is not Status.FAILED:
+        return None
+    origin = trace_origins(view, [head])[head.row_id]
+    if origin.error == "failed":  # the failure isn't an exception
+        return _read_end(view, head)
+    return shorten(": ".join(filter(None, (" › ".join(origin.through), format_origin(origin)))), ERROR_CHARS)
+
+
+def _read_end(view: View, head: Head) -> str | None:
+    end = view.terminal_event(head.row_id)
+    return None if end is None else shorten(" ".join(format_event(end).split()), ERROR_CHARS) or None
+
+
+def count_outdated(view: View, head: Head, now: Instant) -> int:
+    """Count the workers that poll for the head's workflow, if all of them are too old for its replay rules. Else 0."""
+    since = Instant(now - POLL_SEEN_MS)
+    if head.status not in (Status.PENDING, Status.RUNNING) or view.pollers(head, since):
+        return 0
+    return view.pollers(replace(head, replay=1), since)
+
+
+def _read_blocked_steps(view: View, head: Head, limit: int) -> tuple[c.Reason, ...]:
+    note = view.transcript_bytes(head.row_id, blocked_steps.REF) if head.status in LIVE else None
+    return blocked_steps.read_reasons(note, head, limit)
+
+
+def _read_running_steps(view: View, head: Head) -> tuple[str, ...]:
+    is_ending = head.cancel_seq is not None and head.owner is not None
+    return list_running_steps(view.last_events(head.row_id, EVENTS_READ)) if is_ending else ()
+
+
+def read_story(view: View, call: c.ReadStory, limits: Limits) -> c.Story:
+    """Return everything about the execution. For a deleted one only `why` is left. Raises NotFound."""
+    explanation = read_why(view, c.ReadWhy(namespace=call.namespace, execution_id=call.execution_id), limits)
+    head = explanation.head
+    if head.status is Status.DELETED:
+        return c.Story(why=explanation, records=(), children=(), events=())
+    meta = view.meta(head.row_id) or Meta()
+    if call.brief:
+        return c.Story(why=explanation, own_meta=meta, records=_read_owners(view, head), children=(), events=())
+    return c.Story(
+        why=explanation,
+        own_meta=meta,
+        records=_read_token_records(view, call, limits),
+        children=view.children(head.ref, None, CHILDREN_MAX),
+        events=view.last_events(head.row_id, call.limit),
+    )
+
+
+def _read_owners(view: View, head: Head) -> tuple[c.TokenRecord, ...]:
+    grants, refusals = view.grants(head.row_id), view.refusals(head.row_id)
+    ownership = c.Ownership(token=head.token, owner=None, lease_until=None, grants=grants, refusals=refusals, writes=())
+    return list_token_records(ownership, {})
+
+
+def _read_token_records(view: View, call: c.ReadStory, limits: Limits) -> tuple[c.TokenRecord, ...]:
+    ownership = read_ownership(view, c.ReadOwnership(namespace=call.namespace, execution_id=call.execution_id), limits)
+    granted = {grant.token for grant in ownership.grants}
+    firsts = [write.first_seq for write in ownership.writes if write.token not in granted]
+    events = (view.event(ownership.head, seq) for seq in firsts)
+    return list_token_records(ownership, {event.seq: event for event in events if event is not None})

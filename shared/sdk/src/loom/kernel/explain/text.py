@@ -1,0 +1,251 @@
+"""Turns the reasons why executions don't progress into sentences."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import pairwise
+
+from loom.ids import Instant
+from loom.kernel.calls import SUSPECT, Cause, Origin, Reason
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.store.digests import chain_id
+from loom.kernel.text.times import show_duration, show_second
+
+MESSAGES_SHOWN = 20
+
+
+def format_reason(head: Head, reason: Reason, now: Instant) -> str:
+    """Describe the reason, without the subject of the sentence: the execution."""
+    past, left = show_duration(now - (reason.since or now)), show_duration((reason.until or now) - now)
+    match reason.code:
+        case "blocked":
+            return f"has been blocked for {past}: {reason.detail}"
+        case "message" if head.status is Status.RUNNING:
+            return f"waits for the message {_format_message(reason.message, reason.key)}"
+        case "timer" if head.status is Status.RUNNING:
+            return f"has a timer that fires in {left}"
+        case "message":
+            return f"has waited {past} for the message {_format_message(reason.message, reason.key)}"
+        case "approval":
+            by = f" by {reason.detail}" if reason.detail else ""
+            return f'has waited {past} for the approval "{reason.key}"{by}'
+        case "timer":
+            return f"sleeps for another {left}"
+        case "rate":
+            return f'has a step that the rate "{reason.detail}" holds for another {left}'
+        case "timer-overdue":
+            return f"should have woken up {past} ago"
+        case "satisfied":
+            return "can continue, because its children have ended"
+        case "children":
+            return f"waits for {reason.count} of {reason.total} children to end"
+        case "child":
+            return f"waits for its child {reason.key}"
+        case "map":
+            return f"has finished {reason.count} of {reason.total} items of its map of {reason.detail}"
+        case "unread":
+            return f"has unread messages that it doesn't wait for now: {reason.detail}"
+        case "set-aside":
+            return f"has set its last message aside: {reason.detail}"
+        case "refused-decision":
+            return f'asks again as "{reason.key}", because it has refused a decision: {reason.detail}'
+        case "will-block":
+            steps = "its step" if reason.count == 1 else f"{reason.count} steps have no attempt left. The first is"
+            failed = f"{reason.key} has no attempt left" if reason.count == 1 else reason.key
+            return f"will block when nothing else is left to run, because {steps} {failed}: {reason.detail}"
+        case "blocked-step":
+            return f"has no attempt left for the step {reason.key}: {reason.detail}"
+        case "unknown-tail":
+            return "has an event from a newer server that this one doesn't know"
+        case "circle":
+            return f"can never continue, because these executions wait for each other: {reason.detail}"
+        case "no-worker" if reason.count:
+            return f"has waited {past} for a worker: {format_outdated(head, reason.count)}"
+        case "no-worker":
+            return f"has waited {past} for a worker: none polls the queue {head.queue} for {head.workflow_key}"
+        case "workers-full":
+            full = "its only worker is" if reason.count == 1 else f"all {reason.count} workers are"
+            return f"has waited {past} for a worker: {full} full on the queue {head.queue}"
+        case "paused":
+            by = f" by {reason.owner}" if reason.owner else ""
+            return f"waits for the queue {head.queue}, which was paused {past} ago{by}"
+        case "running-limit" | "open-limit":
+            slots = f"{reason.total} {reason.code.removesuffix('-limit')} execution{'' if reason.total == 1 else 's'}"
+            taken = f", taken by {reason.detail}" if reason.detail else ""
+            return f'has waited {past} for a slot: the group "{reason.key}" has a limit of {slots}{taken}'
+        case "no-queue":
+            return "has no queue, so no worker can find it"
+        case "quarantined":
+            since = f"has been quarantined for {past}: the last {reason.count} claims ended without progress"
+            report = f' and its worker reported "{reason.detail}"' if reason.detail else ""
+            polls = "no worker polls" if not reason.pollers else _format_pollers(reason.pollers)
+            queue = f"the queue {head.queue} for quarantined executions of {head.workflow_key}"
+            return f"{since}{report}, and {polls} {queue}"
+        case "runnable":
+            return f"can run, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
+        case "not-before":
+            return f"can be claimed in {left}"
+        case "owned":
+            return f"is being run by {reason.owner}"
+        case "lease-expired":
+            return f"lost its worker {reason.owner}, whose lease expired {past} ago"
+        case "unfenced":
+            return "was started without a queue, so no worker can take it: the program that started it has to run it"
+        case "cancel-requested":
+            steps = f", and cleans up when its running steps have ended: {reason.detail}" if reason.detail else ""
+            return f"got a cancel request {past} ago{steps}"
+        case "log-filling":
+            return f"has filled its log with {reason.detail}: continue as new, or start another execution"
+        case "outbox":
+            return f"has {reason.count} hints that are not published yet"
+        case "pin":
+            return f"is pinned by {reason.owner}: {reason.detail}"
+        case "finding":
+            return f"has an open finding of the audit ({reason.detail})"
+        case "deleted":
+            by = f", by {head.deletion}" if head.deletion else ""
+            return f"was deleted after it {_format_end(reason.detail or '')}{by}"
+        case ended:
+            rerun = "" if head.rerun_as is None else f", and was rerun as {chain_id(head.ref)}"
+            return f"{_format_end(ended)} {past} ago{rerun}" + (f": {reason.detail}" if reason.detail else "")
+
+
+def _format_pollers(workers: int) -> str:
+    return "1 worker polls" if workers == 1 else f"{workers} workers poll"
+
+
+def format_outdated(head: Head, workers: int) -> str:
+    """Describe the workers that poll for the execution, but are too old for it."""
+    polls = f"{_format_pollers(workers)} the queue {head.queue} for {head.workflow_key}"
+    return f"{polls}, but with a version of Loom that is too old for replay rules {head.replay}"
+
+
+def format_messages(wanted: Iterable[tuple[str | None, str | None]]) -> str:
+    """Name messages by their names and keys, each once: `"upgrade" or "cancel"`."""
+    texts = [_format_message(name, key) for name, key in dict.fromkeys(wanted)]
+    more = [f"{len(texts) - MESSAGES_SHOWN} more"] if len(texts) > MESSAGES_SHOWN else []
+    return " or ".join(texts[:MESSAGES_SHOWN] + more)
+
+
+def _format_message(name: str | None, key: str | None) -> str:
+    return f'"{name}"' if key is None else f'"{name}" with key {key}'
+
+
+def _format_end(status: str) -> str:
+    match status:
+        case Status.CANCELLED:
+            return "was cancelled"
+        case Status.CONTINUED:
+            return "continued as new"
+        case _:
+            return status
+
+
+def format_next(head: Head, reason: Reason, now: Instant) -> str:
+    """Describe how the execution continues, or what you have to do. Empty if nothing is left to do."""
+    match reason.code:
+        case "blocked" if head.cancel_seq is not None:
+            return "It was cancelled, but can't clean up while it is blocked. Resume, fail or terminate it."
+        case "blocked":
+            return "It stays blocked until you resume, cancel, fail or terminate it."
+        case "message" if head.wake_at is not None and head.wake_at > now:
+            left = show_duration(head.wake_at - now)
+            return f"It continues when the message is sent, or when its timer fires in {left}."
+        case "message" if head.cancel_deadline is not None and head.cancel_deadline <= now:
+            return "The supervisor should terminate it, because it was cancelled. Check that the service is running."
+        case "message" if head.cancel_deadline is not None:
+            left = show_duration(head.cancel_deadline - now)
+            return f"It was cancelled: it is terminated in {left}, unless the message is sent and it ends before."
+        case "message" if head.deadline_at is not None and head.cancel_seq is None:
+            return f"It continues when the message is sent. If not, it is cancelled at {show_second(head.deadline_at)}."
+        case "message":
+            return "Nothing happens until the message is sent."
+        case "approval" if reason.until is not None:
+            left = show_duration(reason.until - now)
+            return f"It continues when somebody decides, or when the approval times out in {left}."
+        case "approval":
+            return "It waits until somebody decides."
+        case "timer":
+            return f"Its timer fires at {show_second(reason.until or now)}."
+        case "rate":
+            return f"Its turn comes at {show_second(reason.until or now)}."
+        case "timer-overdue":
+            return "The timers service should resume it. Check that the service is running."
+        case "satisfied":
+            return "The supervisor resumes it within seconds."
+        case "finding" if (reason.detail or "").startswith(SUSPECT):
+            return "Loom won't repair it, and keeps it until you correct it or accept the finding."
+        case "finding":
+            return "Repair it from its event log. Until then it isn't deleted."
+        case "failed" if head.is_rerunnable:
+            return "You can run it again from the step that failed. The command shows a preview first."
+        case "unknown-tail":
+            return "Upgrade this server."
+        case "circle":
+            return "None of them can continue by itself. Cancel one."
+        case "no-worker" if reason.count:
+            return f"Upgrade Loom in the workers of {head.workflow_key} on the queue {head.queue}."
+        case "no-worker" if reason.detail == head.workflow:
+            return f"A worker polls for {head.workflow} without a version: make it poll for {head.workflow_key}."
+        case "no-worker":
+            known = f" Workers on this queue know: {reason.detail}." if reason.detail else ""
+            return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}"
+        case "workers-full":
+            return "The next free worker takes it. Start more workers if that takes too long."
+        case "paused":
+            return "No worker gets it until you resume the queue."
+        case "running-limit" | "open-limit" if reason.total == 0:
+            return "No worker gets it until you raise the limit."
+        case "running-limit":
+            return "A slot becomes free when an execution of the group parks or ends, or when you raise the limit."
+        case "open-limit":
+            return "A slot becomes free when an execution of the group ends, or when you raise the limit."
+        case "no-queue":
+            return "Claim it by its ID, or start it again on a queue."
+        case "quarantined" if not reason.pollers:
+            return f"Start a worker that takes quarantined executions of {head.workflow_key}, or terminate it."
+        case "quarantined" if reason.until is not None and reason.until > now:
+            return f"A worker tries it alone in {show_duration(reason.until - now)}."
+        case "quarantined":
+            return "The next free worker tries it alone."
+        case "runnable" | "not-before":
+            return "The next free worker takes it."
+        case "owned":
+            return f"If {reason.owner} dies, another worker takes over."
+    return ""
+
+
+def format_why(way: Sequence[Cause], reason: Reason) -> str:
+    """Explain why the first execution of `way` does not progress.
+
+    Each execution in `way` is a child of the one before. `reason` is that of the last one.
+    """
+    keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
+    through = f"waits for its child {keys}, which " if keys else ""
+    beside = [(way[0], each) for each in way[0].reasons if each.code in ("map", "unread", "set-aside")]
+    beside += [
+        (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
+    ]
+    beside += [(way[-1], each) for each in way[-1].reasons if each.code == "rate" and each is not reason]
+    more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
+    return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"
+
+
+def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> str:
+    """Return the reason's text. If the execution waits for messages, name them all."""
+    wanted = format_messages((other.message, other.key) for other in reasons if other.code == "message")
+    if reason.code in ("owned", "approval") and wanted:
+        return f"{reason.text}, and also waits for the message {wanted}"
+    if reason.code != "message":
+        return reason.text
+    return reason.text.removesuffix(_format_message(reason.message, reason.key)) + wanted
+
+
+def _key_of(parent: Cause, child: Cause) -> str:
+    leading = (reason.key for reason in parent.reasons if reason.execution == child.head.ref)
+    return next(leading, None) or child.head.execution_id
+
+
+def format_origin(origin: Origin) -> str:
+    """Describe an error in one line: `CardDeclined at orders.py:42 in charge: no funds`."""
+    return ": ".join(filter(None, (" at ".join(filter(None, (origin.error, origin.place))), origin.message)))

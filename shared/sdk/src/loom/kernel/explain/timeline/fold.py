@@ -1,0 +1,403 @@
+"""The fold of an event log into rows. It takes one event at a time, so a reader never needs an event twice."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any
+
+from loom.ids import Token
+from loom.kernel.explain.timeline.rows import Kind, Row, Span, State
+from loom.kernel.model import parks as p
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.reruns.entries import name_in
+from loom.kernel.store import blocked_steps
+from loom.kernel.store.rates import rate_of
+from loom.kernel.text.events import format_block, format_event, format_failure, format_value, shorten
+
+TEXT_MAX = 200
+ATTEMPTS_KEPT = 20  # a row has the times and events of its last attempts; a step may have thousands
+TIMEOUT = "timeout"
+"""The name of a timer that limits another wait. A message's is `paid~timeout`."""
+
+Form = dict[str, Any]
+Key = tuple[str, str]
+"""An open row: `step`, `wait`, `child` or `approval`, and the whole id of its command, or its key."""
+
+_BLOCK: Key = ("wait", "")
+_KINDS: dict[str, Kind] = {"send": "send", "child": "child", "attach": "child"}  # by the type of a command
+_UNSEEN = ("emit", "announce", "defaults", "progress", "child", "attach")  # types whose rows come from other events
+_STATES: dict[str, State] = {
+    "completed": "completed",
+    "failed": "failed",
+    "open": "running",
+    "decided": "completed",
+    "timed-out": "timed-out",
+    K.EXECUTION_FAILED: "failed",
+    K.EXECUTION_CANCELLED: "cancelled",
+    K.STEP_FAILED: "failed",
+    K.EFFECT_FAILED: "failed",
+}
+
+
+class Timeline:
+    """The rows of the events so far. An event that doesn't have the SDK's form gets a row of its own.
+
+    `runnable_at`: the time from which the execution waited for a worker, by the token that it had then.
+    """
+
+    def __init__(self) -> None:
+        self.runnable_at: dict[Token, int] = {}
+        self.children: dict[str, int] = {}  # the places of their rows, by key
+        self._rows: dict[int, Row] = {}  # by place, in the order in which they began
+        self._places = 0
+        self._open: dict[Key, int] = {}
+        self._waits: set[Key] = set()
+        self._tokens: dict[Key, Token] = {}  # under which the running attempts began
+        self._resumed_at = 0  # 0 while it is parked
+
+    @property
+    def rows(self) -> dict[int, Row]:
+        """The rows by their places. A timeout only has one if it has fired."""
+        return {place: row for place, row in self._rows.items() if not (_is_timeout(row) and row.ended_at is None)}
+
+    def add(self, event: Event) -> None:
+        """Apply the next event of the log. Never raises: owners may write any payload."""
+        try:
+            _APPLY[event.kind](self, event, event.payload.parse())
+        except (AttributeError, LookupError, TypeError, ValueError, RecursionError):  # also for all other kinds
+            self._add_event(event)
+
+    # Steps.
+
+    def _begin_step(self, event: Event, form: Form) -> None:
+        command, type = _read_text(form, "command"), form.get("type")
+        if type == "sleep":
+            self._begin_timer(event, command, form.get("wake_at"))
+        elif type not in _UNSEEN:
+            label = form.get("label")
+            row = _make_step(event, form, label=_cut(label) if isinstance(label, str) else "")
+            self._begin(("step", command), row)
+            self._tokens["step", command] = event.fence
+
+    def _retry_step(self, event: Event, form: Form) -> None:
+        error, is_blocked = format_failure(form["failure"]), bool(form.get(blocked_steps.MEMBER))
+        row, at = self._end_attempt(event, form)
+        retry_at = max(at, _read_time(form.get("retry_at")) or at)
+        failed = Span(kind="failed", began_at=row.attempt_began_at, ended_at=at)
+        spans = _add_spans(row, failed, Span(kind="pause", began_at=at, ended_at=retry_at))
+        state: State = "blocked" if is_blocked else "retrying"
+        row = replace(row, spans=spans, failures=row.failures + 1, due_at=retry_at, state=state, text=_cut(error))
+        self._update(("step", form["command"]), event, row)
+
+    def _delay_step(self, event: Event, form: Form) -> None:
+        key, note = ("step", form["command"]), _cut(f"rate {form['rate']}")
+        self._tokens.pop(key, None)  # it hasn't run
+        row, at = self._end_attempt(event, form)
+        until = max(at, _read_time(form.get("until")) or at)
+        spans = _add_spans(row, Span(kind="turn", began_at=row.attempt_began_at, ended_at=until))
+        self._update(key, event, replace(row, spans=spans, due_at=until, state="waiting", note=note))
+
+    def _end_step(self, event: Event, form: Form) -> None:
+        command, type = _read_text(form, "command"), form.get("type")
+        state: State
+        if event.kind == K.STEP_FAILED:
+            text = format_failure(form["failure"])
+            state = "cancelled" if form["failure"]["type"] == "Cancelled" else "failed"
+        elif type == "sleep":
+            return self._fire(event, command)
+        elif type in _UNSEEN:
+            return None
+        else:
+            state, text = "completed", "" if form.get("result") is None else format_value(form["result"])
+        row, at = self._end_attempt(event, form)
+        note = "result replaced in a rerun" if "replaced" in form else row.note
+        self._update(("step", command), event, replace(row, state=state, ended_at=at, text=_cut(text), note=note))
+        return None
+
+    def _end_attempt(self, event: Event, form: Form) -> tuple[Row, int]:
+        """Return the step's row with all that the event says about its attempt, and when that ended."""
+        key = "step", _read_text(form, "command")
+        if key not in self._open:
+            self._begin(key, _make_step(event, form))
+        row = self._rows[self._open[key]]
+        at, ran_ms = _read_time(form.get("at")) or event.recorded_at, _read_time(form.get("ran_ms"))
+        if ran_ms is not None and not row.spans:  # the worker's idea of the store's clock is a little behind
+            at = max(at, row.began_at + ran_ms)
+        at = max(row.began_at, min(at, event.recorded_at))
+        if (token := self._tokens.pop(key, event.fence)) != event.fence:
+            row = replace(row, note=f"run again: begun under token {token.display}")
+        if row.spans and row.attempt_began_at > at:
+            row = _end_pause(row, at)
+        if ran_ms is not None and at - ran_ms > row.attempt_began_at:
+            turn = Span(kind="turn", began_at=row.attempt_began_at, ended_at=at - ran_ms)
+            row = replace(row, spans=_add_spans(row, turn))
+        return row, at
+
+    # Waits.
+
+    def _park(self, event: Event, form: Form) -> None:
+        waits = p.waits_from(form["waits"])
+        named = {self._begin_wait(event, wait) for wait in waits}
+        if _BLOCK not in named:  # a block names none of the other waits
+            self._drop_waits(event, self._waits - named)
+        self._resumed_at = 0
+
+    def _begin_wait(self, event: Event, wait: p.Wait) -> Key | None:
+        """Open a row for the wait unless it has one, and return its key. Children, approvals and steps have theirs."""
+        match wait:
+            case p.TimerWait(timer=timer) if ("step", wait.id) not in self._open and not rate_of(wait):
+                self._begin_timer(event, wait.id, timer.wake_at)
+                return "wait", wait.id
+            case p.MessageWait(message=message) if message.name != DECISION:
+                command = _command_of(wait.id)
+                name = name_in(command) if command.count("/") > 1 else message.name
+                row = _make_row(event, "message", name, command, label=_cut(message.key or ""), state="waiting")
+                self._begin_once(("wait", command), row)
+                return "wait", command
+            case p.OperatorWait(operator=operator):
+                row = _make_row(event, "block", "blocked", state="blocked", text=_cut(format_block(operator)))
+                self._begin_once(_BLOCK, row)
+                return _BLOCK
+        return None
+
+    def _begin_timer(self, event: Event, command: str, wake_at: object) -> None:
+        row = _make_row(event, "timer", name_in(command), command, state="waiting", due_at=_read_time(wake_at))
+        self._begin_once(("wait", command), row)
+
+    def _resume(self, event: Event, form: Form) -> None:
+        self._resumed_at = self.runnable_at[event.fence] = event.recorded_at
+        if _BLOCK in self._open:
+            self._end(_BLOCK, event, "completed", note=_by(event, "resumed"))
+        elif ("wait", form["wait"]) in self._open:
+            self._fire(event, form["wait"])
+        if form["by"] == "operator":
+            self._unblock_steps(event.recorded_at)
+
+    def _unblock_steps(self, at: int) -> None:
+        for place in self._open.values():
+            if (row := self._rows[place]).state == "blocked":
+                self._rows[place] = replace(_end_pause(row, at), state="retrying", due_at=at)
+
+    def _fire(self, event: Event, command: str) -> None:
+        """End a timer. If it is the timeout of a wait that has a row, that row shows it."""
+        self._begin_timer(event, command, None)
+        place = self._open["wait", command]
+        timer = self._rows[place]
+        self._end(("wait", command), event, "timed-out" if _is_timeout(timer) else "completed")
+        if timer.name.endswith(f"~{TIMEOUT}"):
+            prefix = command.rpartition("~")[0] + "/"
+            limited = [key for key in self._waits if key[1].startswith(prefix)]
+            if len(limited) == 1:
+                self._end(limited[0], event, "timed-out")
+            if len(limited) == 1 or timer.name.startswith("decision "):
+                del self._rows[place]
+
+    def _drop_waits(self, event: Event, keys: set[Key]) -> None:
+        """End waits that the workflow has given up. No event says when, so take the last time that it woke up."""
+        for key in keys:
+            place = self._open.pop(key)
+            row = self._rows[place]
+            woke_at = self._resumed_at if self._resumed_at > row.began_at else event.recorded_at
+            self._rows[place] = replace(row, state="unfinished", ended_at=max(row.began_at, woke_at))
+            if _is_timeout(row):
+                del self._rows[place]
+        self._waits -= keys
+
+    # Messages and approvals.
+
+    def _receive(self, event: Event, form: Form) -> None:
+        if form["name"] == DECISION:
+            return
+        command, text = _command_of(form["wait"] or ""), format_value(form["payload"])
+        key = "wait", command or str(event.seq)
+        self._begin_once(key, _make_row(event, "message", form["name"], command))
+        self._end(key, event, "completed", name=_cut(form["name"]), label=_cut(form["key"] or ""), text=_cut(text))
+
+    def _reply(self, event: Event, form: Form) -> None:
+        note = "rejected" if event.kind == K.EXECUTION_MESSAGE_REJECTED else ""
+        text = _cut(format_value(form["payload"]))
+        self._add(_make_row(event, "reply", form["name"], ended_at=event.recorded_at, text=text, note=note))
+
+    def _ask(self, event: Event, form: Form) -> None:
+        text = "" if form.get("show") is None else _cut(format_value(form["show"]))
+        timeout_ms = _read_time(form.get("timeout_ms"))
+        due_at = None if timeout_ms is None else event.recorded_at + timeout_ms
+        row = _make_row(event, "approval", form["key"], state="waiting", text=text, due_at=due_at)
+        self._begin(("approval", form["key"]), row)
+
+    def _decide(self, event: Event, form: Form) -> None:
+        changes = {}
+        if form["status"] == "decided":
+            by = f"decided by {form['decided_by']}" if form["decided_by"] else "decided"
+            changes = {"text": _cut(format_value(form["decision"])), "note": by}
+        self._end(("approval", form["key"]), event, read_state(form["status"]), **changes)
+
+    # Children.
+
+    def _begin_child(self, event: Event, form: Form) -> None:
+        key, child = _read_text(form, "key"), _read_text(form["child"], "execution_id")
+        row = make_child(key, child, form.get("workflow"), event.recorded_at)
+        self._begin(("child", key), replace(row, seqs=(event.seq,)))
+        self.children[key] = self._open["child", key]
+
+    def _end_child(self, event: Event, form: Form) -> None:
+        text = format_outcome(form["status"], form["outcome"])
+        if ("child", form["key"]) not in self._open:  # an earlier run has started it
+            self._begin_child(event, form)
+        self._end(("child", form["key"]), event, read_state(form["status"]), text=text)
+
+    # Other events.
+
+    def _start(self, event: Event, form: Form) -> None:
+        if not form.get("rerun"):
+            self.runnable_at[event.fence] = event.recorded_at
+
+    def _rerun(self, event: Event, form: Form) -> None:
+        self.runnable_at[event.fence] = event.recorded_at
+        self._drop_waits(event, self._waits & {_BLOCK})
+        self._tokens.clear()
+        self._add_event(event)
+
+    def _add_event(self, event: Event) -> None:
+        if event.kind in TERMINAL_KINDS:
+            self._drop_waits(event, set(self._waits))
+        name = event.kind.removeprefix("EXECUTION_").replace("_", " ").lower() if kind_of(event.kind) else event.kind
+        text = "" if event.kind == K.EXECUTION_CONTINUED else _cut(format_event(event))
+        state = _STATES.get(event.kind, "completed") if kind_of(event.kind) else "completed"
+        at = event.recorded_at
+        self._add(_make_row(event, "event", name, state=state, ended_at=at, text=text, note=_by(event)))
+
+    # The table of rows.
+
+    def _add(self, row: Row) -> int:
+        self._places += 1
+        self._rows[self._places] = row
+        return self._places
+
+    def _begin(self, key: Key, row: Row) -> None:
+        self._open[key] = self._add(row)
+
+    def _begin_once(self, key: Key, row: Row) -> None:
+        if key not in self._open:
+            self._begin(key, row)
+            self._waits.add(key)
+
+    def _end(self, key: Key, event: Event, state: State, **changes: Any) -> None:
+        row = self._rows[self._open[key]]
+        self._update(key, event, replace(row, state=state, ended_at=max(row.began_at, event.recorded_at), **changes))
+
+    def _update(self, key: Key, event: Event, row: Row) -> None:
+        if event.seq != row.seqs[-1]:
+            row = replace(row, seqs=(row.seq, *row.seqs[1:][-ATTEMPTS_KEPT:], event.seq))
+        self._rows[self._open[key]] = row
+        if row.ended_at is not None:
+            del self._open[key]
+            self._waits.discard(key)
+
+
+_APPLY: dict[str, Callable[[Timeline, Event, Form], None]] = {
+    K.EXECUTION_STARTED: Timeline._start,
+    K.STEP_STARTED: Timeline._begin_step,
+    K.STEP_RETRIED: Timeline._retry_step,
+    K.EXECUTION_STEP_DELAYED: Timeline._delay_step,
+    K.STEP_COMPLETED: Timeline._end_step,
+    K.STEP_FAILED: Timeline._end_step,
+    K.EXECUTION_SUSPENDED: Timeline._park,
+    K.EXECUTION_RESUMED: Timeline._resume,
+    K.MESSAGE_CONSUMED: Timeline._receive,
+    K.EXECUTION_MESSAGE_REPLIED: Timeline._reply,
+    K.EXECUTION_MESSAGE_REJECTED: Timeline._reply,
+    K.EXECUTION_APPROVAL_REQUESTED: Timeline._ask,
+    K.EXECUTION_APPROVAL_CLOSED: Timeline._decide,
+    K.CHILD_STARTED: Timeline._begin_child,
+    K.CHILD_OUTCOME: Timeline._end_child,
+    K.EXECUTION_RERUN: Timeline._rerun,
+}
+
+
+def make_child(key: str, execution_id: str, workflow: str | None, began_at: int) -> Row:
+    """Return the row of a running child. A key that the workflow has chosen is its label."""
+    is_made = key.startswith(("0/", "0.")) and key.count("/") > 1
+    return Row(
+        seqs=(),
+        kind="child",
+        name=_cut(workflow or name_in(key)),
+        label="" if is_made or not workflow else _cut(key),
+        branch=key.partition("/")[0] if is_made else "0",
+        state="running",
+        began_at=began_at,
+        child=execution_id,
+    )
+
+
+def read_state(status: str) -> State:
+    """Return the state for the status of an edge or an approval."""
+    return _STATES.get(status, "cancelled")
+
+
+def format_outcome(status: str, outcome: Any) -> str:
+    """Return the beginning of a child's result or error."""
+    match outcome:
+        case None:
+            return ""
+        case {"type": _, "message": _} if status == "failed":
+            return _cut(format_failure(outcome))
+    return _cut(format_value(outcome))
+
+
+def _make_step(event: Event, form: Form, label: str = "") -> Row:
+    command, kind = form["command"], _KINDS.get(form.get("type", ""), "step")
+    name = name_in(command).removeprefix("send ") if kind == "send" else name_in(command)
+    return _make_row(event, kind, name, command, label=label, state="running")
+
+
+def _make_row(event: Event, kind: Kind, name: str, command: str = "", state: State = "completed", **more: Any) -> Row:
+    branch = command.partition("/")[0] if command.startswith("0.") else "0"
+    at = event.recorded_at
+    return Row(seqs=(event.seq,), kind=kind, name=_cut(name), branch=_cut(branch), state=state, began_at=at, **more)
+
+
+def _add_spans(row: Row, *more: Span) -> tuple[Span, ...]:
+    """Return the row's spans and these. Those of old attempts become one pause."""
+    spans = (*row.spans, *more)
+    if len(spans) <= 3 * ATTEMPTS_KEPT:
+        return spans
+    kept = spans[-2 * ATTEMPTS_KEPT :]
+    return Span(kind="pause", began_at=row.began_at, ended_at=kept[0].began_at), *kept
+
+
+def _end_pause(row: Row, at: int) -> Row:
+    last = row.spans[-1] if row.spans else None
+    return (
+        row if last is None else replace(row, spans=(*row.spans[:-1], replace(last, ended_at=max(at, last.began_at))))
+    )
+
+
+def _is_timeout(row: Row) -> bool:
+    return row.kind == "timer" and row.name.rpartition("~")[2] == TIMEOUT
+
+
+def _command_of(wait: str) -> str:
+    place, slash, index = wait.rpartition("/")
+    return place + slash + index.partition("#")[0]
+
+
+def _by(event: Event, verb: str = "") -> str:
+    return _cut(f"{verb} by {event.actor}".strip()) if event.actor else verb
+
+
+def _read_text(form: Form, member: str) -> str:
+    if not isinstance(text := form[member], str):
+        raise TypeError(member)
+    return text
+
+
+def _read_time(value: object) -> int | None:
+    return value if type(value) is int and 0 <= value < 2**53 else None
+
+
+def _cut(text: str) -> str:
+    return shorten(text, TEXT_MAX)

@@ -1,0 +1,272 @@
+"""Reasons why an execution does not progress: its waits, children, owner, workers and pins."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from difflib import get_close_matches
+
+from loom.ids import ExecutionId, Instant, WorkflowKey
+from loom.kernel.calls import Cause, Reason
+from loom.kernel.explain.text import format_reason
+from loom.kernel.model.approvals import DECISION, Approval
+from loom.kernel.model.heads import LIVE, Head, Pin, Status
+from loom.kernel.model.parks import (
+    ChildWait,
+    Edge,
+    GroupWait,
+    MessageWait,
+    OperatorWait,
+    TimerWait,
+    Wait,
+    answer_from_children,
+    children_of,
+)
+from loom.kernel.model.pins import AUDIT_OWNER
+from loom.kernel.model.store_limits import Limits, filling_of
+from loom.kernel.store.flow_control import Waiter
+from loom.kernel.store.rates import list_holds
+from loom.kernel.text.events import format_block
+
+CHILDREN_SHOWN = 20
+TAKEN_MS = 5_000
+"""A worker with room claims a runnable execution at once. If one has waited longer, all workers are full or gone."""
+
+BY_URGENCY = (
+    "finding",
+    "blocked",
+    "unknown-tail",
+    "circle",
+    "quarantined",
+    "paused",
+    "no-worker",
+    "workers-full",
+    "timer-overdue",
+    "approval",
+    "message",
+    "running-limit",
+    "open-limit",
+    "satisfied",
+    "not-before",
+    "runnable",
+    "owned",
+    "no-queue",
+    "unfenced",
+    "rate",
+    "timer",
+    "children",
+)
+"""Codes of reasons that can hold up an execution. Those that need action come before those that pass by themselves."""
+
+_BESIDE_A_STEP = ("message", "rate", "timer", "children", "child")
+"""Codes of the waits that a running execution may have. They don't hold it up."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Diagnostics:
+    """Everything besides the head that explains why an execution does not progress.
+
+    `edges`: those to the children that it waits for.
+
+    `circle`: the ids of executions that wait for each other, from this one to the
+    one that waits for it. `outbox`: how many of its hints are not published yet.
+
+    `pollers`: how many workers poll for it. `busy`: how many could run it, but run others from its queue. Workers that
+    don't know its replay rules aren't counted. `outdated`: how many of these poll, if no other worker does. `known`:
+    the workflows that workers of its queue poll for.
+
+    `running_steps`: the ids of its running steps, if it was cancelled and has an owner. `approvals`: its open ones.
+    `noted`: the waits of its other branches, if it is running. `maps`: the progress of its calls of `ctx.map`.
+    """
+
+    edges: dict[str, Edge]
+    circle: tuple[ExecutionId, ...]
+    outbox: int
+    pollers: int
+    busy: int
+    outdated: int
+    known: tuple[str, ...]
+    running_steps: tuple[str, ...]
+    maps: tuple[Reason, ...] = ()
+    missed: tuple[Reason, ...] = ()  # messages that haven't ended its wait
+    pins: tuple[Pin, ...]
+    limits: Limits
+    now: Instant
+    approvals: tuple[Approval, ...] = ()
+    noted: tuple[Wait, ...] = ()
+    blocked_steps: tuple[Reason, ...] = ()
+    error: str | None = None  # with which it has failed, or the cause of its cancellation
+    limited: Reason | None = None  # the pause or the limit that holds it
+
+
+def why(head: Head, diagnostics: Diagnostics) -> tuple[Reason, ...]:
+    """Return every reason that the event store knows, with a text. The timers service may know more."""
+    return tuple(
+        replace(reason, text=format_reason(head, reason, diagnostics.now)) for reason in _why(head, diagnostics)
+    )
+
+
+def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
+    match head.status:
+        case Status.PARKED:
+            yield from _why_parked(head, diagnostics)
+        case Status.PENDING | Status.RUNNING:
+            yield from _why_not_running(head, diagnostics)
+        case Status.DELETED:
+            yield Reason(code="deleted", since=head.status_at, detail=head.final_status)
+        case ended:
+            yield Reason(code=str(ended), since=head.ended_at, detail=diagnostics.error)
+    yield from map(explain_approval, diagnostics.approvals)
+    yield from _why_beside(head, diagnostics)
+
+
+def explain_approval(approval: Approval) -> Reason:
+    """Return the reason for an open approval."""
+    by = " or ".join(approval.by) or None
+    return Reason(code="approval", key=approval.key, detail=by, since=approval.requested_at, until=approval.expires_at)
+
+
+def _why_parked(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
+    if head.unknown_tail:
+        yield Reason(code="unknown-tail", since=head.status_at)
+    if diagnostics.circle:
+        yield Reason(code="circle", since=head.status_at, detail=" › ".join((*diagnostics.circle, head.execution_id)))
+    for wait in head.waits:
+        yield from _why_waiting(head, wait, diagnostics)
+    if head.cancel_seq is not None:
+        yield Reason(code="cancel-requested", since=head.cancel_requested_at)
+
+
+def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[Reason]:
+    match wait:
+        case TimerWait(timer=timer) if timer.wake_at is not None:
+            if holds := list_holds([wait], head.status_at, diagnostics.now):
+                yield from holds
+            elif timer.wake_at > diagnostics.now:
+                yield Reason(code="timer", since=head.status_at, until=timer.wake_at)
+            else:
+                yield Reason(code="timer-overdue", since=timer.wake_at)
+        case MessageWait(message=message) if message.name != DECISION:
+            yield Reason(code="message", since=head.status_at, message=message.name, key=message.key)
+        case OperatorWait(operator=operator):
+            yield Reason(code="blocked", since=head.status_at, detail=format_block(operator))
+        case ChildWait() | GroupWait():
+            yield from _why_waiting_for_children(wait, diagnostics)
+
+
+def _why_waiting_for_children(wait: Wait, diagnostics: Diagnostics) -> Iterator[Reason]:
+    if answer_from_children(wait, diagnostics.edges) is not None:
+        yield Reason(code="satisfied")
+        return
+    keys = children_of(wait) or tuple(diagnostics.edges)
+    open_edges = [
+        diagnostics.edges[key] for key in keys if key in diagnostics.edges and not diagnostics.edges[key].ended
+    ]
+    yield Reason(code="children", count=len(open_edges), total=len(keys))
+    for edge in open_edges[:CHILDREN_SHOWN]:
+        yield Reason(code="child", key=edge.child_key, execution=edge.child)
+
+
+def _why_not_running(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
+    if head.unfenced:
+        yield Reason(code="unfenced")
+    elif head.holds_lease(diagnostics.now):
+        yield Reason(code="owned", owner=head.owner, until=head.lease_until)
+        reasons = (reason for wait in diagnostics.noted for reason in _why_waiting(head, wait, diagnostics))
+        yield from (replace(reason, since=None) for reason in reasons if reason.code in _BESIDE_A_STEP)
+    elif head.queue is None:
+        yield Reason(code="no-queue")
+    else:
+        yield from _why_unclaimed(head, diagnostics)
+    if head.cancel_seq is not None:
+        steps = ", ".join(diagnostics.running_steps)
+        yield Reason(code="cancel-requested", since=head.cancel_requested_at, detail=steps or None)
+
+
+def _why_unclaimed(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
+    if head.owner is not None:
+        yield Reason(code="lease-expired", owner=head.owner, since=head.lease_until)
+    if diagnostics.limited is not None and (head.not_before or 0) <= diagnostics.now:
+        yield diagnostics.limited
+        return
+    if head.quarantined_at is not None:
+        yield _why_quarantined(head, diagnostics)
+        return
+    if head.not_before is not None and head.not_before > diagnostics.now:
+        yield Reason(code="not-before", until=head.not_before)
+    since = claimable_since(head)
+    is_late = diagnostics.now - since > TAKEN_MS
+    if is_late and diagnostics.busy:
+        yield Reason(code="workers-full", since=since, count=diagnostics.busy)
+    elif diagnostics.pollers and not is_late:
+        yield Reason(code="runnable", since=since, count=diagnostics.pollers)
+    else:
+        known = _format_known(head.workflow_key, diagnostics.known)
+        yield Reason(code="no-worker", since=since, detail=known, count=diagnostics.outdated or None)
+
+
+def _format_known(wanted: str, known: Sequence[str]) -> str | None:
+    """Return up to three known workflows with a similar name, else any three. None if the wanted one is known."""
+    if wanted in known:
+        return None
+    if (name := WorkflowKey.parse(wanted).name) in known:  # a worker has left out the version
+        return name
+    return ", ".join(get_close_matches(wanted, known) or known[:3]) or None
+
+
+def claimable_since(head: Head | Waiter) -> Instant:
+    """Return since when a worker could have claimed this execution, which nobody owns."""
+    return max(head.status_at, head.not_before or head.status_at, head.lease_until or head.status_at)
+
+
+def _why_quarantined(head: Head, diagnostics: Diagnostics) -> Reason:
+    return Reason(
+        code="quarantined",
+        since=head.quarantined_at,
+        until=head.not_before,
+        count=head.claims_without_progress,
+        pollers=diagnostics.pollers,
+        detail=head.failure,
+    )
+
+
+def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
+    yield from diagnostics.maps
+    yield from diagnostics.missed
+    for approval in diagnostics.approvals:
+        if approval.problem:
+            yield Reason(code="refused-decision", key=approval.key, detail=approval.problem)
+    yield from diagnostics.blocked_steps
+    if head.status in LIVE and (percent := filling_of(head.last_seq, diagnostics.limits)):
+        total = diagnostics.limits.log_events
+        filled = f"{head.last_seq} of {total} events, over {percent} percent"
+        yield Reason(code="log-filling", count=head.last_seq, total=total, detail=filled)
+    if diagnostics.outbox:
+        yield Reason(code="outbox", count=diagnostics.outbox)
+    for pin in diagnostics.pins:
+        yield Reason(
+            code="finding" if pin.owner == AUDIT_OWNER else "pin", owner=pin.owner, detail=pin.reason, until=pin.expiry
+        )
+
+
+# --- the chain of causes ----------------------------------------------------------------------------------------------
+
+
+def locate_culprit(causes: Sequence[Cause]) -> tuple[tuple[Cause, ...], Reason]:
+    """Return the path from the first of `causes` to the one that holds it up, and the reason why that one waits."""
+    found = (
+        (place, reason)
+        for place, cause in enumerate(causes)
+        for reason in cause.reasons
+        if cause.head.status is Status.PARKED or reason.code not in _BESIDE_A_STEP
+    )
+    place, reason = min(found, key=lambda pair: _rank(pair[1]), default=(0, Reason(code="", text="waits for nothing")))
+    way = [causes[place]]
+    for cause in reversed(causes[:place]):
+        if cause.depth < way[-1].depth:
+            way.append(cause)
+    return tuple(reversed(way)), reason
+
+
+def _rank(reason: Reason) -> int:
+    return BY_URGENCY.index(reason.code) if reason.code in BY_URGENCY else len(BY_URGENCY)

@@ -1,0 +1,249 @@
+"""List the executions that need action. It reads a limited number of rows, however many executions there are."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from typing import NamedTuple
+
+from loom.ids import ExecutionRef, Instant, Namespace
+from loom.kernel import calls as c
+from loom.kernel.audit.examination import read_row
+from loom.kernel.explain.queries import POLL_SEEN_MS, count_outdated
+from loom.kernel.explain.why import explain_approval
+from loom.kernel.failures.queries import OLDEST_SHOWN, add_sorted, make_need, read_failures
+from loom.kernel.failures.rows import InProgress, Sorted, is_troubled
+from loom.kernel.failures.text import format_holds, format_need, format_others, format_paused
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import TimerWait
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.schedules.queries import list_schedule_needs
+from loom.kernel.store.flow_control import Place, Waiter
+from loom.kernel.store.rates import list_holds
+from loom.kernel.store.view import View
+
+LOOKED_MAX = 500
+"""How many heads are read for each kind of need, and for each queue."""
+
+QUEUES_MAX = 50
+PAUSED_SEARCHED = 1_000  # in all namespaces
+GROUPS_MAX = 50  # of failures, and of all other needs
+GRACE_MS = 10_000  # a timer that should have fired longer ago than this is overdue
+FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
+"""A group of failures is a need for this long after its latest one, which covers a weekend. Blocks don't expire."""
+
+
+class Needing(NamedTuple):
+    """An execution that needs action. `like` is its head, or that of another one with the same need."""
+
+    row_id: int
+    execution: Head | Waiter | Approval
+    since: Instant
+    like: Head
+    reason: c.Reason
+
+    @classmethod
+    def of(cls, head: Head, reason: c.Reason) -> Needing:
+        return cls(head.row_id, head, reason.since or head.status_at, head, reason)
+
+    @property
+    def ref(self) -> ExecutionRef:
+        id, incarnation = self.execution.execution_id, self.execution.incarnation
+        return ExecutionRef(namespace=self.like.namespace, execution_id=id, incarnation=incarnation)
+
+
+Finder = Callable[[View, Namespace | None, Instant], Iterator[Needing]]
+
+
+def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Limits) -> c.Needs | Sorted[c.Needs]:
+    """Group the executions by the action that they need. Findings of the audit come first, then blocks and failures."""
+    now, namespace = view.now(), call.namespace if isinstance(call, c.ListNamespaceNeeds) else None
+    failures = view.once(read_failures, namespace, None, GROUPS_MAX)
+    (findings, *waits), seen = view.once(_group_all, namespace, now)
+    troubles = [make_need(group) for group in failures.items if _is_need(group, now)]
+    troubles += list_schedule_needs(view, namespace, now)
+    troubles += _list_paused(view, namespace, now)
+    items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
+    holds = _describe_holds(view, namespace, now, seen)
+    needs = c.Needs(
+        now=now,
+        items=items,
+        others=" ".join((format_others(_count_others(view, namespace, now, seen, items)), *holds)),
+        other_failures=tuple(group for group in failures.items if not _is_need(group, now)),
+        is_partial=failures.is_partial,
+    )
+    return add_sorted(view, namespace, needs)
+
+
+def _group_all(view: View, namespace: Namespace | None, now: Instant) -> tuple[list[list[c.Need]], set[int]]:
+    """Return the needs of each kind, and the row ids of their executions."""
+    finders = (_find_audited, _find_without_worker, _find_overdue, _find_without_decision)
+    kinds = [view.once(_find, finder, namespace, now) for finder in finders]
+    seen: set[int] = set()
+    return [list(_group(kind, seen)) for kind in kinds], seen
+
+
+def _find(view: View, finder: Finder, namespace: Namespace | None, now: Instant) -> list[Needing]:
+    return list(finder(view, namespace, now))
+
+
+def _is_need(group: c.FailureGroup, now: Instant) -> bool:
+    return group.status == "blocked" or (not group.is_child and now - group.last_at < FAILURE_NEEDS_MS)
+
+
+def _list_paused(view: View, namespace: Namespace | None, now: Instant) -> Iterator[c.Need]:
+    """Yield a need for each paused queue, also an empty one, because somebody has to resume it."""
+    paused = [state for state in view.paused_queues(PAUSED_SEARCHED) if namespace in (None, state.namespace)]
+    for state in paused[:QUEUES_MAX]:
+        count = len(view.list_limited(Place(state.namespace, state.queue), now, LOOKED_MAX))
+        yield c.Need(
+            code="paused",
+            text=format_paused(state, count=count, more=count >= LOOKED_MAX),
+            namespace=state.namespace,
+            queue=state.queue,
+            count=count,
+            more=count >= LOOKED_MAX,
+            since=state.paused_at or now,
+            oldest=(),
+        )
+
+
+def _describe_holds(view: View, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:
+    """Return a sentence for each rate that holds executions which are in no need. They continue by themselves."""
+    heads = view.held_heads(namespace, LOOKED_MAX)
+    holds = [hold for head in heads if head.row_id not in seen for hold in list_holds(head.waits, None, now)]
+    return format_holds(holds, more=len(heads) == LOOKED_MAX)
+
+
+def _count_others(
+    view: View, namespace: Namespace | None, now: Instant, seen: set[int], needs: Iterable[c.Need]
+) -> dict[str, tuple[int, bool]]:
+    """Count by kind the executions that are in no need, and return with each number whether there may be more."""
+    namespaces = view.namespaces() if namespace is None else (namespace,)
+    stuck = {(need.namespace, need.queue, need.workflow) for need in needs if need.more or need.code == "paused"}
+    counts: dict[str, tuple[int, bool]] = {}
+    for statuses in ((Status.PENDING, Status.RUNNING), (Status.PARKED,)):
+        found = view.in_progress(namespaces, statuses, now, Instant(now - GRACE_MS), LOOKED_MAX)
+        free = (each for each in found if not _is_stuck(each, stuck))
+        kinds = Counter(each.kind for each in free if each.kind and each.head not in seen)
+        counts |= {kind: (count, len(found) == LOOKED_MAX) for kind, count in kinds.items()}
+    return counts
+
+
+def _is_stuck(execution: InProgress, stuck: set[tuple[Namespace, str | None, str | None]]) -> bool:
+    """Return whether it is in a queue for which a need stands as a whole, or for all executions of its workflow."""
+    place = (execution.namespace, execution.queue)
+    return execution.kind in ("queued", "limited") and bool({(*place, execution.workflow), (*place, None)} & stuck)
+
+
+def _group(found: list[Needing], seen: set[int]) -> Iterator[c.Need]:
+    """Yield a need for each namespace and reason, the largest first. Skip the heads in `seen`, and add the others."""
+    groups: defaultdict[tuple[str, ...], list[Needing]] = defaultdict(list)
+    for each in found:
+        if each.row_id not in seen:
+            seen.add(each.row_id)
+            groups[_need_of(each.like, each.reason)].append(each)
+    for group in sorted(groups.values(), key=len, reverse=True):
+        yield _need(group, more=len(found) >= LOOKED_MAX)
+
+
+def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
+    """Return the key of a group: executions with the same one need the same."""
+    match reason.code:
+        case "approval":
+            return head.namespace, head.workflow, reason.detail or ""
+        case "finding":
+            return head.namespace, reason.detail or ""
+        case "no-worker" | "quarantined":
+            return head.namespace, head.queue or "", head.workflow, head.code_version
+    return (head.namespace,)
+
+
+def _need(group: list[Needing], *, more: bool) -> c.Need:
+    waited = sorted(group, key=lambda found: found.since)
+    _, _, since, head, reason = waited[0]
+    return c.Need(
+        code=reason.code,
+        text=format_need(head, reason, count=len(group), more=more),
+        namespace=head.namespace,
+        workflow=head.workflow if reason.code in ("approval", "no-worker", "quarantined") else None,
+        queue=head.queue if reason.code in ("no-worker", "quarantined") else None,
+        key=reason.key,
+        count=len(group),
+        more=more,
+        since=since,
+        oldest=tuple(each.ref for each in waited[:OLDEST_SHOWN]),
+    )
+
+
+def _find_audited(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
+    for subject in view.subjects(view.numbers_with_findings(namespace, 0, LOOKED_MAX)):
+        if subject.head is not None and (findings := read_row(subject).findings):
+            reason = c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
+            yield Needing.of(subject.head, reason)
+
+
+def _find_without_decision(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
+    """Yield each execution with an open approval once, whether it is parked or runs a step in another branch."""
+    approvals = view.oldest_approvals(namespace, LOOKED_MAX, now)
+    if not approvals:
+        return
+    skipped = view.troubled_among(tuple(approval.head for approval in approvals))
+    samples = {(approval.namespace, approval.workflow): approval.incarnation for approval in approvals}
+    heads = view.heads_of(samples.values())
+    for approval in approvals:
+        if approval.head not in skipped and (like := heads.get(samples[approval.namespace, approval.workflow])):
+            skipped.add(approval.head)
+            yield Needing(approval.head, approval, approval.requested_at, like, explain_approval(approval))
+
+
+def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
+    before = Instant(now - GRACE_MS)
+    for head in view.due("overdue", 0, LOOKED_MAX, before):
+        if namespace not in (None, head.namespace) or is_troubled(head):
+            continue
+        if head.wake_at is not None and head.wake_at <= before and any(isinstance(w, TimerWait) for w in head.waits):
+            yield Needing.of(head, c.Reason(code="timer-overdue", since=head.wake_at))
+
+
+def _is_full(view: View, head: Head, now: Instant) -> bool:
+    """Return whether workers could run the execution, but have stopped polling because they have no room."""
+    return head.quarantined_at is None and view.busy(head, now) > 0
+
+
+def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> Iterator[Needing]:
+    """Yield executions that no worker polls for. They gather at the front of their queue, because others are claimed.
+
+    Quarantined ones need a worker that asks for such executions, so they have another code.
+    """
+    for namespace, queue in view.queues(QUEUES_MAX, wanted):
+        yield from view.once(_list_unpolled, namespace, queue, now)
+
+
+def _list_unpolled(view: View, namespace: Namespace, queue: str, now: Instant) -> list[Needing]:
+    lists = view.once(_sort_waiters, namespace, queue, now)
+    heads = view.heads_of(alike[0].incarnation for alike in lists) if lists else {}
+    reasons = {incarnation: _why_without_worker(view, head, now) for incarnation, head in heads.items()}
+    return [
+        Needing(each.row_id, each, each.status_at, heads[alike[0].incarnation], reason)
+        for alike in lists
+        if (reason := reasons[alike[0].incarnation])
+        for each in alike
+    ]
+
+
+def _sort_waiters(view: View, namespace: Namespace, queue: str, now: Instant) -> list[list[Waiter]]:
+    """Return the front of a queue, sorted into lists of executions that the same workers can run."""
+    lists: defaultdict[object, list[Waiter]] = defaultdict(list)
+    for each in view.list_unclaimed(namespace, queue, now, LOOKED_MAX):
+        lists[each.workflow, each.code_version, each.replay, each.quarantined_at is None].append(each)
+    return list(lists.values())
+
+
+def _why_without_worker(view: View, head: Head, now: Instant) -> c.Reason | None:
+    if view.pollers(head, since=Instant(now - POLL_SEEN_MS)) > 0 or _is_full(view, head, now):
+        return None
+    if head.quarantined_at is not None:
+        return c.Reason(code="quarantined")
+    return c.Reason(code="no-worker", count=count_outdated(view, head, now) or None)

@@ -1,0 +1,85 @@
+"""Answers about failed and blocked executions, from the rows of `loom.kernel.failures.rows`."""
+
+from __future__ import annotations
+
+from typing import TypeVar
+
+from loom.ids import ExecutionRef, Namespace
+from loom.kernel import calls as c
+from loom.kernel.failures.rows import SORTED_AT_ONCE, Sorted, TroubleGroup, sort_troubles
+from loom.kernel.failures.text import format_failures
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.validation import GREATEST
+from loom.kernel.store.view import View
+
+COUNTED_MAX = 1_000
+OLDEST_SHOWN = 5
+
+A = TypeVar("A")
+
+
+def list_failures(view: View, call: c.ListFailures, limits: Limits) -> c.Failures | Sorted[c.Failures]:
+    """Return the groups of a namespace."""
+    return add_sorted(view, call.namespace, read_failures(view, call.namespace, call.workflow, call.limit))
+
+
+def list_failed(view: View, call: c.ListFailed, limits: Limits) -> c.Executions | Sorted[c.Executions]:
+    """Return a page of heads with their metas. The cursor is the `row_id` of the last one."""
+    found = view.troubled(call.namespace, call.cause, int(call.cursor) if call.cursor else GREATEST, call.limit + 1)
+    page = found[: call.limit]
+    metas = view.metas(head.row_id for head in page)
+    cursor = str(page[-1].row_id) if len(found) > len(page) else None
+    listed = c.Executions(items=page, cursor=cursor, metas=tuple(metas.get(head.row_id) for head in page))
+    return add_sorted(view, call.namespace, listed)
+
+
+def read_failures(view: View, namespace: Namespace | None, workflow: str | None, limit: int) -> c.Failures:
+    """Return the groups of the rows that are sorted, in one namespace or with None in all."""
+    groups = view.trouble_groups(namespace, workflow, COUNTED_MAX + 1, limit)
+    keys = tuple((group.newest.namespace, group.newest.cause) for group in groups)
+    oldest = view.oldest_troubled(keys, OLDEST_SHOWN) if keys else {}
+    items = (_make_group(group, oldest[group.newest.cause]) for group in groups if group.newest.cause in oldest)
+    return c.Failures(now=view.now(), items=tuple(items), is_partial=bool(view.unsorted(namespace, SORTED_AT_ONCE)))
+
+
+def add_sorted(view: View, namespace: Namespace | None, answer: A) -> A | Sorted[A]:
+    """Return the answer, with some newly sorted rows if it lacks any."""
+    heads = view.unsorted(namespace, SORTED_AT_ONCE)
+    return Sorted(answer, sort_troubles(view, heads)) if heads else answer
+
+
+def make_need(group: c.FailureGroup) -> c.Need:
+    """Return the group as a need."""
+    return c.Need(
+        code=group.status,
+        text=group.text,
+        namespace=group.namespace,
+        workflow=group.workflow,
+        count=group.count,
+        more=group.more,
+        since=group.first_at,
+        oldest=group.oldest,
+        failure=group,
+    )
+
+
+def _make_group(group: TroubleGroup, oldest: list[ExecutionRef]) -> c.FailureGroup:
+    row, count, more = group.newest, min(group.size, COUNTED_MAX), group.size > COUNTED_MAX
+    return c.FailureGroup(
+        cause=row.cause,
+        namespace=row.namespace,
+        workflow=row.workflow,
+        status=row.status,
+        text=format_failures(row.workflow, row.status, row.origin, count=count, more=more),
+        error=row.origin.error,
+        place=row.origin.place,
+        source=row.origin.source,
+        message=row.origin.message,
+        through=row.origin.through,
+        is_child=row.is_child,
+        count=count,
+        more=more,
+        first_at=group.first_at,
+        last_at=row.at,
+        oldest=tuple(oldest),
+    )

@@ -1,0 +1,140 @@
+"""Troubles: one row for each execution that has failed and wasn't rerun, or is blocked.
+
+A database adds and removes the row in the transaction that changes the head, whichever version of Loom writes it. A new
+row is *unsorted*. The next query finds its cause, and the store keeps that. No write depends on these rows.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Generic, NamedTuple, Protocol, TypeVar
+
+from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Sequence
+from loom.kernel.calls import Origin
+from loom.kernel.explain.origins import OriginView, trace_origins
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import encode
+
+SORTED_AT_ONCE = 100
+
+_WITH_DIGITS = re.compile(r"\S*\d\S*")
+
+A = TypeVar("A")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Trouble:
+    """A sorted row. It is only stored if the row still has this `incarnation` and `seq`.
+
+    `is_child`: the execution is a failed child, whose parent gets the error and handles it or fails in turn.
+    """
+
+    head: int
+    incarnation: Incarnation
+    seq: Sequence
+    namespace: Namespace
+    workflow: str
+    status: str
+    at: Instant
+    is_child: bool
+    cause: str
+    origin: Origin
+
+
+class TroubleGroup(NamedTuple):
+    """The rows with one cause."""
+
+    newest: Trouble
+    size: int
+    first_at: Instant
+
+
+class InProgress(NamedTuple):
+    """An execution that hasn't ended. `kind` is None unless it can go on without an operator."""
+
+    head: int
+    namespace: Namespace
+    queue: str | None
+    workflow: str
+    kind: str | None  # queued, limited, sleeping, listening or parent
+
+
+@dataclass(frozen=True, slots=True)
+class Sorted(Generic[A]):
+    """An answer that lacks some executions, and their rows. Store these, and ask again."""
+
+    answer: A
+    rows: tuple[Trouble, ...]
+
+
+class TroubleView(OriginView, Protocol):
+    """The part of `View` that reads troubles. The namespace None stands for all."""
+
+    def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        """Return the heads of unsorted rows, newest first."""
+
+    def abandoned(self, incarnations: tuple[Incarnation, ...]) -> tuple[Incarnation, ...]:
+        """Return those of these children that a parent has started with the close policy `abandon`."""
+
+    def trouble_groups(
+        self, namespace: Namespace | None, workflow: str | None, counted_max: int, limit: int
+    ) -> tuple[TroubleGroup, ...]:
+        """Return the groups: the blocked, the failed, then failed children, and the latest of each kind first."""
+
+    def oldest_troubled(self, groups: tuple[tuple[Namespace, str], ...], limit: int) -> dict[str, list[ExecutionRef]]:
+        """Return the first `limit` executions that had each of these causes, by cause."""
+
+    def troubled(self, namespace: Namespace, cause: str, before: int, limit: int) -> tuple[Head, ...]:
+        """Return the heads with this cause and a `row_id` below `before`, newest first."""
+
+    def troubled_among(self, heads: tuple[int, ...]) -> set[int]:
+        """Return those of these row ids whose heads are troubled."""
+
+    def in_progress(
+        self,
+        namespaces: tuple[Namespace, ...],
+        statuses: tuple[Status, ...],
+        now: Instant,
+        overdue_at: Instant,
+        limit: int,
+    ) -> tuple[InProgress, ...]:
+        """Return any `limit` executions with these statuses. A timer is overdue if it was due by `overdue_at`."""
+
+
+def is_troubled(head: Head) -> bool:
+    """Return whether the head has a row. The triggers of both databases have the same rule."""
+    return head.display_status == "blocked" or (head.status is Status.FAILED and head.rerun_as is None)
+
+
+def sort_troubles(view: TroubleView, heads: Iterable[Head]) -> tuple[Trouble, ...]:
+    """Return the row of each troubled head."""
+    heads = tuple(heads)
+    children = tuple(h.incarnation for h in heads if h.status is Status.FAILED and h.parent_incarnation is not None)
+    with_parent = set(children) - set(view.abandoned(children) if children else ())
+    origins = trace_origins(view, heads)
+    return tuple(
+        _make_row(head, origins.get(head.row_id, Origin(error="")), is_child=head.incarnation in with_parent)
+        for head in heads
+    )
+
+
+def _make_row(head: Head, origin: Origin, *, is_child: bool) -> Trouble:
+    """Without a place, the message tells causes apart. Its words with digits don't, because they are often ids."""
+    status = "failed" if head.status is Status.FAILED else "blocked"
+    where = origin.place or _WITH_DIGITS.sub("", origin.message)
+    key = encode((head.namespace, head.workflow, status, is_child, origin.through, origin.error, where))
+    return Trouble(
+        head=head.row_id,
+        incarnation=head.incarnation,
+        seq=head.park_seq or Sequence(0),
+        namespace=head.namespace,
+        workflow=head.workflow,
+        status=status,
+        at=head.status_at,
+        is_child=is_child,
+        cause=hashlib.sha256(key.encode()).hexdigest()[:16],
+        origin=origin,
+    )

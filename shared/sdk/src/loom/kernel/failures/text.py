@@ -1,0 +1,90 @@
+"""Sentences about executions that need action, for the console and for `loom needs`."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+
+from loom.ids import Instant
+from loom.kernel.calls import Need, Origin, QueueState, Reason
+from loom.kernel.explain.text import format_origin, format_outdated
+from loom.kernel.model.heads import Head
+from loom.kernel.text.times import show_second
+
+PARTIAL = "Loom is still finding the causes of some failures, so these numbers may grow."
+
+RATES_SHOWN = 5
+
+_IN_PROGRESS = {
+    "queued": "running or next in a queue",
+    "limited": "waiting for a limit",
+    "sleeping": "sleeping",
+    "listening": "listening for a message",
+    "parent": "waiting for children",
+}
+
+
+def format_headline(needs: tuple[Need, ...]) -> str:
+    """Count the needs, each of which takes one action however many executions it has."""
+    if not needs:
+        return "Nothing needs you"
+    return "1 thing needs attention" if len(needs) == 1 else f"{len(needs)} things need attention"
+
+
+def format_failures(workflow: str, status: str, origin: Origin, *, count: int, more: bool) -> str:
+    """Describe the executions that have the same cause."""
+    verb = "failed" if status == "failed" else "is blocked" if count == 1 and not more else "are blocked"
+    return f"{_format_executions(count, more)} of {workflow} {verb}: {format_origin(origin)}"
+
+
+def format_holds(holds: Iterable[Reason], *, more: bool) -> list[str]:
+    """Return a sentence for each of the rates that hold the most executions, with the last of their turns."""
+    turns: defaultdict[str | None, list[Instant]] = defaultdict(list)
+    for hold in holds:
+        turns[hold.detail].append(hold.until or Instant(0))
+    return [
+        f'The rate "{rate}" holds {_format_executions(len(times), more)}, until {show_second(max(times))}.'
+        for rate, times in sorted(turns.items(), key=lambda item: -len(item[1]))[:RATES_SHOWN]
+    ]
+
+
+def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
+    """Describe how many executions need the same action. `head` and `reason` are those of any one of them."""
+    number, one = _format_executions(count, more), count == 1 and not more
+    match reason.code:
+        case "finding":
+            return f"{number} {'has' if one else 'have'} an open finding of the audit: {reason.detail}"
+        case "approval":
+            by = f" by {reason.detail}" if reason.detail else ""
+            return f"{number} of {head.workflow} wait{'s' if one else ''} for an approval{by}"
+        case "no-worker" if reason.count:
+            return f"{number} {'needs' if one else 'need'} an upgraded worker: {format_outdated(head, reason.count)}"
+        case "no-worker":
+            return f"{number} of {head.workflow_key} {'has' if one else 'have'} no worker on the queue {head.queue}"
+        case "quarantined":
+            quarantined = f"{number} of {head.workflow_key} {'is' if one else 'are'} quarantined"
+            return f"{quarantined}, and no worker on the queue {head.queue} takes such executions"
+        case _:
+            return f"{number} should have woken up by now: check the timers service"
+
+
+def format_paused(state: QueueState, *, count: int, more: bool) -> str:
+    """Describe a paused queue that holds so many executions."""
+    by = f" by {state.paused_by}" if state.paused_by else ""
+    holds = f", and holds {_format_executions(count, more)}" if count else ""
+    return f"the queue {state.queue} was paused{by}{holds}"
+
+
+def format_others(counts: Mapping[str, tuple[int, bool]]) -> str:
+    """Describe the executions that need nobody. `counts` has their number by kind, and whether there may be more."""
+    parts = [f"{format_count(*counts[kind])} {what}" for kind, what in _IN_PROGRESS.items() if kind in counts]
+    return "No action needed: " + ", ".join(parts) + "." if parts else "No other executions are in progress."
+
+
+def format_count(count: int, more: bool) -> str:
+    """Return the number, with a plus if there may be more."""
+    return f"{count:,}{'+' if more else ''}"
+
+
+def _format_executions(count: int, more: bool) -> str:
+    return f"{format_count(count, more)} execution{'s' if count > 1 or more else ''}"

@@ -1,0 +1,167 @@
+"""The kinds of event, and events as callers write them and as the store returns them."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import field
+from enum import StrEnum
+from typing import Any
+
+from loom.ids import Instant, Sequence, Token, lenient_dataclass, strict_dataclass
+from loom.kernel.model.raw_json import NULL, RawJson
+
+
+@strict_dataclass
+class NewEvent:
+    """An event to append. The store assigns its sequence and time.
+
+    `position`: a number of your engine's own, which must be greater than the last one in this log (I1).
+
+    The payload of a terminal event is the result, the failure, or details about the cancellation. MESSAGE_CONSUMED
+    needs a `message_id` and CHILD_OUTCOME a `child_key`. They take no payload, because the store copies it (I17), and
+    may name the `wait` that they are for.
+
+    `types`: notes on the types of the values in the payload. The store only keeps them, and copies them with it.
+    """
+
+    kind: str
+    payload: RawJson = NULL
+    types: RawJson | None = None
+    position: int | None = None
+    wait: str | None = None
+    message_id: str | None = None
+    child_key: str | None = None
+
+
+@lenient_dataclass
+class TraceLength:
+    """The length of a trace, along the executions that started each other.
+
+    `events`: how many events their logs have together. `since`: when the first was recorded.
+    """
+
+    events: int
+    since: Instant
+
+
+@lenient_dataclass
+class Event:
+    """An event in a log.
+
+    `fence`: the fence token under which it was written. `kernel`: the kind is one of Loom's own, not an application's.
+    `answers_park`: the sequence of the park that it answers. `actor`: the operator who caused it.
+
+    `types`: the notes that came with the payload, or with the input, message or outcome in it.
+    """
+
+    seq: Sequence
+    kind: str
+    payload: RawJson
+    types: RawJson | None = None
+    fence: Token
+    kernel: bool
+    recorded_at: Instant
+    position: int | None = None
+    actor: str | None = None
+    answers_park: Sequence | None = None
+    traceparent: str | None = None
+    batch_id: str | None = field(default=None, metadata={"hidden": True})
+    batch_digest: str | None = field(default=None, metadata={"hidden": True})
+
+
+class EventKind(StrEnum):
+    """A kind of event that Loom knows. Each must state whether it is answering, or the import fails.
+
+    `answering`: the newest event of such a kind decides whether the execution is parked (I15).
+    """
+
+    answering: bool
+
+    def __new__(cls, name: str, answering: bool) -> EventKind:
+        kind = str.__new__(cls, name)
+        kind._value_, kind.answering = name, answering
+        return kind
+
+    EXECUTION_STARTED = "EXECUTION_STARTED", False
+    EXECUTION_SUSPENDED = "EXECUTION_SUSPENDED", True
+    EXECUTION_RESUMED = "EXECUTION_RESUMED", True
+    EXECUTION_COMPLETED = "EXECUTION_COMPLETED", True
+    EXECUTION_FAILED = "EXECUTION_FAILED", True
+    EXECUTION_CANCELLED = "EXECUTION_CANCELLED", True
+    EXECUTION_CONTINUED = "EXECUTION_CONTINUED", True
+    EXECUTION_CANCEL_REQUESTED = "EXECUTION_CANCEL_REQUESTED", False
+    EXECUTION_DENIED = "EXECUTION_DENIED", False
+    EXECUTION_MIGRATED = "EXECUTION_MIGRATED", False
+    ANNOTATED = "ANNOTATED", False
+    OUTCOME_RECORDED = "OUTCOME_RECORDED", False
+    STEP_STARTED = "STEP_STARTED", False
+    STEP_COMPLETED = "STEP_COMPLETED", False
+    STEP_FAILED = "STEP_FAILED", False
+    STEP_RETRIED = "STEP_RETRIED", False
+    EFFECT_INTENT = "EFFECT_INTENT", False
+    EFFECT_DONE = "EFFECT_DONE", False
+    EFFECT_FAILED = "EFFECT_FAILED", False
+    CANCEL_HEARD = "CANCEL_HEARD", False
+    MESSAGE_CONSUMED = "MESSAGE_CONSUMED", False
+    MESSAGE_SET_ASIDE = "MESSAGE_SET_ASIDE", False
+    CHILD_STARTED = "CHILD_STARTED", False
+    CHILD_OUTCOME = "CHILD_OUTCOME", False
+    EXECUTION_MESSAGE_REPLIED = "EXECUTION_MESSAGE_REPLIED", False
+    EXECUTION_MESSAGE_REJECTED = "EXECUTION_MESSAGE_REJECTED", False
+    EXECUTION_APPROVAL_REQUESTED = "EXECUTION_APPROVAL_REQUESTED", False
+    EXECUTION_APPROVAL_CLOSED = "EXECUTION_APPROVAL_CLOSED", False
+    EXECUTION_RERUN = "EXECUTION_RERUN", False
+    EXECUTION_PATCHED = "EXECUTION_PATCHED", False
+    EXECUTION_STEP_DELAYED = "EXECUTION_STEP_DELAYED", False
+
+
+TERMINAL_KINDS = frozenset(
+    {
+        EventKind.EXECUTION_COMPLETED,
+        EventKind.EXECUTION_FAILED,
+        EventKind.EXECUTION_CANCELLED,
+        EventKind.EXECUTION_CONTINUED,
+    }
+)
+AUDIT_KINDS = frozenset(
+    {EventKind.EXECUTION_DENIED, EventKind.OUTCOME_RECORDED, EventKind.EXECUTION_MIGRATED, EventKind.ANNOTATED}
+)
+REPLY_KINDS = (EventKind.EXECUTION_MESSAGE_REPLIED, EventKind.EXECUTION_MESSAGE_REJECTED)
+APPROVAL_KINDS = (EventKind.EXECUTION_APPROVAL_REQUESTED, EventKind.EXECUTION_APPROVAL_CLOSED)
+REPLAY_5_KINDS = frozenset({*REPLY_KINDS, *APPROVAL_KINDS, EventKind.EXECUTION_RERUN, EventKind.EXECUTION_PATCHED})
+BEGINNING_KINDS = frozenset(
+    {EventKind.STEP_STARTED, EventKind.STEP_RETRIED, EventKind.EXECUTION_STEP_DELAYED, EventKind.EFFECT_INTENT}
+)
+"""A worker writes these before work that may kill it, so they don't count as progress (I27)."""
+
+
+_BY_NAME = {kind.value: kind for kind in EventKind}
+
+
+def kind_of(kind: str) -> EventKind | None:
+    """Return the kind with this name, or None for a kind of an application or of a newer server."""
+    return _BY_NAME.get(kind)
+
+
+def is_progress(kind: str) -> bool:
+    """Return whether an owner's event of this kind counts as progress. Unknown kinds do."""
+    return kind_of(kind) not in BEGINNING_KINDS
+
+
+def is_answering(kind: str, kernel: bool) -> bool:
+    """Return whether an event of this kind answers a park.
+
+    An unknown kind does only if `kernel` is set: then it is of a newer server, not of an application (I15).
+    """
+    known = kind_of(kind)
+    return known.answering if known else kernel is True
+
+
+def request_in(event: Event) -> dict[str, Any] | None:
+    """Return the cancel request in this event, `{"by", "reason"}`, or None if it has none."""
+    if event.kind == EventKind.EXECUTION_CANCEL_REQUESTED:
+        return dict(json.loads(event.payload))
+    if event.kind == EventKind.EXECUTION_STARTED:
+        payload = json.loads(event.payload, parse_int=str) or {}  # str: an integer in the input may have any length
+        return payload.get("cancel") or None
+    return None

@@ -1,0 +1,239 @@
+"""The rows beside the event log. The most important is the head, the row with the current state of an execution."""
+
+from __future__ import annotations
+
+from dataclasses import field
+from enum import StrEnum
+from typing import Literal
+
+from loom.ids import (
+    Chain,
+    ExecutionId,
+    ExecutionRef,
+    Incarnation,
+    Instant,
+    Namespace,
+    Sequence,
+    Token,
+    WorkflowKey,
+    lenient_dataclass,
+)
+from loom.kernel.model.parks import EdgeStatus, OperatorWait, Wait
+from loom.kernel.model.raw_json import RawJson
+
+
+class Status(StrEnum):
+    """The status of an execution. `runnable` and `blocked` are displayed, but not stored."""
+
+    PENDING = "pending"
+    RUNNING = "running"
+    PARKED = "parked"
+    COMPLETED = "completed"
+    FAILED = "failed"
+    CANCELLED = "cancelled"
+    CONTINUED = "continued"
+    DELETED = "deleted"
+
+
+LIVE = frozenset({Status.PENDING, Status.RUNNING, Status.PARKED})
+EDGE_STATUS: dict[Status, EdgeStatus] = {
+    Status.COMPLETED: "completed",
+    Status.FAILED: "failed",
+    Status.CANCELLED: "cancelled",
+}
+"""The status of the edge to a child that has ended. A continued child has not ended: its next link has the edge."""
+
+ENDED = frozenset({Status.COMPLETED, Status.FAILED, Status.CANCELLED, Status.CONTINUED})
+
+
+@lenient_dataclass
+class Head:
+    """The current state of an execution. Each execution has one head, and every write is checked against it (law 1).
+
+    `display_status` is the `status` for people. It is `runnable` if the execution waits for a worker, and `blocked` if
+    it waits for an operator. `subject`: whose data the execution holds.
+
+    `deletion`: what deleted the execution, such as a rule of retention or a request.
+    `rerun_of`: the id of the run whose log this one begins with. `rerun_as`: the run that has replaced this one.
+    `group`: the group whose turns and limits it shares. `priority`: its priority, or null for 0.
+    """
+
+    JSON_PROPERTIES = ("display_status",)
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: Incarnation
+    chain: Chain
+    link: int = 1
+    unfenced: bool
+    token: Token
+    owner: str | None = None
+    lease_until: Instant | None = None
+    status: Status
+    last_seq: Sequence
+    last_position: int | None = None
+    park_seq: Sequence | None = None  # <= last_seq; set if and only if parked with a known tail
+    waits: tuple[Wait, ...] = ()
+    wake_at: Instant | None = None  # the earliest timer of the open park
+    unknown_tail: bool = False  # a newer server answered the park with an event that this version doesn't know
+    workflow: str
+    code_version: str
+    queue: str | None = None
+    not_before: Instant | None = None
+    deadline_at: Instant | None = None
+    parent_incarnation: Incarnation | None = None
+    parent_key: str | None = None
+    root: Incarnation
+    cancel_requested_at: Instant | None = None
+    cancel_seq: Sequence | None = None
+    cancel_deadline: Instant | None = None
+    claims_without_progress: int = 0  # in a row, since the last progress
+    failures: int = 0  # how many of these claims ended with a reported failure
+    failure: str | None = None  # the last one reported
+    quarantined_at: Instant | None = None  # since then only workers that ask for quarantined executions get it
+    archived_seq: Sequence | None = None
+    log_bytes: int = 0
+    created_at: Instant
+    status_at: Instant
+    ended_at: Instant | None = None
+    final_status: Status | None = None
+    result_digest: str | None = None
+    traceparent: str | None = None  # of the newest STARTED or RESUMED, which began the segment that runs now
+    note: str | None = None  # written by operators, for operators
+    replay: int = 1  # the number that a worker must know to claim this log (`loom.kernel.model.gates`)
+    rules: int | None = None  # < replay; the rules that the log began with, if `replay` was raised since
+    subject: str | None = None
+    deletion: str | None = None
+    rerun_of: str | None = None
+    rerun_as: Incarnation | None = None
+    group: str | None = None
+    priority: int | None = None  # never 0
+    # Hidden fields never leave the store.
+    row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
+    lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease
+    delay_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last `not_before`
+    grant_hash: str | None = field(default=None, metadata={"hidden": True})  # of the owner's grant secret
+    postponed_until: Instant | None = field(default=None, metadata={"hidden": True})  # sweeps skip it until then
+    parent_head: int | None = field(default=None, metadata={"hidden": True})  # the parent's `row_id`
+    shares_slot: bool | None = field(default=None, metadata={"hidden": True})  # True: in its parent's group and queue
+
+    @property
+    def ref(self) -> ExecutionRef:
+        return ExecutionRef(namespace=self.namespace, execution_id=self.execution_id, incarnation=self.incarnation)
+
+    @property
+    def workflow_key(self) -> str:
+        """The workflow as workers name it in a claim, `name@version`."""
+        return str(WorkflowKey(self.workflow, self.code_version))
+
+    @property
+    def replay_rules(self) -> int:
+        """The set of rules by which a worker replays this log."""
+        return self.rules or self.replay
+
+    @property
+    def ended(self) -> bool:
+        return self.status in ENDED
+
+    @property
+    def is_rerunnable(self) -> bool:
+        """Whether it is the newest run of its chain, and workers would claim a rerun."""
+        return self.rerun_as is None and self.queue is not None and not self.unfenced
+
+    @property
+    def display_status(self) -> str:
+        """The status for people: `runnable` if it runs without an owner, `blocked` if it is parked on an operator."""
+        if self.status is Status.RUNNING and self.owner is None and not self.unfenced:
+            return "runnable"
+        if self.status is Status.PARKED and any(isinstance(wait, OperatorWait) for wait in self.waits):
+            return "blocked"
+        return self.status.value
+
+    def holds_lease(self, now: Instant) -> bool:
+        """Return True while `lease_until > now`.
+
+        At equality a rival may already claim, so the owner must count as expired in that same millisecond.
+        """
+        return self.grant_hash is not None and self.lease_until is not None and self.lease_until > now
+
+
+ReplyStatus = Literal["replied", "rejected", "withdrawn"]
+
+
+@lenient_dataclass
+class InboxMessage:
+    """A message in the inbox. `consumed_at_seq` is null until the workflow has received it, 0 if withdrawn."""
+
+    message_id: str
+    inbox_seq: int
+    name: str
+    key: str | None = None
+    payload: RawJson
+    types: RawJson | None = None
+    sender: str | None = None
+    sent_at: Instant
+    consumed_at_seq: Sequence | None = None
+    consumed_at: Instant | None = None
+    resumed: bool = False  # the send itself answered a park
+    reply_status: ReplyStatus | None = field(default=None, metadata={"hidden": True})
+    reply: RawJson | None = field(default=None, metadata={"hidden": True})
+    reply_types: RawJson | None = field(default=None, metadata={"hidden": True})
+
+
+@lenient_dataclass
+class Pin:
+    """A reason not to delete an execution, set by `owner`. Without an `expiry` it lasts until it is removed."""
+
+    owner: str
+    reason: str
+    expiry: Instant | None = None
+
+
+@lenient_dataclass
+class GrantRow:
+    """A change of ownership that appended no event. `rule` is the call that caused it, such as `claim` or `evict`."""
+
+    token: Token
+    rule: str
+    owner: str | None
+    at: Instant
+
+
+@lenient_dataclass
+class RefusalRow:
+    """Late writes that were rejected: `count` writes with `token`, while `current_token` was the valid one."""
+
+    token: Token
+    surface: str
+    code: str
+    current_token: Token
+    count: int
+    first_at: Instant
+    last_at: Instant
+
+
+@lenient_dataclass
+class Node:
+    """A process of a service. `features`: the feature gates that it knows. `seen_at`: when it last sent a heartbeat."""
+
+    instance: str
+    role: str
+    version: str
+    features: tuple[str, ...]
+    seen_at: Instant
+
+
+@lenient_dataclass
+class LeaderLease:
+    """The lease for a periodic task that one replica at a time runs.
+
+    `term` grows by one with each change. To change the lease, send the `term` that you saw. `last_run`: when the task
+    last ran.
+    """
+
+    name: str
+    owner: str | None = None
+    term: int = 0
+    until: Instant | None = None
+    last_run: Instant | None = None
+    ttl_ms: int | None = None

@@ -1,0 +1,316 @@
+"""Parks and their waits, edges to children, and the rules by which ended children answer a park."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import field
+from typing import Any, Literal, TypeGuard
+
+from loom.ids import ExecutionRef, Instant, Sequence, lenient_dataclass, strict_dataclass
+from loom.kernel.model.events import Event, EventKind, is_answering
+from loom.kernel.model.raw_json import RawJson
+
+
+@strict_dataclass
+class Timer:
+    """A timer: fires at `wake_at`, or `delay_ms` after the park by the store's clock (I36). Set one of the two."""
+
+    wake_at: Instant | None = None
+    delay_ms: int | None = None
+
+
+@strict_dataclass
+class Child:
+    """A child, by its key. The wait is over when the child has ended."""
+
+    key: str
+
+
+@strict_dataclass
+class Group:
+    """Several children, by their keys (I40). `policy`: how many must complete, or `all` or `any`.
+
+    `on_error` is for the policy `all`. With `raise` the wait is over as soon as one child fails or is cancelled, with
+    `collect` it lasts until all have ended.
+
+    `members`: the keys. If there are none, the group consists of the children that parks have marked as awaited, and
+    whose outcome isn't in the log. With `any` it is then over when one has ended in any way. This needs `replay-5`.
+
+    `keep`: the parent still needs the outcomes of the other children after the wait.
+    """
+
+    members: tuple[str, ...]
+    policy: Literal["all", "any"] | int = "all"
+    on_error: Literal["raise", "collect"] = "raise"
+    keep: bool = False
+
+
+@strict_dataclass
+class Message:
+    """A message with this name. Without a `key` any key will do."""
+
+    name: str
+    key: str | None = None
+
+
+@strict_dataclass
+class Operator:
+    """A decision by an operator. Until then the execution is blocked, for this `reason`.
+
+    If the code no longer matches the log: `at` is the place, `expected` what the log has, `actual` what the code did.
+    """
+
+    reason: str
+    expected: str | None = None
+    actual: str | None = None
+    at: str | None = None
+
+
+@strict_dataclass
+class TimerWait:
+    id: str
+    timer: Timer
+
+
+@strict_dataclass
+class ChildWait:
+    id: str
+    child: Child
+
+
+@strict_dataclass
+class GroupWait:
+    id: str
+    group: Group
+
+
+@strict_dataclass
+class MessageWait:
+    id: str
+    message: Message
+
+
+@strict_dataclass
+class OperatorWait:
+    id: str
+    operator: Operator
+
+
+@lenient_dataclass
+class UnreadableWait(OperatorWait):
+    """A stored wait that this version can't read, because it is damaged or newer. Only an operator can answer it.
+
+    `source` is its text, which the store keeps for versions that can read it.
+    """
+
+    source: RawJson = field(metadata={"hidden": True})
+
+
+Wait = TimerWait | ChildWait | GroupWait | MessageWait | OperatorWait
+
+SHOWN_MAX = 200
+"""How many characters of an unreadable wait are shown to people."""
+
+EdgeStatus = Literal["open", "completed", "failed", "cancelled", "removed"]
+
+
+@lenient_dataclass
+class Edge:
+    """The edge from a parent to a child, under `child_key`.
+
+    `outcome`: the result or failure of the ended child, and `types` those of its last event. `consumed_at_seq`: the
+    event in the parent's log with the outcome. `ignored`: the parent doesn't need the outcome.
+
+    `workflow` (`name@version`) and `input_digest` are those that the child was started with. An attached child has no
+    `input_digest`, and edges from older stores have neither.
+    """
+
+    parent: ExecutionRef
+    child_key: str
+    child: ExecutionRef
+    status: EdgeStatus = "open"
+    outcome: RawJson | None = None
+    types: RawJson | None = None
+    on_parent_close: Literal["terminate", "cancel", "abandon"] = "cancel"
+    scope: Literal["run", "chain"] = "chain"
+    ignored: bool = False
+    consumed_at_seq: Sequence | None = None
+    workflow: str | None = None
+    input_digest: str | None = None
+    # A sweep has checked the ended child and found that its parent can't continue yet. A park on this edge clears it.
+    judged: bool = field(default=False, metadata={"hidden": True})
+    awaited: bool = field(default=False, metadata={"hidden": True})  # the child is a member of a group that names none
+
+    @property
+    def ended(self) -> bool:
+        return self.status != "open"
+
+
+@lenient_dataclass
+class Answer:
+    """The arguments of a resume: the id of the wait, and the keys of the children whose outcomes the store copies."""
+
+    wait: str
+    keys: tuple[str, ...] = ()
+
+
+def wait_from(form: Any) -> Wait:
+    """Decode a wait of a park event. Never raises: a wait of a newer version becomes an UnreadableWait."""
+    try:
+        wait = _known_wait_from(form)
+    except (KeyError, TypeError):
+        wait = None
+    return wait if wait is not None and _is_sound(wait) else _unreadable(form)
+
+
+def _known_wait_from(form: Any) -> Wait | None:
+    match form:
+        case {"id": str(id), "timer": timer}:
+            return TimerWait(id=id, timer=Timer(**timer))
+        case {"id": str(id), "child": child}:
+            return ChildWait(id=id, child=Child(**child))
+        case {"id": str(id), "group": group}:
+            return GroupWait(id=id, group=Group(**{**group, "members": tuple(group["members"])}))
+        case {"id": str(id), "message": message}:
+            return MessageWait(id=id, message=Message(**message))
+        case {"id": str(id), "operator": operator}:
+            return OperatorWait(id=id, operator=Operator(**operator))
+    return None
+
+
+def _is_sound(wait: Wait) -> bool:
+    """Return whether each field has the right type, because a dataclass doesn't check that."""
+    match wait:
+        case TimerWait(timer=Timer(wake_at=int() | None, delay_ms=int() | None)):
+            return True
+        case ChildWait(child=Child(key=str())) | MessageWait(message=Message(name=str(), key=str() | None)):
+            return True
+        case GroupWait(group=Group(members=members, policy="all" | "any" | int(), on_error="raise" | "collect")):
+            return all(isinstance(member, str) for member in members)
+        case OperatorWait(operator=Operator(reason=str())):
+            return True
+    return False
+
+
+def _unreadable(form: Any) -> UnreadableWait:
+    source = RawJson.of(form)
+    named = form.get("id") if isinstance(form, dict) else None
+    reason = f"this version of Loom can't read what it waits for: {source[:SHOWN_MAX]}"
+    return UnreadableWait(
+        id=named if isinstance(named, str) else "unreadable", operator=Operator(reason=reason), source=source
+    )
+
+
+def waits_from(form: Any) -> tuple[Wait, ...]:
+    """Decode the waits of a park, from the JSON form in heads and SUSPENDED events."""
+    return tuple(map(wait_from, form if isinstance(form, list) else [form]))
+
+
+def stored_form(wait: Wait) -> Wait | RawJson:
+    """Return what a store writes for `wait`. An unreadable one keeps its original text."""
+    return wait.source if isinstance(wait, UnreadableWait) else wait
+
+
+def locate_park(events: Iterable[Event]) -> Event | None:
+    """Return the SUSPENDED of the open park, or None.
+
+    It is open if no answering event follows, not even one of an unknown kind from a newer server.
+    """
+    for event in sorted(events, key=lambda event: event.seq, reverse=True):
+        if is_answering(event.kind, event.kernel):
+            return event if event.kind == EventKind.EXECUTION_SUSPENDED else None
+    return None
+
+
+def is_for_children(wait: Wait) -> bool:
+    """Return whether children that end can answer this wait."""
+    return isinstance(wait, ChildWait | GroupWait)
+
+
+def is_unnamed(wait: Wait) -> TypeGuard[GroupWait]:
+    """Return whether this is a group that names no members, and so stands for the children marked as awaited."""
+    return isinstance(wait, GroupWait) and not wait.group.members
+
+
+def children_of(wait: Wait) -> tuple[str, ...]:
+    """Return the keys of the children that `wait` names. Empty for other kinds of wait."""
+    match wait:
+        case ChildWait(child=child):
+            return (child.key,)
+        case GroupWait(group=group):
+            return group.members
+    return ()
+
+
+def why_unsatisfiable(wait: Wait) -> str | None:
+    """Return why nothing could ever answer `wait`, or None."""
+    match wait:
+        case GroupWait(group=group):
+            return _why_group_unsatisfiable(group)
+        case TimerWait(timer=timer) if (timer.wake_at is None) == (timer.delay_ms is None):
+            return "a timer names either wake_at or delay_ms"
+    return None
+
+
+def _why_group_unsatisfiable(group: Group) -> str | None:
+    if len(set(group.members)) < len(group.members):
+        return "a group's members must be distinct"
+    if isinstance(group.policy, int) and not 1 <= group.policy <= len(group.members):
+        return f"{group.policy} of {len(group.members)} members can never complete"
+    return None
+
+
+def answer_from_children(wait: Wait, edges: Mapping[str, Edge]) -> Answer | None:
+    """Return the answer to a child or group wait, with the keys of all ended children. None: not enough have ended.
+
+    `edges` maps child keys to edges. Consumed outcomes count too, but are not among the keys. For a group that
+    names no members, pass only awaited edges, with an open one if there is any (`loom.kernel.rules.awaited`).
+    """
+    if is_unnamed(wait):
+        return _answer_awaited(wait, edges)
+    keys = children_of(wait)
+    if not keys:
+        return None
+    ended = [key for key in keys if key in edges and edges[key].ended]
+    met = len(ended) == 1 if isinstance(wait, ChildWait) else is_group_met(_group(wait), edges, ended)
+    return Answer(wait=wait.id, keys=tuple(key for key in ended if edges[key].consumed_at_seq is None)) if met else None
+
+
+def _answer_awaited(wait: GroupWait, edges: Mapping[str, Edge]) -> Answer | None:
+    ended = tuple(key for key, edge in edges.items() if edge.ended)
+    fails = wait.group.on_error == "raise" and any(edges[key].status != "completed" for key in ended)
+    met = wait.group.policy == "any" or len(ended) == len(edges) or fails
+    return Answer(wait=wait.id, keys=ended) if ended and met else None
+
+
+def is_group_met(group: Group, edges: Mapping[str, Edge], ended: Iterable[str]) -> bool:
+    """Return whether the group's rule is met when only the members `ended` have ended.
+
+    Children that failed, were cancelled or were deleted have ended, but not completed.
+    """
+    ended = set(ended)
+    completed = sum(edges[key].status == "completed" for key in ended)
+    open_members = len(group.members) - len(ended)
+    if group.policy == "all":
+        return not open_members or (group.on_error == "raise" and completed < len(ended))
+    needed = 1 if group.policy == "any" else group.policy
+    return completed >= needed or completed + open_members < needed
+
+
+def _group(wait: Wait) -> Group:
+    assert isinstance(wait, GroupWait)
+    return wait.group
+
+
+def earliest_wake(waits: Iterable[Wait]) -> Instant | None:
+    """Return when the first timer of these waits fires, or None if there is no timer."""
+    instants = [wait.timer.wake_at for wait in waits if isinstance(wait, TimerWait) and wait.timer.wake_at is not None]
+    return min(instants, default=None)
+
+
+def message_wait(waits: Iterable[Wait], name: str, key: str | None) -> MessageWait | None:
+    """Return the first wait that a message with this name and key answers, or None."""
+    for wait in waits:
+        if isinstance(wait, MessageWait) and wait.message.name == name and wait.message.key in (None, key):
+            return wait
+    return None

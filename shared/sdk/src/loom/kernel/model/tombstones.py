@@ -1,0 +1,34 @@
+"""Tombstones: what remains of a deleted execution (I46)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from loom.ids import Instant
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import Edge
+
+
+def make_tombstone(head: Head, now: Instant, reason: str) -> Head:
+    """Return the head without what describes its log. `write_tombstones_v1` in Postgres changes the same columns."""
+    return replace(
+        head,
+        status=Status.DELETED,
+        status_at=now,
+        deletion=reason,
+        last_position=None,
+        log_bytes=0,
+        archived_seq=None,
+        note=None,
+        subject=None,
+        group=None,
+        postponed_until=None,
+    )
+
+
+def empty_edges(as_child: Iterable[Edge]) -> Iterator[Edge]:
+    """Yield the edges to a deleted execution that change: those whose outcome no parent has consumed lose it."""
+    for edge in as_child:
+        if edge.consumed_at_seq is None:
+            yield replace(edge, status="removed", outcome=None, types=None)

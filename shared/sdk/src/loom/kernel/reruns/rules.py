@@ -1,0 +1,329 @@
+"""The decision to rerun: a new run gets a copy of the old one's log up to a cut, and its id or another one (I67)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any
+
+from loom.errors import AlreadyExists, FleetBehind, IllegalTransition, Invalid, TooLarge, UnchangedMismatch
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS, NewEvent
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.gates import REPLAY_5
+from loom.kernel.model.heads import EDGE_STATUS, Head, InboxMessage, Status
+from loom.kernel.model.large_values import list_digests
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.raw_json import encode
+from loom.kernel.reruns import copies
+from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
+from loom.kernel.reruns.entries import Entry, read_entries
+from loom.kernel.reruns.previews import SUPERSEDED, UNREACHED, explain_served, sort_effects
+from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
+from loom.kernel.rules import approvals
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.end import cancelled_payload, close_log
+from loom.kernel.rules.fence import require_live
+from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.sizes import check_payload_size
+from loom.kernel.store.change import Change, TxContext, UseValues, WriteEdge, WriteMeta
+from loom.kernel.store.digests import chain_id, digest_of, ended_link_id
+from loom.kernel.store.view import View
+
+LOG_BYTES_MAX = 64 << 20
+"""The size of the largest log that can be rerun, because one transaction copies it."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Plan:
+    """`children`: those that the new run has. `lost`: the keys of children that can't be kept without an outcome."""
+
+    call: c.Rerun
+    old: Head
+    log: list[Entry]
+    cut: Cut
+    selection: copies.Selection
+    relatives: Relatives
+    children: dict[str, Child]
+    lost: set[str]
+
+    @property
+    def keeps_keys(self) -> bool:
+        return not self.call.new_keys and self.call.new_id is None
+
+    def number(self, kind: str, member: str) -> dict[str, Sequence]:
+        """Return the new sequences of the copied events of this kind, by one of their members."""
+        numbered = enumerate(self.selection.copied, 1)
+        return {entry.form[member]: Sequence(seq) for seq, entry in numbered if entry.kind == kind}
+
+
+def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
+    """Start a run with a copy of the log. Unless it is a fork, it takes the id and the parents of the old one.
+
+    Raises IllegalTransition unless the execution has ended or is blocked, UnchangedMismatch if it differs from the
+    preview, Invalid for a place that its log doesn't have, AlreadyExists if the id of a fork is taken.
+    """
+    if repeat := _find_repeat(view, call):
+        return Change((), repeat)
+    old = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
+    _check_rerunnable(old, call, tx)
+    if call.new_id is not None and (taken := view.head_named(call.namespace, call.new_id)):
+        raise AlreadyExists(f"{call.new_id} exists, and is {taken.display_status}: choose another id for the fork")
+
+    # Postgres begins again after each read, so all come before the work.
+    relatives, messages, meta = read_relatives(view, old), view.messages(old.row_id), view.meta(old.row_id)
+    new = None if call.dry_run else _make_head(old, call, tx)
+    plan = _make_plan(call, old, read_entries(view.whole_logs((old.row_id,))[old.row_id]), relatives)
+    result = c.RerunResult(of=old.ref, last_seq=old.last_seq, cut=Sequence(plan.cut.seq), start_at=plan.cut.start_at)
+    if new is None:
+        return Change((), replace(result, preview=_make_preview(plan)))
+
+    result = replace(result, of=replace(old.ref, execution_id=ExecutionId(new.rerun_of or "")))
+    following = ChangeBuilder(view, tx, new)
+    _copy_log(following, plan, result)
+    _copy_edges(following, plan)
+    _copy_messages(following, plan, messages)
+    _reopen_approvals(following, plan)
+    following.write(*([WriteMeta(new.row_id, meta)] if meta else ()))
+    following.hint_runnable("continued")
+    writes = () if call.new_id is not None else _hand_over(ChangeBuilder(view, tx, old), following, plan)
+    return Change((*writes, *following.writes), replace(result, execution=new.ref, chain=new.chain))
+
+
+def _find_repeat(view: View, call: c.Rerun) -> c.RerunResult | None:
+    """Return the first result if this call is a retry. The new run may have been rerun or continued since."""
+    if call.batch_id is None or call.dry_run:
+        return None
+    if call.new_id is not None:
+        fork = view.head_named(call.namespace, call.new_id)
+        new = fork and view.head_of(Incarnation(fork.chain))
+    else:
+        named = named_head(view, call)
+        new = view.head_of(named.rerun_as) if named and named.rerun_as is not None else named
+    event = first_event(view, new, call)
+    if event is None or new is None:
+        return None
+    form = event.payload.parse()
+    of, execution = ExecutionRef.decode(form["of"]), ExecutionRef.decode(form["execution"])
+    places = {name: form[name] for name in ("last_seq", "cut", "start_at")}
+    return c.RerunResult(of=of, execution=execution, chain=new.chain, **places)
+
+
+def _check_rerunnable(old: Head, call: c.Rerun, tx: TxContext) -> None:
+    if REPLAY_5 not in tx.features:
+        raise FleetBehind(f"a rerun needs the feature gate {REPLAY_5}: finish the upgrade, then turn the gate on")
+    if reason := why_not_rerunnable(old, is_fork=call.new_id is not None):
+        raise IllegalTransition(f"{old.execution_id} {reason}", execution_id=old.execution_id, state=old.display_status)
+    if call.last_seq not in (None, old.last_seq):
+        raise UnchangedMismatch(
+            f"{old.execution_id} has {old.last_seq} events now, not {call.last_seq}: preview the rerun again",
+            execution_id=old.execution_id,
+            last_seq=old.last_seq,
+        )
+    if old.log_bytes > LOG_BYTES_MAX:
+        raise TooLarge(f"a log of {old.log_bytes} bytes, at most {LOG_BYTES_MAX} can be rerun: start a new execution")
+    if call.keep_children and call.new_id is not None:
+        raise Invalid("a fork can't rerun children, which belong to the original: let it start its own")
+    for result in call.results:
+        check_payload_size(result.payload, "a result", tx.limits, result.types)
+
+
+def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
+    """Return why this run can't be rerun, without the subject of the sentence, or None."""
+    if head.status is Status.CONTINUED or (head.rerun_as is not None and not is_fork):
+        return f"is an earlier run of {chain_id(head.ref)}: rerun that"
+    if head.status not in EDGE_STATUS and head.display_status != "blocked":
+        return f"is {head.display_status}: wait until it has ended, or cancel it"
+    if head.unknown_tail:
+        return "has an event from a newer server: upgrade this one"
+    return "has no queue, so no worker would run it again" if head.queue is None or head.unfenced else None
+
+
+def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives) -> _Plan:
+    _check_agreement(old, log)
+    started = {entry.child for entry in log if entry.kind == K.CHILD_STARTED}
+    lost = {
+        key
+        for key, child in relatives.children.items()
+        if key in started and not child.is_sound and (not call.keep_children or child.now.status == "removed")
+    }
+    results = find_replaced(log, call.results)
+    cut = choose_cut(old, log, call.start_at, results, lost)
+    if call.cut not in (None, cut.seq):
+        raise UnchangedMismatch(
+            f"the cut of {old.execution_id} is at event {cut.seq} now, not {call.cut}: preview the rerun again",
+            execution_id=old.execution_id,
+        )
+    selection = copies.select(log, cut.seq, call.keep, results)
+    begun = {entry.child for entry in selection.list_kind(K.CHILD_STARTED)}
+    children = {key: child for key, child in relatives.children.items() if key in begun or key not in started}
+    plan = _Plan(call, old, log, cut, selection, relatives, children, lost)
+    _check_selection(plan, set(results))
+    return plan
+
+
+def _check_agreement(old: Head, log: list[Entry]) -> None:
+    """Reject a damaged head. A cut that it suggests could lie anywhere, and the repair would revive the old run."""
+    if old.last_seq != len(log) or old.ended != any(entry.kind in TERMINAL_KINDS for entry in log):
+        name = old.execution_id
+        raise IllegalTransition(
+            f"the head of {name} doesn't match its event log: run `loom audit {name}`", execution_id=name
+        )
+
+
+def _check_selection(plan: _Plan, replaced: set[str]) -> None:
+    consumed = plan.number(K.CHILD_OUTCOME, "key").keys()
+    if stray := consumed - plan.children.keys():
+        raise Invalid(f"`keep` has the outcome of the child {min(stray)}, but not its start")
+    if stray := plan.lost & (plan.children.keys() - consumed):
+        raise UnchangedMismatch(f"the child {min(stray)} won't complete, so it can't be kept: preview the rerun again")
+    missing = replaced - plan.number(K.STEP_COMPLETED, "command").keys()
+    if missing and (plan.call.keep or not plan.call.dry_run):  # a dry replay needs a preview to find `keep`
+        raise Invalid(f"the step {min(missing)} {UNREACHED}")
+
+
+def _make_preview(plan: _Plan) -> c.RerunPreview:
+    statuses = {key: child.status for key, child in plan.relatives.children.items()}
+    anew = plan.lost | {plan.cut.start_at or ""}
+    kept, again, behind = sort_effects(plan.log, plan.selection, statuses, anew, keeps_keys=plan.keeps_keys)
+    consumed = plan.number(K.CHILD_OUTCOME, "key")
+    waited = (child for key, child in plan.children.items() if key not in consumed and child.now.status != "removed")
+    children = tuple(chain_id(child.now.child) for child in waited if not child.is_sound)
+    return c.RerunPreview(kept=kept, again=again, behind=behind, children=children, notes=tuple(_list_notes(plan)))
+
+
+def _list_notes(plan: _Plan) -> Iterator[str]:
+    for step in sorted(find_replaced(plan.log, plan.call.results).keys() - plan.number(K.STEP_COMPLETED, "command")):
+        yield f"the step {step} {UNREACHED}"
+    if plan.cut.start_at is None and (
+        failed := next(filter(lambda each: each.is_failure, plan.selection.copied), None)
+    ):
+        yield f"the failure of {failed.command or failed.child} is kept: start at it to try it again"
+    if plan.call.new_id is not None:
+        return
+    if not plan.old.ended:
+        yield "the blocked run is terminated"
+    if plan.relatives.is_superseded:
+        yield SUPERSEDED
+    for edge in plan.relatives.served:
+        if chain_id(edge.parent) == edge.parent.execution_id:  # otherwise an earlier run of a parent
+            yield explain_served(edge.parent.execution_id)
+
+
+def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
+    """Return a runnable head without events, deadlines and cancel requests. Its token continues the old one."""
+    incarnation, now = tx.new_incarnation(), tx.now
+    head = Head(
+        row_id=tx.new_head(),
+        namespace=old.namespace,
+        execution_id=call.new_id or old.execution_id,
+        incarnation=incarnation,
+        chain=Chain(incarnation),
+        root=incarnation,
+        rerun_of=old.execution_id,
+        unfenced=False,
+        token=old.token.next(tx.epoch),
+        status=Status.RUNNING,
+        last_seq=Sequence(0),
+        workflow=old.workflow,
+        code_version=call.code_version or old.code_version,
+        queue=old.queue,
+        subject=old.subject,
+        group=old.group,
+        priority=old.priority,
+        replay=max(old.replay, 5),
+        rules=old.replay_rules,
+        traceparent=tx.traceparent,
+        created_at=now,
+        status_at=now,
+    )
+    if call.new_id is not None:
+        return head
+    inherited = {
+        name: getattr(old, name) for name in ("chain", "root", "parent_head", "parent_incarnation", "parent_key")
+    }
+    lease_ms = None if old.ended else old.lease_ms  # only a blocked run has an open slot to pass on
+    return replace(
+        head,
+        link=old.link + 1,
+        shares_slot=old.shares_slot,
+        lease_ms=lease_ms,
+        rerun_of=ended_link_id(old.ref),
+        **inherited,
+    )
+
+
+def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> None:
+    new = following.head
+    following.copy(copies.rewrite(plan.old, new, plan.selection.copied))
+    payload: dict[str, Any] = {name: getattr(result, name) for name in ("of", "last_seq", "cut", "start_at")}
+    payload |= {
+        "execution": new.ref,
+        "run": new.link,
+        "fork": plan.call.new_id is not None,
+        "keys": copies.list_keys(plan.old, plan.log, plan.selection) if plan.keeps_keys else {},
+        "wakes": copies.list_wakes(plan.log, plan.selection, plan.cut.start_at),
+    }
+    following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
+
+
+def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:
+    """Give the new run its own edges. A fork must not end children of the original."""
+    new, consumed, started = following.head, plan.number(K.CHILD_OUTCOME, "key"), plan.number(K.CHILD_STARTED, "key")
+    edges: list[Edge] = []
+    for key, child in plan.children.items():
+        edge = replace(child.edge if key in consumed else child.now, parent=new.ref, judged=False, awaited=False)
+        edge = replace(edge, consumed_at_seq=consumed.get(key), ignored=edge.ignored and key not in started)
+        edges.append(edge if plan.call.new_id is None else replace(edge, on_parent_close="abandon"))
+        following.write_edge(edges[-1])
+    digests = list_digests(text for edge in edges for text in (edge.outcome, edge.types))
+    if stored := digests and following.view.stored_values(new.namespace, digests):
+        following.write(UseValues(new.row_id, new.namespace, stored))
+
+
+def _copy_messages(following: ChangeBuilder, plan: _Plan, messages: tuple[InboxMessage, ...]) -> None:
+    """Copy the inbox. A message whose receipt isn't kept is unread again, and a decision is asked for again."""
+    consumed, decided = plan.number(K.MESSAGE_CONSUMED, "message_id"), plan.number(K.EXECUTION_APPROVAL_CLOSED, "key")
+    received = {entry.form["message_id"] for entry in plan.log if entry.kind == K.MESSAGE_CONSUMED}
+    replied = {entry.form["message_id"] for entry in plan.selection.list_kind(*REPLY_KINDS)}
+    for message in messages:
+        if message.message_id in received:
+            seq = consumed.get(message.message_id)
+            message = replace(message, consumed_at_seq=seq, consumed_at=message.consumed_at if seq else None)
+            if seq is None or message.message_id not in replied:
+                message = replace(message, reply_status=None, reply=None, reply_types=None)
+        if message.name != DECISION or message.consumed_at_seq is not None or message.key in decided:
+            following.write_message(message)
+
+
+def _reopen_approvals(following: ChangeBuilder, plan: _Plan) -> None:
+    closed = plan.number(K.EXECUTION_APPROVAL_CLOSED, "key")
+    for entry in plan.selection.list_kind(K.EXECUTION_APPROVAL_REQUESTED):
+        if entry.form["key"] not in closed:
+            request = NewEvent(kind=entry.kind, payload=entry.event.payload)
+            following.write_approval(approvals.read_request(following, request))
+
+
+def _hand_over(ended: ChangeBuilder, following: ChangeBuilder, plan: _Plan) -> tuple[Any, ...]:
+    """Return the writes that rename the old run, end it if it is blocked, and give its relatives to the new one."""
+    new = following.head
+    if not ended.head.ended:
+        ended.bump()
+        close_log(ended, K.EXECUTION_CANCELLED, cancelled_payload("terminate", "it was rerun"))
+    ended.update_head(execution_id=new.rerun_of, rerun_as=new.incarnation, archived_seq=None)
+    for edge in plan.relatives.waiting:
+        following.write_edge(reopen_edge(edge, new))
+    for edge in plan.relatives.served:
+        ended.write_edge(replace(edge, child=ended.head.ref))
+    running = {key for key, child in plan.children.items() if not child.edge.ended}
+    edges = [
+        replace(
+            child.edge,
+            parent=ended.head.ref,
+            on_parent_close="abandon" if key in running else child.edge.on_parent_close,
+        )
+        for key, child in plan.relatives.children.items()
+    ]
+    return (*map(WriteEdge, edges), *ended.writes)  # in this order, so that the end doesn't mark kept children

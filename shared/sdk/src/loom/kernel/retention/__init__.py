@@ -1,0 +1,1 @@
+"""The event store's half of retention: it lists, exports and deletes ended executions."""

@@ -1,0 +1,258 @@
+"""Builder for the rows that a call writes: the new state of one head, its new events, and the rows beside it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+from typing import Any
+
+from loom.errors import LimitReached
+from loom.ids import Incarnation, Sequence
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind, kind_of
+from loom.kernel.model.heads import GrantRow, Head, InboxMessage, Status
+from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.large_values import list_digests
+from loom.kernel.model.parks import Edge, TimerWait
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.rules.sizes import size_of
+from loom.kernel.store.change import (
+    Change,
+    TxContext,
+    UseValues,
+    Write,
+    WriteApproval,
+    WriteEdge,
+    WriteEvents,
+    WriteGrant,
+    WriteHead,
+    WriteHint,
+    WriteMessage,
+)
+from loom.kernel.store.view import View
+
+PendingEdges = dict[tuple[Incarnation, str], Edge]
+
+ALWAYS_FIT = TERMINAL_KINDS | {
+    EventKind.EXECUTION_RESUMED,
+    EventKind.EXECUTION_CANCEL_REQUESTED,
+    EventKind.EXECUTION_APPROVAL_CLOSED,
+}
+"""These kinds fit into a full log, so that the execution can still be resumed, cancelled and ended (I12, I29)."""
+COPIED = frozenset({EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME})
+"""Kinds that the answer to a park copies into the log. While parked they are written together with a RESUMED only."""
+BEGINNING = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED})
+"""Kinds that begin a segment. The head keeps the trace context of the newest one."""
+
+
+class ChangeBuilder:
+    """The new state of one head, its new events and other rows. `change` returns them; nothing is written before."""
+
+    def __init__(self, view: View, tx: TxContext, head: Head, edges: PendingEdges | None = None) -> None:
+        self.view = view
+        self.tx = tx
+        self.head = head
+        self._events: list[Event] = []
+        self._other_writes: list[Write] = []
+        self._edges: PendingEdges = {} if edges is None else edges
+        self._messages: dict[str, InboxMessage] = {}
+        self._approvals: dict[str, Approval] = {}
+        self._first: dict[str, str] = {}
+
+    def with_idempotency_key(self, batch_id: str | None, digest: str) -> ChangeBuilder:
+        """Store the call's Idempotency-Key and digest with the next event, so that a retry is recognised."""
+        if batch_id is not None:
+            self._first = {"batch_id": batch_id, "batch_digest": digest}
+        return self
+
+    def add(
+        self,
+        kind: str,
+        payload: RawJson,
+        *,
+        types: RawJson | None = None,
+        position: int | None = None,
+        answers_park: Sequence | None = None,
+        reserved: bool = True,
+    ) -> Sequence:
+        """Add an event and return its sequence. Raises LimitReached if the log is full.
+
+        `reserved` false: the event may not use the last `log_reserved` places, which are for kernel kinds.
+        """
+        self._check_room(kind, reserved)
+        seq = Sequence(self.head.last_seq + 1)
+        self._events.append(
+            Event(
+                seq=seq,
+                kind=kind,
+                payload=payload,
+                types=types,
+                fence=self.head.token,
+                kernel=kind_of(kind) is not None,
+                recorded_at=self.tx.now,
+                position=position,
+                answers_park=answers_park,
+                traceparent=self.tx.traceparent,
+                actor=self.tx.actor,
+                **self._first,
+            )
+        )
+        self._first = {}
+        self.head = replace(
+            self.head,
+            traceparent=self.tx.traceparent if kind in BEGINNING else self.head.traceparent,
+            last_seq=seq,
+            last_position=self.head.last_position if position is None else position,
+            log_bytes=self.head.log_bytes + size_of(payload, types),
+        )
+        return seq
+
+    def copy(self, events: list[Event]) -> None:
+        """Begin an empty log with these events, which have their sequences and times already."""
+        self._events += events
+        size = sum(size_of(event.payload, event.types) for event in events)
+        self.update_head(last_seq=events[-1].seq, log_bytes=size)
+
+    def _check_room(self, kind: str, reserved: bool) -> None:
+        limits = self.tx.limits
+        room = limits.log_events if reserved else limits.log_events - limits.log_reserved
+        if self.head.last_seq < room or kind in ALWAYS_FIT or (kind in COPIED and self.head.status is Status.PARKED):
+            return
+        raise LimitReached(
+            f"the log holds {self.head.last_seq} of {room} events: continue as new, or start another execution",
+            execution_id=self.head.execution_id,
+        )
+
+    def update_head(self, **fields: Any) -> None:
+        """Change fields of the head. A new `status` also sets `status_at`."""
+        if fields.get("status", self.head.status) != self.head.status:
+            fields["status_at"] = self.tx.now
+        self.head = replace(self.head, **fields)
+
+    def raise_replay(self, replay: int) -> None:
+        """Keep workers away that don't know this replay number. The log keeps its rules."""
+        if self.head.replay < replay:
+            self.update_head(replay=replay, rules=self.head.replay_rules)
+
+    def reset_claim_counts(self) -> None:
+        """Count claims and failures from 0 again and end a quarantine, because the execution made progress (I27)."""
+        self.update_head(claims_without_progress=0, failures=0, failure=None, quarantined_at=None)
+
+    def edge(self, child_key: str) -> Edge | None:
+        """Return the edge under this key, with the changes made so far. None: there is no such child."""
+        pending = self._edges.get((self.head.incarnation, child_key))
+        return pending or self.view.edge(self.head.ref, child_key)
+
+    def edges_of_child(self) -> tuple[Edge, ...]:
+        return tuple(
+            self._edges.get((edge.parent.incarnation, edge.child_key), edge)
+            for edge in self.view.edges_of_child(self.head.ref)
+        )
+
+    def write_edge(self, edge: Edge) -> None:
+        self._edges[edge.parent.incarnation, edge.child_key] = edge
+        self._other_writes.append(WriteEdge(edge))
+
+    def message(self, message_id: str) -> InboxMessage | None:
+        """Return the message with this id, with the changes made so far. None: the inbox has no such message."""
+        return self._messages.get(message_id) or self.view.message(self.head.row_id, message_id)
+
+    def write_message(self, message: InboxMessage) -> None:
+        self._messages[message.message_id] = message
+        self._other_writes.append(WriteMessage(self.head.row_id, message))
+
+    def approval(self, key: str) -> Approval | None:
+        """Return the chain's approval with this key, with the changes made so far. None: none was requested."""
+        return self._approvals.get(key) or self.view.approval(self.head.chain, key)
+
+    def write_approval(self, approval: Approval) -> None:
+        self._approvals[approval.key] = approval
+        self._other_writes.append(WriteApproval(approval))
+
+    def write(self, *rows: Write) -> None:
+        self._other_writes.extend(rows)
+
+    def hint(self, hint: Hint) -> None:
+        """Put a hint into the outbox, in the trace of the call.
+
+        The end of a child stays in the trace of the child. Otherwise the parent would continue in the trace of an
+        operator who terminated the child.
+        """
+        own = self.head.traceparent if isinstance(hint, ChildDone) else None
+        envelope = Envelope(hint=hint, created_at=self.tx.now, traceparent=own or self.tx.traceparent)
+        self._other_writes.append(WriteHint(self.head.row_id, envelope))
+
+    def hint_runnable(self, reason: str) -> None:
+        """Wake the polls for claims on the head's queue. In unfenced mode do nothing, because nobody claims it."""
+        if self.head.queue is not None and not self.head.unfenced:
+            self._hint_resume(self.head.queue, reason)
+
+    def hint_owner(self, reason: str) -> None:
+        """Notify the worker that runs the execution about new pending work. Do nothing if none runs it."""
+        if self.head.status is Status.RUNNING and self.head.owner is not None:
+            self._hint_resume(None, reason)
+
+    def _hint_resume(self, queue: str | None, reason: str) -> None:
+        self.hint(
+            NotifyResume(
+                namespace=self.head.namespace,
+                execution=self.head.execution_id,
+                incarnation=self.head.incarnation,
+                queue=queue,
+                workflow=self.head.workflow,
+                reason=reason,
+                sequence=self.head.last_seq,
+            )
+        )
+
+    def hint_park(self, wait_kinds: tuple[str, ...]) -> None:
+        """Ask the timers service and the supervisor to look at the open park."""
+        assert self.head.park_seq is not None
+        self.hint(
+            ExecutionParked(
+                namespace=self.head.namespace,
+                execution=self.head.execution_id,
+                incarnation=self.head.incarnation,
+                park_seq=self.head.park_seq,
+                wait_kinds=wait_kinds,
+            )
+        )
+
+    def hint_unpark(self, answered: str | None) -> None:
+        """Ask the timers service to remove the park's other timers. `answered` is the id of the answered wait."""
+        left = any(isinstance(wait, TimerWait) and wait.id != answered for wait in self.head.waits)
+        if left and self.head.park_seq is not None:
+            self.hint_park(())
+
+    def bump(self) -> None:
+        """Take the execution from its owner: increase the token, and clear grant, owner and lease."""
+        self.update_head(token=self.head.token.next(self.tx.epoch), grant_hash=None, owner=None, lease_until=None)
+
+    def record_grant(self, rule: str) -> None:
+        """Write a row about this change of ownership. Only needed if the call appends no event under the new token."""
+        grant = GrantRow(token=self.head.token, rule=rule, owner=self.head.owner, at=self.tx.now)
+        self._other_writes.append(WriteGrant(self.head.row_id, grant))
+
+    @property
+    def writes(self) -> tuple[Write, ...]:
+        events = (WriteEvents(self.head.row_id, tuple(self._events)),) if self._events else ()
+        return (WriteHead(self.head), *events, *self._other_writes, *self._use_values())
+
+    def _use_values(self) -> tuple[UseValues, ...]:
+        """Keep the large values to which the new events and messages refer."""
+        messages = (write.message for write in self._other_writes if isinstance(write, WriteMessage))
+        rows: tuple[Event | InboxMessage, ...] = (*self._events, *messages)
+        digests = list_digests(text for row in rows for text in (row.payload, row.types))
+        stored = self.view.stored_values(self.head.namespace, digests) if digests else ()
+        return (UseValues(self.head.row_id, self.head.namespace, stored),) if stored else ()
+
+    def change(self, answer: Any) -> Change:
+        return Change(self.writes, answer)
+
+
+def merge_changes(builders: Iterable[ChangeBuilder], answer: Any) -> Change:
+    """Merge changes of several heads into one transaction, in the order given."""
+    return Change(tuple(write for changes in builders for write in changes.writes), answer)
+
+
+Decision = Callable[[View, Any, TxContext], Change]

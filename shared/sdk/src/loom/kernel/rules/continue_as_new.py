@@ -1,0 +1,159 @@
+"""The decision to continue as new: it ends one link of a chain and starts the next, in one transaction (I58)."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from typing import Any
+
+from loom.errors import IllegalTransition, Invalid
+from loom.ids import ANY, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.gates import replay_of
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.legality import check_legal
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.records import NewMeta
+from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
+from loom.kernel.rules.end import close_log, read_cancel_request
+from loom.kernel.rules.fence import authorize_writer, check_own
+from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.records import replace_meta
+from loom.kernel.rules.sizes import check_payload_size
+from loom.kernel.rules.start import choose_version, record_start
+from loom.kernel.store.change import Change, MoveEdge, MoveMessages, TxContext, WriteMeta
+from loom.kernel.store.digests import digest_of, ended_link_id
+from loom.kernel.store.view import View
+
+REMEMBERED_MS = 24 * 3600 * 1000
+"""How long the ids of consumed messages are kept across links, so that the next one recognises a repeated send."""
+
+
+def continue_as_new(view: View, call: c.ContinueAsNew, tx: TxContext) -> Change:
+    """Rename the ended link and give its id to the next one, which inherits edges, messages, cancel and deadlines.
+
+    Raises Invalid for the incarnation `*`, IllegalTransition if `ignore_outcomes` has a key without a child.
+    """
+    check_own(call.credential, call.namespace, call.execution_id)
+    if call.credential is None and call.incarnation == ANY:
+        raise Invalid("send the incarnation to continue, not `*`: a retry is recognised by it")
+    earlier = named_head(view, call)
+    repeat = first_event(view, earlier, call)
+    if repeat is not None and earlier is not None:
+        return Change((), _repeat_result(earlier, repeat))
+    head = view.head_named(call.namespace, call.execution_id)
+    writer = authorize_writer(head, call.credential, call.incarnation, tx)
+    assert head is not None
+    check_payload_size(call.input, "an input", tx.limits, call.types)
+    check_legal(EventKind.EXECUTION_CONTINUED, writer, head)
+    following = _next_link(view, call, tx, head)
+    ended = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
+    close_log(ended, EventKind.EXECUTION_CONTINUED, encode({"next": following.head.ref}))
+    _carry_over(ended, following, call.ignore_outcomes)
+    carry_meta(ended, following, call.set_meta)
+    ended.update_head(execution_id=ended_link_id(head.ref))
+    return merge_changes((ended, following), _build_continued(following.head))
+
+
+def _repeat_result(ended: Head, event: Event) -> c.Continued:
+    """Build the first result again, from the ended link alone. The next one may have been deleted since."""
+    form = json.loads(event.payload)["next"]
+    ref = ExecutionRef(
+        namespace=Namespace(form["namespace"]),
+        execution_id=ExecutionId(form["execution_id"]),
+        incarnation=Incarnation.parse(form["incarnation"]),
+    )
+    return c.Continued(execution=ref, chain=ended.chain, link=ended.link + 1, token=event.fence)
+
+
+def _build_continued(head: Head) -> c.Continued:
+    return c.Continued(execution=head.ref, chain=head.chain, link=head.link, token=head.token)
+
+
+def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> ChangeBuilder:
+    """Create a pending head with the token, queue, unfenced mode, parent and deadlines of the ended link."""
+    request = None if head.cancel_seq is None else read_cancel_request(view, head)
+    following = replace(
+        head,
+        row_id=tx.new_head(),
+        incarnation=tx.new_incarnation(),
+        link=head.link + 1,
+        status=Status.PENDING,
+        owner=None,
+        grant_hash=None,
+        lease_until=None,
+        last_seq=Sequence(0),
+        last_position=None,
+        unknown_tail=False,
+        log_bytes=0,
+        workflow=call.workflow or head.workflow,
+        code_version=_version_of_next_link(view, call, head, tx.now),
+        not_before=None,
+        archived_seq=None,
+        rerun_of=None,
+        created_at=tx.now,
+        status_at=tx.now,
+        replay=replay_of(tx.features),
+        rules=None,
+        cancel_seq=None if request is None else Sequence(1),
+    )
+    changes = ChangeBuilder(view, tx, following)
+    changes.reset_claim_counts()
+    record_start(changes, call, cancel=request, reason="continued", schedule=_read_schedule(view, head))
+    return changes
+
+
+def _read_schedule(view: View, head: Head) -> dict[str, Any] | None:
+    """Return the `schedule` of the link's first event. Only a derived id or a fork can have one."""
+    first = view.event(head.row_id, Sequence(1)) if "~" in head.execution_id or head.rerun_of else None
+    return None if first is None else split_members(first.payload)["schedule"].parse()
+
+
+def _version_of_next_link(view: View, call: c.ContinueAsNew, head: Head, now: Instant) -> str:
+    if call.code_version is None and call.workflow in (None, head.workflow):
+        return head.code_version
+    workflow = call.workflow or head.workflow
+    return choose_version(view, head.namespace, head.queue, workflow, call.code_version, now)
+
+
+def _carry_over(ended: ChangeBuilder, following: ChangeBuilder, ignore_outcomes: tuple[str, ...]) -> None:
+    old, new = ended.head.ref, following.head.ref
+    edges = [replace(edge, awaited=False) for edge in ended.view.edges_of_parent(old)]
+    unknown = set(ignore_outcomes) - {edge.child_key for edge in edges}
+    if unknown:
+        raise IllegalTransition(f"no child under the keys {sorted(unknown)}", execution_id=new.execution_id)
+    for edge in edges:
+        ignored = edge.ignored or edge.child_key in ignore_outcomes
+        if not is_carried_over(replace(edge, ignored=ignored)):
+            ended.write_edge(replace(edge, parent=replace(old, execution_id=ended_link_id(old)), ignored=ignored))
+            continue
+        following.write(MoveEdge(edge, new))
+        # The next link waits for an abandoned child only if it asks for its key again.
+        if ignored or edge.on_parent_close == "abandon":
+            following.write_edge(replace(edge, parent=new, ignored=True))
+    for edge in ended.view.edges_of_child(old):
+        following.write_edge(replace(edge, child=new))
+    since = Instant(ended.tx.now - REMEMBERED_MS)
+    following.write(MoveMessages(ended.head.row_id, following.head.row_id, consumed_since=since))
+
+
+def carry_meta(ended: ChangeBuilder, following: ChangeBuilder, given: NewMeta | None) -> None:
+    """Copy the meta to the next link. Otherwise lists by its texts would lose the execution."""
+    meta = ended.view.meta(ended.head.row_id)
+    if given is not None:
+        written = replace_meta(ended.view, ended.head, given, ended.tx)
+        ended.write(written)
+        meta = written.meta
+    if meta is not None:
+        following.write(WriteMeta(following.head.row_id, meta))
+
+
+def is_carried_over(edge: Edge) -> bool:
+    """Return whether the next link needs this edge, for an outcome or to close a running child.
+
+    Other edges are deleted with the ended link. Otherwise a chain that starts a child every day, and never asks for its
+    outcome, would collect an edge for every day of its life.
+    """
+    return edge.scope == "chain" and edge.consumed_at_seq is None and not (edge.ignored and edge.ended)

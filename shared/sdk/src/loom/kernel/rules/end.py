@@ -1,0 +1,301 @@
+"""Decisions that end an execution, by its owner, a cancel or an operator, and the deletion of ended ones."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from loom.errors import ExecutionPinned, IllegalTransition, Invalid, NotYet, ResumeContended
+from loom.ids import ANY, Instant, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.events import EventKind, request_in
+from loom.kernel.model.heads import EDGE_STATUS, Head, Status
+from loom.kernel.model.hints import ChildDone
+from loom.kernel.model.legality import Writer
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.pins import why_pinned
+from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.model.tombstones import empty_edges, make_tombstone
+from loom.kernel.rules.cancel_deadlines import is_cancel_overdue
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.fence import (
+    authorize,
+    check_own,
+    incarnation_matches,
+    matches_seen,
+    of_chain,
+    require_live,
+    token_matches,
+)
+from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.resume import reopen
+from loom.kernel.rules.sizes import check_result
+from loom.kernel.store.change import Change, RemoveRows, TxContext
+from loom.kernel.store.digests import digest_of, digest_of_text
+from loom.kernel.store.view import View
+
+STATUS_OF: dict[EventKind, Status] = {
+    EventKind.EXECUTION_COMPLETED: Status.COMPLETED,
+    EventKind.EXECUTION_FAILED: Status.FAILED,
+    EventKind.EXECUTION_CANCELLED: Status.CANCELLED,
+    EventKind.EXECUTION_CONTINUED: Status.CONTINUED,
+}
+
+
+def end(
+    changes: ChangeBuilder,
+    kind: EventKind,
+    payload: RawJson,
+    *,
+    types: RawJson | None = None,
+    position: int | None = None,
+) -> Sequence:
+    """Add the terminal event, close the head, and write the outcome to the edges of all its parents (I41)."""
+    seq = close_log(changes, kind, payload, types=types, position=position)
+    for edge in changes.edges_of_child():
+        tell_parent(changes, edge, payload, types, seq)
+    return seq
+
+
+def tell_parent(changes: ChangeBuilder, edge: Edge, payload: RawJson, types: RawJson | None, seq: Sequence) -> None:
+    """Write the outcome in the terminal event `seq` to the edge, and announce it to the supervisor."""
+    edge_status = EDGE_STATUS[changes.head.status]
+    changes.write_edge(replace(edge, status=edge_status, outcome=payload, types=types))
+    changes.hint(
+        ChildDone(
+            namespace=edge.parent.namespace,
+            parent=edge.parent.execution_id,
+            parent_incarnation=edge.parent.incarnation,
+            child_key=edge.child_key,
+            child=changes.head.execution_id,
+            child_incarnation=changes.head.incarnation,
+            status=edge_status,
+            sequence=seq,
+        )
+    )
+
+
+def close_log(
+    changes: ChangeBuilder,
+    kind: EventKind,
+    payload: RawJson,
+    *,
+    types: RawJson | None = None,
+    position: int | None = None,
+) -> Sequence:
+    """Add the terminal event and close the head: it has no owner, waits or deadlines any more."""
+    seq = changes.add(kind, payload, types=types, position=position)
+    _close(changes, STATUS_OF[kind], payload)
+    return seq
+
+
+def _close(changes: ChangeBuilder, status: Status, payload: RawJson) -> None:
+    changes.hint_unpark(None)
+    changes.update_head(
+        status=status,
+        final_status=status,
+        ended_at=changes.tx.now,
+        result_digest=digest_of_text(payload),
+        owner=None,
+        grant_hash=None,
+        lease_until=None,
+        park_seq=None,
+        waits=(),
+        wake_at=None,
+        unknown_tail=False,
+        not_before=None,
+        cancel_deadline=None,
+    )
+    changes.reset_claim_counts()
+
+
+def cancelled_payload(by: str, reason: str | None, detail: RawJson = NULL) -> RawJson:
+    """Encode the payload of an EXECUTION_CANCELLED. `by` is request, deadline, terminate or parent."""
+    return encode({"by": by, "reason": reason, "detail": detail})
+
+
+def cancel(view: View, call: c.Cancel, tx: TxContext) -> Change:
+    """Request a cancel with a deadline (I57).
+
+    An execution that has never run ends at once. A parked one is resumed. The worker of a running one is notified. If
+    there is a request already, the only effect is an earlier deadline.
+    Raises IllegalTransition if it has ended, NotYet for `by` deadline before `deadline_at` has passed.
+    """
+    head = of_chain(view.head_named(call.namespace, call.execution_id), call.chain, of=call.execution_id)
+    if first_event(view, head, call) is not None:
+        return Change((), _build_requested(head))
+    if head.cancel_seq is not None and not head.ended:
+        return _shorten_deadline(view, head, call, tx)
+    _check_not_ended(head)
+    if head.unknown_tail:
+        raise ResumeContended(f"{head.execution_id} was answered by a newer server's event", attempts=1)
+    if call.by == "deadline" and (head.deadline_at is None or head.deadline_at > tx.now):
+        raise NotYet(f"the deadline of {head.execution_id} has not passed", execution_id=head.execution_id)
+    changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
+    if is_unbegun(head):
+        end(changes, EventKind.EXECUTION_CANCELLED, cancelled_payload(call.by, call.reason))
+    else:
+        _request(changes, call)
+    return changes.change(_build_requested(changes.head))
+
+
+def is_unbegun(head: Head) -> bool:
+    """Return whether no workflow function has run yet.
+
+    That is not true for a later link of a chain, even if it is pending: it may have to undo what earlier links did.
+    """
+    return head.status is Status.PENDING and head.link == 1
+
+
+def _request(changes: ChangeBuilder, call: c.Cancel) -> None:
+    now = changes.tx.now
+    deadline_ms = changes.tx.limits.cancel_deadline_ms if call.deadline_ms is None else call.deadline_ms
+    seq = changes.add(EventKind.EXECUTION_CANCEL_REQUESTED, encode({"by": call.by, "reason": call.reason}))
+    changes.update_head(cancel_requested_at=now, cancel_seq=seq, cancel_deadline=Instant(now + deadline_ms))
+    changes.hint_owner("cancel")
+    if changes.head.status is Status.PARKED:
+        reopen(changes, by="cancel")
+
+
+def _shorten_deadline(view: View, head: Head, call: c.Cancel, tx: TxContext) -> Change:
+    changes = ChangeBuilder(view, tx, head)
+    if call.deadline_ms is not None and head.cancel_deadline is not None:
+        changes.update_head(cancel_deadline=min(head.cancel_deadline, Instant(tx.now + call.deadline_ms)))
+    return changes.change(_build_requested(changes.head))
+
+
+def read_cancel_request(view: View, head: Head) -> dict[str, Any]:
+    """Return the cancel request that is open on this head: `{"by", "reason"}`."""
+    assert head.cancel_seq is not None, "the head has no cancel request"
+    event = view.event(head.row_id, head.cancel_seq)
+    request = None if event is None else request_in(event)
+    assert request is not None, "a request is an event of this log, or a part of its first event"
+    return request
+
+
+def _build_requested(head: Head) -> c.CancelRequested:
+    return c.CancelRequested(execution=head.ref, status=head.status, cancel_seq=head.cancel_seq)
+
+
+def _check_not_ended(head: Head) -> None:
+    if head.ended:
+        raise IllegalTransition(
+            f"{head.execution_id} has already ended with status {head.status}",
+            execution_id=head.execution_id,
+            state=str(head.status),
+        )
+
+
+def terminate(view: View, call: c.Terminate, tx: TxContext) -> Change:
+    """End an execution at once, under a new token.
+
+    Raises IllegalTransition if it has ended, or has no request `cancel_seq`. Raises NotYet before the deadline of that
+    request has passed.
+    """
+    repeat = _find_repeated_end(view, call)
+    if repeat:
+        return repeat
+    head = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
+    _check_not_ended(head)
+    if call.cancel_seq is not None:
+        _check_overdue(view, head, call.cancel_seq, tx)
+    by = call.by if call.cancel_seq is None else "deadline"
+    return _end_by_operator(view, call, tx, head, EventKind.EXECUTION_CANCELLED, cancelled_payload(by, call.reason))
+
+
+def _check_overdue(view: View, head: Head, cancel_seq: Sequence, tx: TxContext) -> None:
+    if head.cancel_seq != cancel_seq:
+        raise IllegalTransition(
+            f"{head.execution_id} has no cancel request {cancel_seq}", execution_id=head.execution_id
+        )
+    if not is_cancel_overdue(view, head, tx.now):
+        raise NotYet(f"the cancel deadline of {head.execution_id} has not passed", execution_id=head.execution_id)
+
+
+def fail(view: View, call: c.Fail, tx: TxContext) -> Change:
+    """End an execution as failed, for an operator.
+
+    Raises IllegalTransition if it has ended, TooLarge if the failure is over the limit.
+    """
+    repeat = _find_repeated_end(view, call)
+    if repeat:
+        return repeat
+    head = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
+    _check_not_ended(head)
+    check_result(call.failure, tx.limits)
+    return _end_by_operator(view, call, tx, head, EventKind.EXECUTION_FAILED, call.failure)
+
+
+def _find_repeated_end(view: View, call: c.Terminate | c.Fail) -> Change | None:
+    head = named_head(view, call)
+    event = first_event(view, head, call)
+    if event is None or head is None:
+        return None
+    return Change((), c.Ended(seq=event.seq, status=head.final_status or head.status, token=head.token))
+
+
+def _end_by_operator(
+    view: View, call: c.Terminate | c.Fail, tx: TxContext, head: Head, kind: EventKind, payload: RawJson
+) -> Change:
+    changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
+    changes.hint_owner("end")
+    changes.bump()
+    seq = end(changes, kind, payload)
+    return changes.change(c.Ended(seq=seq, status=changes.head.status, token=changes.head.token))
+
+
+def delete(view: View, call: c.Delete, tx: TxContext) -> Change:
+    """Delete the rows of an ended execution and keep its head as a tombstone (I45, I46).
+
+    The owner need not end it first: with its credential, a running execution is cancelled in the same transaction. If
+    it can't be deleted, it continues to run. Raises IllegalTransition if it has not ended, ExecutionPinned if it is
+    pinned or not archived yet.
+    """
+    check_own(call.credential, call.namespace, call.execution_id)
+    if call.credential is None and call.incarnation is None:
+        raise Invalid("send a credential, or the incarnation that you saw (`*` for any)")
+    seen = ANY if call.incarnation is None else call.incarnation  # the credential names one, too
+    head = view.head_named(call.namespace, call.execution_id)
+    if head is not None and matches_seen(head, seen) and _is_deleted_by(head, call):
+        return Change((), c.Tombstone(token=head.token, final_status=head.final_status or Status.DELETED))
+    writer = authorize(head, call.credential, tx) if call.credential else None
+    changes = ChangeBuilder(view, tx, require_live(head, seen, of=call.execution_id))
+    if writer is Writer.OWNER:
+        _close(changes, Status.CANCELLED, cancelled_payload("request", None))
+    _check_deletable(view, changes.head, call, tx)
+    if call.dry_run:
+        return Change((), c.Tombstone(token=changes.head.token, final_status=changes.head.status))
+    return _leave_tombstone(changes)
+
+
+def _is_deleted_by(head: Head, call: c.Delete) -> bool:
+    """Return whether it is a tombstone that this call may have left. That of an owner's call has the owner's token."""
+    own = call.credential
+    is_left = own is None or (incarnation_matches(head, own) and token_matches(head, own))
+    return head.status is Status.DELETED and is_left
+
+
+def _check_deletable(view: View, head: Head, call: c.Delete, tx: TxContext) -> None:
+    if not head.ended:
+        raise IllegalTransition(
+            f"{head.execution_id} is {head.display_status}: only ended executions can be deleted",
+            execution_id=head.execution_id,
+        )
+    if call.archived and head.archived_seq != head.last_seq:
+        raise ExecutionPinned(
+            f"{head.execution_id} is archived up to {head.archived_seq} of {head.last_seq}: archive it first",
+            execution_id=head.execution_id,
+        )
+    edges = [(edge, view.head_of(edge.parent.incarnation)) for edge in view.edges_of_child(head.ref)]
+    reason = why_pinned(edges, view.edges_of_parent(head.ref), view.pins(head.row_id), tx.now)
+    if reason:
+        raise ExecutionPinned(f"{head.execution_id} is pinned: {reason}", execution_id=head.execution_id)
+
+
+def _leave_tombstone(changes: ChangeBuilder) -> Change:
+    head = changes.head
+    changes.head = make_tombstone(head, changes.tx.now, f"a request of {changes.tx.actor or 'a client'}")
+    for edge in empty_edges(changes.edges_of_child()):
+        changes.write_edge(edge)
+    changes.write(RemoveRows(head.row_id, head.ref, changes.tx.now))
+    return changes.change(c.Tombstone(token=head.token, final_status=head.status))

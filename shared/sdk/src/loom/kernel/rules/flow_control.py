@@ -1,0 +1,217 @@
+"""Decisions about the limits of groups and the pauses of queues."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from loom.errors import Invalid, NotYet, TooLarge
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.model.heads import Head
+from loom.kernel.model.hints import Envelope, NotifyResume
+from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
+from loom.kernel.store.change import Change, TxContext, WriteHint
+from loom.kernel.store.flow_control import (
+    EVERY_GROUP,
+    Place,
+    WriteLimits,
+    WriteQueue,
+    check_gate,
+    has_slot,
+    is_new,
+    is_waiting,
+    list_numbers,
+)
+from loom.kernel.store.view import View
+
+REPEATED_MS = 180_000
+"""A declaration that no worker has repeated for so long gives way to that of any worker with the same workflow."""
+
+DECLARED_MS = 24 * 3600 * 1000
+"""A declaration is kept for so long after its workflow's last worker. Much less would lift limits after an outage."""
+
+RETRY_MS = 1_000
+HOLDERS_SHOWN = 5
+
+
+def check_admitted(view: View, head: Head) -> None:
+    """Raise NotYet if a pause or a limit keeps the execution from an owner. `head` may still have its lost owner."""
+    place, group = Place.of(head), head.group
+    if head.queue is None:
+        return
+    if group is not None:
+        view.lock_queue(place)
+    if view.queue_state(place).paused_at is not None:
+        raise NotYet(f"the queue {head.queue} is paused", execution_id=head.execution_id, retry_in_ms=RETRY_MS)
+    if group is None:
+        return
+    room = view.rooms(place, (group,))[group]
+    if has_slot(head, "running") and room.running is not None:
+        others = view.holders(place, group, "running", room.running + 1)
+        room = replace(room, running_taken=sum(other.row_id != head.row_id for other in others))
+    if slot := room.why_full(is_new=is_new(head)):
+        raise NotYet(
+            f"the group {group} has reached its limit of {getattr(room, slot)} {slot} executions",
+            execution_id=head.execution_id,
+            retry_in_ms=RETRY_MS,
+        )
+
+
+def why_limited(view: View, head: Head, now: Instant) -> c.Reason | None:
+    """Return the pause or the limit that holds an execution without an owner, or None."""
+    if head.queue is None or not is_waiting(head):
+        return None
+    place = Place.of(head)
+    if (state := view.queue_state(place)).paused_at is not None:
+        return c.Reason(code="paused", since=state.paused_at, owner=state.paused_by)
+    if head.group is None:
+        return None
+    room = view.rooms(place, (head.group,))[head.group]
+    slot = room.why_full(is_new=is_new(head))
+    if slot is None and view.is_limited(head, now):  # a slot has just become free, and goes to the first in line
+        slot = replace(room, running_taken=room.running or 0, open_taken=room.open or 0).why_full(is_new=is_new(head))
+    if slot is None:
+        return None
+    ids = sorted(holder.execution_id for holder in view.holders(place, head.group, slot, HOLDERS_SHOWN + 1))
+    shown = ", ".join(ids[:HOLDERS_SHOWN]) + (" and others" if len(ids) > HOLDERS_SHOWN else "")
+    since = max(head.status_at, head.not_before or head.status_at)
+    return c.Reason(code=f"{slot}-limit", since=since, key=head.group, total=getattr(room, slot), detail=shown or None)
+
+
+def hint_queue(head: Head | None, reason: str, now: Instant) -> tuple[WriteHint, ...]:
+    """Return the hint that wakes the polls of the head's queue. Without a head, the queue has nothing for them."""
+    if head is None:
+        return ()
+    hint = NotifyResume(
+        namespace=head.namespace,
+        execution=head.execution_id,
+        incarnation=head.incarnation,
+        queue=head.queue,
+        workflow=head.workflow,
+        reason=reason,
+        sequence=head.last_seq,
+    )
+    return (WriteHint(head.row_id, Envelope(hint=hint, created_at=now)),)
+
+
+# --- pauses -----------------------------------------------------------------------------------------------------------
+
+
+def pause_queue(view: View, call: c.PauseQueue, tx: TxContext) -> Change:
+    """Pause the queue, unless it is paused already. Raises FleetBehind."""
+    check_gate("a pause", tx.features)
+    state = view.queue_state(_lock(view, call))
+    if state.paused_at is not None:
+        return Change((), state)
+    paused = replace(state, paused_at=tx.now, paused_by=tx.actor)
+    return Change((WriteQueue(paused),), paused)
+
+
+def resume_queue(view: View, call: c.ResumeQueue, tx: TxContext) -> Change:
+    """End the queue's pause, and wake its polls."""
+    place = _lock(view, call)
+    state = view.queue_state(place)
+    if state.paused_at is None:
+        return Change((), state)
+    resumed = replace(state, paused_at=None, paused_by=None)
+    return Change((WriteQueue(resumed), *hint_queue(view.locate_queued(place), "admitted", tx.now)), resumed)
+
+
+def _lock(view: View, call: c.PauseQueue | c.ResumeQueue | c.SetLimit | c.UnsetLimit | c.DeclareLimits) -> Place:
+    place = Place(call.namespace, call.queue)
+    view.lock_queue(place)
+    return place
+
+
+# --- limits of operators ----------------------------------------------------------------------------------------------
+
+
+def set_limit(view: View, call: c.SetLimit, tx: TxContext) -> Change:
+    """Merge the numbers into the operator's limits of the group. Raises Invalid without a number, and FleetBehind."""
+    if not list_numbers(call):
+        raise Invalid("a limit needs a number: set `running`, `open` or `weight`")
+    check_gate("a limit", tx.features)
+    place = _lock(view, call)
+    before = view.limits_of(place, call.group)
+    kept = next((list_numbers(each) for each in before if each.workflow is None), {})
+    numbers = kept | list_numbers(call)
+    limit = c.GroupLimit(queue=call.queue, group=call.group, set_by=tx.actor, set_at=tx.now)
+    return _replace_own(view, place, call.group, (replace(limit, **numbers),), tx)  # type: ignore[arg-type]
+
+
+def unset_limit(view: View, call: c.UnsetLimit, tx: TxContext) -> Change:
+    """Remove the operator's limits of the group."""
+    return _replace_own(view, _lock(view, call), call.group, (), tx)
+
+
+def _replace_own(view: View, place: Place, group: str, own: tuple[c.GroupLimit, ...], tx: TxContext) -> Change:
+    before = view.limits_of(place, group)
+    if list(map(list_numbers, own)) == [list_numbers(each) for each in before if each.workflow is None]:
+        return Change((), c.GroupLimits(items=_sort(before)))  # such as a retry
+    written = WriteLimits(place, group, own, (group,), tx.now)
+    answer = c.GroupLimits(items=_sort((*own, *(each for each in before if each.workflow))))
+    return Change((written, *hint_queue(view.locate_queued(place), "admitted", tx.now)), answer)
+
+
+def _sort(limits: Iterable[c.GroupLimit]) -> tuple[c.GroupLimit, ...]:
+    return tuple(sorted(filter(list_numbers, limits), key=lambda each: each.workflow or ""))
+
+
+def list_limits(view: View, call: c.ListLimits, limits: Limits) -> c.GroupLimits:
+    """Return a page of limits. The cursor is the number of those before it."""
+    skipped = int(call.cursor or 0)
+    found = view.list_limits(call.namespace, call.queue, skipped, call.limit + 1)
+    return c.GroupLimits(items=found[: call.limit], cursor=str(skipped + call.limit) if found[call.limit :] else None)
+
+
+# --- limits in code ---------------------------------------------------------------------------------------------------
+
+
+def declare_limits(view: View, call: c.DeclareLimits, tx: TxContext) -> Change:
+    """Store for each workflow the limits of its worker that started last. Raises Invalid, TooLarge and FleetBehind."""
+    _check_declaration(call, tx)
+    place = _lock(view, call)
+    before = view.declared_limits(place)
+    after = tuple(_merge_declared(before, call, tx.now))
+    if not before and not after:
+        return Change((), c.LimitsDeclared())
+    changed = tuple(sorted({group for group, *_ in _content(before) ^ _content(after)}))
+    hints = hint_queue(view.locate_queued(place), "admitted", tx.now) if changed else ()
+    return Change((WriteLimits(place, None, after, changed, tx.now), *hints), c.LimitsDeclared())
+
+
+def _check_declaration(call: c.DeclareLimits, tx: TxContext) -> None:
+    if len(call.limits) > TOGETHER_MAX:
+        raise TooLarge(f"{len(call.limits)} limits, at most {TOGETHER_MAX} in code: set the others with `loom limit`")
+    if strangers := {limit.workflow for limit in call.limits} - set(call.workflows):
+        raise Invalid(f"a limit is of the workflow {min(strangers)}: add it to `workflows`")
+    if call.limits:
+        check_gate("a limit", tx.features)
+
+
+def _merge_declared(stored: Iterable[c.GroupLimit], call: c.DeclareLimits, now: Instant) -> Iterator[c.GroupLimit]:
+    before: defaultdict[str | None, list[c.GroupLimit]] = defaultdict(list)
+    for limit in stored:
+        before[limit.workflow].append(limit)
+    for workflow in dict.fromkeys(call.workflows):
+        yield from _choose_declaration(before.pop(workflow, []), workflow, call, now)
+    yield from (limit for others in before.values() for limit in others if now - limit.set_at < DECLARED_MS)
+
+
+def _choose_declaration(
+    stored: Sequence[c.GroupLimit], workflow: str, call: c.DeclareLimits, now: Instant
+) -> Sequence[c.GroupLimit]:
+    """Return the limits of one workflow. A removal leaves a row without numbers, so that old workers don't undo it."""
+    blank = c.GroupLimit(queue=call.queue, group=EVERY_GROUP, workflow=workflow, set_at=now)
+    own = (each for each in call.limits if each.workflow == workflow)
+    given = [replace(blank, group=each.group, running=each.running, open=each.open, weight=each.weight) for each in own]
+    if not stored:
+        return given
+    is_abandoned = abs(now - stored[0].set_at) > REPEATED_MS
+    return (given or [blank]) if call.is_first or is_abandoned or _content(given) == _content(stored) else stored
+
+
+def _content(limits: Iterable[c.GroupLimit]) -> set[tuple[str, str | None, str, int]]:
+    return {(each.group, each.workflow, *number) for each in limits for number in list_numbers(each).items()}

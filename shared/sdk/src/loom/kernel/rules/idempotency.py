@@ -1,0 +1,50 @@
+"""Retries of calls. They are recognised by the event that the first try wrote (I3)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from loom.errors import KeyReused
+from loom.ids import ANY, Credential, SeenIncarnation
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head
+from loom.kernel.store.digests import digest_of
+from loom.kernel.store.view import View
+
+
+def named_head(view: View, call: Any) -> Head | None:
+    """Return the head that the call is for, or None.
+
+    If the call names an incarnation, it may be an ended link of the chain. Otherwise it is the one that has the id now.
+    """
+    credential: Credential | None = getattr(call, "credential", None)
+    seen: SeenIncarnation | None = credential.incarnation if credential else getattr(call, "incarnation", None)
+    if seen is None or seen == ANY:
+        return view.head_named(call.namespace, call.execution_id)
+    head = view.head_of(seen)
+    return head if head is not None and is_link_of(head, call) else None
+
+
+def is_link_of(head: Head, call: Any) -> bool:
+    """Return whether the head has the call's id, or had it as an earlier link.
+
+    Without this check a caller could find out which Idempotency-Keys another execution has seen.
+    """
+    names = (call.execution_id, f"{call.execution_id}~{int(head.incarnation)}")
+    return head.namespace == call.namespace and head.execution_id in names
+
+
+def first_event(view: View, head: Head | None, call: Any, whole: Any = None) -> Event | None:
+    """Return the first event that an earlier try of this call wrote, or None if there was none.
+
+    Raises KeyReused if another call had the same Idempotency-Key. `whole`: the batch, if `call` is a part of one.
+    """
+    if head is None or call.batch_id is None:
+        return None
+    event = view.event_of_batch(head.row_id, call.batch_id)
+    if event is not None and event.batch_digest != digest_of(whole or call):
+        raise KeyReused(
+            f"the Idempotency-Key {call.batch_id} was used for another call on {head.execution_id}",
+            execution_id=head.execution_id,
+        )
+    return event

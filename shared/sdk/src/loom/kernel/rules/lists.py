@@ -1,0 +1,112 @@
+"""Lists of executions. The store reads the rows of one filter from an index, and this module checks the others."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import groupby, islice
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.model.heads import ENDED, Head, Status
+from loom.kernel.model.pages import fit, size_of
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.records import Meta
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.validation import GREATEST
+from loom.kernel.store.view import View
+
+WHOLE_METAS = 50  # in one read, which can then have 13 MB
+BATCH, BATCHES_MAX = 250, 4  # rows that a call checks beyond its page; then the page is short, and has a cursor
+CHILDREN_MAX = 4
+CHILD_STATUSES = (Status.FAILED, Status.PARKED, Status.RUNNING, Status.PENDING, Status.CANCELLED, Status.COMPLETED)
+"""The order in which `with_children` chooses them."""
+
+
+def list_executions(view: View, call: c.ListExecutions, limits: Limits) -> c.Executions:
+    """Return a page of heads with their metas, newest first. The cursor is the `row_id` of the last one checked."""
+    found, unfinished_at = _search(view, call)
+    page = tuple(fit(_add_metas(view, found[: call.limit], whole=bool(call.include_meta)), _size_of_item))
+    heads = tuple(head for head, _ in page)
+    cursor = heads[-1].row_id if len(found) > len(heads) else unfinished_at
+    return c.Executions(
+        items=heads,
+        cursor=None if cursor is None else str(cursor),
+        metas=tuple(meta for _, meta in page),
+        children=tuple(_choose_children(view, heads)) if call.with_children and heads else (),
+    )
+
+
+def matches(head: Head, call: c.ListExecutions) -> bool:
+    """Return whether the head passes all filters of the call, except those for metas."""
+    return (
+        head.namespace == call.namespace
+        and (call.statuses is None or head.status in call.statuses)
+        and (head.rerun_as is None or call.statuses is None or call.id_prefix is not None)
+        and (not call.blocked or head.display_status == "blocked")
+        and (not call.roots or head.parent_incarnation is None)
+        and call.parent in (None, head.parent_incarnation)
+        and call.workflow in (None, head.workflow)
+        and call.group in (None, head.group)
+        and call.rerun_of in (None, head.rerun_of)
+        and head.execution_id.startswith(call.id_prefix or "")
+        and (call.started_since is None or head.created_at >= call.started_since)
+        and (call.started_before is None or head.created_at < call.started_before)
+        and (
+            call.ended_before is None
+            or (head.status in ENDED and head.ended_at is not None and head.ended_at < call.ended_before)
+        )
+    )
+
+
+def choose_index(call: c.ListExecutions) -> str | None:
+    """Return the member whose index probably has the fewest rows, or None for those of texts, workflow and status."""
+    if call.id_prefix or call.filters_metas:
+        return None
+    for member in ("rerun_of", "parent", "blocked", "group"):
+        if getattr(call, member):
+            return member
+    return "roots" if call.roots and call.workflow is None else None
+
+
+def _search(view: View, call: c.ListExecutions) -> tuple[tuple[Head, ...], int | None]:
+    """Return the newest matches, more than `limit` if there are. Also return where the search gave up, if it did."""
+    before, least = int(call.cursor) if call.cursor else GREATEST, 0
+    found: list[Head] = []
+    for size in (call.limit + 1, *[BATCH] * BATCHES_MAX):
+        batch = view.executions(call, before, size)
+        found += (head for head in batch if matches(head, call))
+        if len(found) > call.limit or len(batch) < size:
+            return tuple(found), None
+        before = batch[-1].row_id
+        if not least and (call.started_since is not None or call.started_before is not None):
+            # Row ids only roughly follow the clock, so no row outside the time proves that the rest are outside, too.
+            until = GREATEST if call.started_before is None else call.started_before
+            span = view.started_between(call.started_since or Instant(0), Instant(until))
+            least, before = (span[0], min(before, span[1] + 1)) if span else (GREATEST, before)
+        if before <= least:
+            return tuple(found), None
+    return tuple(found), before
+
+
+def _choose_children(view: View, parents: tuple[Head, ...]) -> Iterator[Head]:
+    incarnations = tuple(parent.incarnation for parent in parents)
+    children = view.newest_children(parents[0].namespace, incarnations, CHILD_STATUSES, CHILDREN_MAX)
+    ranked = sorted(
+        children, key=lambda head: (head.parent_incarnation, CHILD_STATUSES.index(head.status), -head.row_id)
+    )
+    for _, siblings in groupby(ranked, lambda head: head.parent_incarnation):
+        yield from islice(siblings, CHILDREN_MAX)
+
+
+def _add_metas(view: View, heads: tuple[Head, ...], *, whole: bool) -> Iterator[tuple[Head, Meta | None]]:
+    """Yield each head with its meta. Whole metas are read a few at a time, so that a full page stops the reading."""
+    step = WHOLE_METAS if whole else max(1, len(heads))
+    for some in (heads[first : first + step] for first in range(0, len(heads), step)):
+        metas = view.metas((head.row_id for head in some), whole=whole)
+        yield from ((head, metas.get(head.row_id)) for head in some)
+
+
+def _size_of_item(item: tuple[Head, Meta | None]) -> int:
+    """Return the size of the head's waits and of the meta in bytes. All other fields are short."""
+    head, meta = item
+    return size_of(encode(head.waits) if head.waits else None) + size_of(meta.meta if meta else None)

@@ -1,0 +1,105 @@
+"""Decisions about rates. `request_permits_v1.sql` has the same rule.
+
+A key has two times. The last permit alone enforces the rate. The end of the line only gives each waiting step its own
+time to ask again, so that they don't all ask at once. A booking promises nothing, and so nobody has to cancel one.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loom.errors import FleetBehind
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.gates import REPLAY_6
+from loom.kernel.model.heads import Head
+from loom.kernel.model.legality import check_legal
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.fence import authorize, check_own
+from loom.kernel.store.change import Change, ForgetRates, TxContext, WriteRate
+from loom.kernel.store.rates import INTERVAL_MAX_US, RateRow
+from loom.kernel.store.view import View
+
+AHEAD_US = 100_000  # how far ahead a permit may be for a step that hasn't waited
+DUE_AHEAD_US = 5_000_000  # and for one whose turn has come; with less, late timers would cost steps their turns
+IDLE_US = 5_000_000  # if a free permit isn't taken for so long, the steps in the line were cancelled or have no worker
+EXPIRY_MS = 60_000  # rows expire at multiples of this, so that most writes change no index
+FORGOTTEN = 2  # expired rows that each new row deletes; with 1 they would never become fewer
+
+
+def request_permit(view: View, call: c.RequestPermit, tx: TxContext) -> Change:
+    """Grant the owner a permit, or book its turn (I69). Raises FleetBehind while the feature gate is off."""
+    check_own(call.credential, call.namespace, call.execution_id)
+    head = view.head_named(call.namespace, call.execution_id)
+    writer = authorize(head, call.credential, tx)
+    assert head is not None
+    check_legal(EventKind.EXECUTION_STEP_DELAYED, writer, head)
+    check_gate(head, tx)
+    stored = view.rate(call.namespace, call.rate, call.key or "")
+    row, granted, at_us = decide_turn(bring_up_to_date(stored, call, tx.now), call, tx.now * 1000)
+    idle_at = (row.last_us + row.interval_us + IDLE_US) // 1000
+    write = WriteRate(replace(row, expires_at=Instant((idle_at // EXPIRY_MS + 1) * EXPIRY_MS)))
+    permit = c.Permit(granted=granted, at=Instant(at_us // 1000), wait_ms=at_us // 1000 - tx.now)
+    return Change((write,) if stored else (write, ForgetRates(tx.now, FORGOTTEN)), permit)
+
+
+def bring_up_to_date(stored: RateRow | None, call: c.RequestPermit, now: Instant) -> RateRow:
+    """Return the row as it counts now: a new one if there is none, or if its line is abandoned.
+
+    If the clock has gone back, the times go back with it. Otherwise the key would stand still until it has caught up.
+    """
+    if stored is not None:
+        back_us = max(0, stored.written_at - now) * 1000
+        row = replace(stored, last_us=stored.last_us - back_us, booked_us=stored.booked_us - back_us, written_at=now)
+        if not is_abandoned(row, call, now * 1000):
+            return row
+    return RateRow(
+        namespace=call.namespace,
+        rate=call.rate,
+        key=call.key or "",
+        last_us=0,
+        interval_us=0,
+        booked_us=0,
+        written_at=now,
+        expires_at=now,
+    )
+
+
+def is_abandoned(row: RateRow, call: c.RequestPermit, now_us: int) -> bool:
+    """Return whether nobody uses the booked turns. New steps then needn't wait behind them."""
+    return now_us > locate_free(row, call) + IDLE_US
+
+
+def locate_free(row: RateRow, call: c.RequestPermit) -> int:
+    """Return the earliest time of the next permit. The shorter interval counts, so a higher rate applies at once."""
+    return row.last_us + min(row.interval_us, call.interval_us)
+
+
+def decide_turn(row: RateRow, call: c.RequestPermit, now_us: int) -> tuple[RateRow, bool, int]:
+    """Return the changed row, whether the caller gets a permit, and the time of that permit or of its turn."""
+    next_us = max(locate_free(row, call), now_us)
+    end_us = max(min(row.booked_us, now_us + INTERVAL_MAX_US), next_us)
+    if end_us <= now_us + AHEAD_US if call.overdue_ms is None else next_us <= now_us + DUE_AHEAD_US:
+        return replace(row, last_us=next_us, interval_us=call.interval_us), True, next_us
+    if is_next(row, call, now_us):
+        return row, False, next_us
+    return replace(row, booked_us=end_us + call.interval_us), False, end_us
+
+
+def is_next(row: RateRow, call: c.RequestPermit, now_us: int) -> bool:
+    """Return whether nobody has got a permit since the caller's turn came. Only the one before it was late then."""
+    return call.overdue_ms is not None and row.last_us < now_us - call.overdue_ms * 1000
+
+
+def record_delay(changes: ChangeBuilder, event: NewEvent) -> None:
+    """Add the event, and keep older workers away from the log. Raises FleetBehind while the feature gate is off."""
+    check_gate(changes.head, changes.tx)
+    changes.raise_replay(6)
+    changes.add(event.kind, event.payload, types=event.types, position=event.position, reserved=False)
+
+
+def check_gate(head: Head, tx: TxContext) -> None:
+    """Raise FleetBehind while older servers may still run, unless the log needs a newer one anyway."""
+    if REPLAY_6 not in tx.features and head.replay < 6:
+        raise FleetBehind(f"a rate needs the feature gate {REPLAY_6}: finish the upgrade, then turn the gate on")

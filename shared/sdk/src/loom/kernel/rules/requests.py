@@ -1,0 +1,91 @@
+"""Decisions about requests. A message gets one reply, from the owner of the run that received it (I66)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loom.errors import IllegalTransition, Invalid, NotFound
+from loom.ids import Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.heads import Head, InboxMessage, ReplyStatus
+from loom.kernel.model.hints import REPLIED
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.fence import of_chain
+from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.view import View
+
+
+def reply(changes: ChangeBuilder, event: NewEvent) -> None:
+    """Record an owner's MESSAGE_REPLIED or MESSAGE_REJECTED, and keep a copy with the message for its sender.
+
+    Raises IllegalTransition unless this run has received the message and has not replied yet.
+    """
+    if event.message_id is None:
+        raise Invalid(f"{event.kind} needs `message_id`")
+    message = changes.message(event.message_id)
+    if message is None or not _awaits_reply(changes, message):
+        raise IllegalTransition(
+            f"the message {event.message_id} has a reply already, or this run hasn't received it",
+            execution_id=changes.head.execution_id,
+        )
+    payload = encode({"message_id": message.message_id, "name": message.name, "payload": event.payload})
+    changes.add(event.kind, payload, types=event.types, position=event.position, reserved=False)
+    status: ReplyStatus = "replied" if event.kind == EventKind.EXECUTION_MESSAGE_REPLIED else "rejected"
+    message = replace(message, consumed_at=changes.tx.now)  # so that the next run keeps the reply, however late it is
+    changes.write_message(replace(message, reply_status=status, reply=event.payload, reply_types=event.types))
+    changes.hint_owner(REPLIED + message.message_id)
+
+
+def _awaits_reply(changes: ChangeBuilder, message: InboxMessage) -> bool:
+    if message.reply_status is not None or message.consumed_at_seq is None:
+        return False
+    stored = changes.view.message(changes.head.row_id, message.message_id)
+    is_in_same_append = stored is not None and stored.consumed_at_seq is None
+    return is_in_same_append or is_received_by(changes.view, changes.head, message)
+
+
+def is_received_by(view: View, head: Head, message: InboxMessage) -> bool:
+    """Return whether this run has consumed the message. Its inbox also has those that earlier runs have consumed."""
+    event = None if message.consumed_at_seq is None else view.event(head.row_id, message.consumed_at_seq)
+    if event is None or event.kind != EventKind.MESSAGE_CONSUMED:
+        return False
+    return bool(event.payload.parse()["message_id"] == message.message_id)
+
+
+def read_reply(view: View, call: c.ReadReply, limits: Limits) -> c.Reply:
+    """Return the state of a request. Raises NotFound for an unknown message."""
+    return _describe(view, *_find_message(view, call))
+
+
+def withdraw_message(view: View, call: c.WithdrawMessage, tx: TxContext) -> Change:
+    """Mark an unread message as consumed by no event. Its row stays, so that a late resend has no effect."""
+    head, message = _find_message(view, call)
+    if message.consumed_at_seq is not None:
+        return Change((), c.Reply(status=_describe(view, head, message).status))  # its caller may not read the reply
+    if head.ended:
+        return Change((), c.Reply(status="unanswered"))
+    changes = ChangeBuilder(view, tx, head)
+    changes.write_message(replace(message, consumed_at_seq=Sequence(0), consumed_at=tx.now, reply_status="withdrawn"))
+    return changes.change(c.Reply(status="withdrawn"))
+
+
+def _find_message(view: View, call: c.ReadReply | c.WithdrawMessage) -> tuple[Head, InboxMessage]:
+    head = of_chain(view.head_named(call.namespace, call.execution_id), call.chain, of=call.execution_id)
+    message = view.message(head.row_id, call.message_id)
+    if message is None or message.name == DECISION:  # senders must not withdraw a decision
+        raise NotFound(f"{head.execution_id} has no message {call.message_id}", execution_id=head.execution_id)
+    return head, message
+
+
+def _describe(view: View, head: Head, message: InboxMessage) -> c.Reply:
+    if message.reply_status is not None:
+        return c.Reply(status=message.reply_status, payload=message.reply, types=message.reply_types)
+    if head.ended:
+        return c.Reply(status="unanswered")
+    if message.consumed_at_seq is None:
+        return c.Reply(status="waiting")
+    return c.Reply(status="received" if is_received_by(view, head, message) else "unanswered")

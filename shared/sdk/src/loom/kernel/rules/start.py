@@ -1,0 +1,208 @@
+"""The decision to start an execution. `open_head` makes the first head of every execution (I5)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from loom.errors import AlreadyExists, Deleted, FleetBehind
+from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, Sequence, Token
+from loom.kernel import calls as c
+from loom.kernel.model.events import Event, EventKind, TraceLength
+from loom.kernel.model.gates import REPLAY_5, replay_of
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import encode
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.idempotency import first_event
+from loom.kernel.rules.sizes import check_payload_size
+from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.digests import digest_of, recreated_incarnation
+from loom.kernel.store.flow_control import check_gate
+from loom.kernel.store.view import View
+
+VERSION_SEEN_MS = 600_000  # versions for which no worker has asked for so long are only started if there are no others
+
+
+def start(view: View, call: c.Start, tx: TxContext) -> Change:
+    """Create a head, or reuse that of a tombstone with `recreate`. A retry is recognised by event 1.
+
+    Raises TooLarge for the input, Deleted for a tombstone, AlreadyExists if the id is taken.
+    """
+    check_payload_size(call.input, "an input", tx.limits, call.types)
+    existing = view.head_named(call.namespace, call.execution_id)
+    if existing is None or is_startable_tombstone(existing, call):
+        address = (call.namespace, call.execution_id)
+        incarnation = recreated_incarnation(call) if call.recreate else None
+        changes = open_head(view, tx, call, existing, address=address, queue=call.queue, incarnation=incarnation)
+        record_start(changes.with_idempotency_key(call.batch_id, digest_of(call)), call)
+        return changes.change(_build_started(changes.head, created=True))
+    return Change((), _return_existing(view, existing, call))
+
+
+def start_if_absent(view: View, call: c.Send | c.Claim, existing: Head | None, tx: TxContext) -> ChangeBuilder | None:
+    """Begin the change that starts the execution of a message or claim. None: it exists, or the call has no `start`."""
+    how = call.start
+    if how is None or not (existing is None or is_startable_tombstone(existing, call)):
+        return None
+    check_payload_size(how.input, "an input", tx.limits, how.types)
+    address, incarnation = (call.namespace, call.execution_id), recreated_incarnation(call) if how.recreate else None
+    changes = open_head(view, tx, how, existing, address=address, queue=how.queue, incarnation=incarnation)
+    record_start(changes, how)
+    return changes
+
+
+def is_startable_tombstone(existing: Head, call: c.Start | c.Send | c.Claim) -> bool:
+    """Return whether the call may start a tombstone again.
+
+    Only its parent can start a deleted child again. And a retry of the start that created the deleted execution must
+    not start it a second time.
+    """
+    is_free = existing.status is Status.DELETED and existing.parent_incarnation is None
+    how = call if isinstance(call, c.Start) else call.start
+    return is_free and how is not None and how.recreate and existing.chain != Chain(recreated_incarnation(call))
+
+
+def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
+    if existing.status is Status.DELETED:
+        remedy = (
+            "to start it again, set `recreate` and use a new Idempotency-Key"
+            if existing.parent_incarnation is None
+            else "its parent started it"
+        )
+        raise Deleted(
+            f"{existing.execution_id} was deleted after it {existing.final_status}: {remedy}",
+            execution_id=existing.execution_id,
+            final_status=None if existing.final_status is None else str(existing.final_status),
+        )
+    first_link = view.head_of(Incarnation(existing.chain))
+    first = first_event(view, first_link, call)
+    if first is not None:
+        return _repeat_first_result(existing, first)
+    if call.if_exists == "raise" or existing.workflow != call.workflow:
+        raise AlreadyExists(
+            f"{existing.execution_id} exists: {existing.workflow}, {existing.display_status}",
+            execution_id=existing.execution_id,
+            incarnation=str(int(existing.incarnation)),
+        )
+    return _build_started(existing, created=False)
+
+
+def _repeat_first_result(existing: Head, first: Event) -> c.Started:
+    """Return the original result of the chain's start, whichever link has the id now."""
+    ref = replace(existing.ref, incarnation=Incarnation(existing.chain))
+    return c.Started(execution=ref, chain=existing.chain, token=first.fence, status=Status.PENDING, created=True)
+
+
+def _build_started(head: Head, *, created: bool) -> c.Started:
+    return c.Started(execution=head.ref, chain=head.chain, token=head.token, status=head.status, created=created)
+
+
+Opening = c.Start | c.StartChild | c.StartIfAbsent
+
+
+def choose_version(
+    view: View, namespace: Namespace, queue: str | None, workflow: str, code_version: str | None, now: Instant
+) -> str:
+    """Return `code_version`, or else the newest version of the workflow's workers, or else 0."""
+    if code_version is not None:
+        return code_version
+    since = Instant(now - VERSION_SEEN_MS)
+    return (None if queue is None else view.newest_version(namespace, queue, workflow, since)) or "0"
+
+
+def open_head(
+    view: View,
+    tx: TxContext,
+    call: Opening,
+    existing: Head | None,
+    *,
+    address: tuple[Namespace, ExecutionId],
+    queue: str | None,
+    parent: Head | None = None,
+    incarnation: Incarnation | None = None,
+) -> ChangeBuilder:
+    """Begin a change that creates a head. If `existing` is a tombstone, reuse its row and continue its token (I19)."""
+    incarnation = tx.new_incarnation() if incarnation is None else incarnation
+    now = tx.now
+    group, priority = _choose_flow(call, parent, tx)
+    head = Head(
+        row_id=existing.row_id if existing else tx.new_head(),
+        namespace=address[0],
+        execution_id=address[1],
+        incarnation=incarnation,
+        chain=Chain(incarnation),
+        unfenced=queue is None,
+        token=existing.token if existing else Token(0),
+        status=Status.PENDING,
+        last_seq=Sequence(0),
+        workflow=call.workflow,
+        code_version=choose_version(view, address[0], queue, call.workflow, call.code_version, now),
+        queue=queue,
+        not_before=_add_delay(now, call.delay_ms),
+        delay_ms=call.delay_ms,
+        deadline_at=_add_delay(now, call.timeout_ms),
+        root=incarnation if parent is None else parent.root,
+        subject=_choose_subject(call, parent, tx),
+        group=group,
+        priority=priority or None,
+        shares_slot=True if parent and group and queue and (group, queue) == (parent.group, parent.queue) else None,
+        created_at=now,
+        status_at=now,
+        replay=replay_of(tx.features),
+    )
+    return ChangeBuilder(view, tx, head)
+
+
+def _choose_subject(call: Opening, parent: Head | None, tx: TxContext) -> str | None:
+    """Raises FleetBehind while an older event store may run, which would start the next link without the subject."""
+    if isinstance(call, c.StartChild):
+        return None if parent is None else parent.subject
+    if call.subject is not None and REPLAY_5 not in tx.features:
+        raise FleetBehind(f"a subject needs the feature gate {REPLAY_5}: finish the upgrade, then turn the gate on")
+    return call.subject
+
+
+def _choose_flow(call: Opening, parent: Head | None, tx: TxContext) -> tuple[str | None, int | None]:
+    """Return the group and the priority of the call, or else those of the parent. Raises FleetBehind."""
+    if call.group is not None or call.priority is not None:
+        check_gate("a group or a priority", tx.features)
+    if parent is None:
+        return call.group, call.priority
+    return call.group or parent.group, parent.priority if call.priority is None else call.priority
+
+
+def _add_delay(now: Instant, ms: int | None) -> Instant | None:
+    return None if ms is None else Instant(now + ms)
+
+
+def record_start(
+    changes: ChangeBuilder,
+    call: Opening | c.ContinueAsNew,
+    *,
+    parent: dict[str, object] | None = None,
+    cancel: dict[str, Any] | None = None,
+    reason: str = "started",
+    schedule: dict[str, Any] | None = None,
+) -> None:
+    """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
+
+    `schedule`: the `name` of the schedule that has started the chain, the `time`, and its zone's `offset_s`.
+    """
+    head = changes.head
+    payload = {
+        "workflow": head.workflow,
+        "code_version": head.code_version,
+        "queue": head.queue,
+        "input": call.input,
+        "parent": parent,
+        "cancel": cancel or False,
+        **({"schedule": schedule} if schedule else {}),
+        **encode_trace_length(changes.tx.trace_length),
+    }
+    changes.add(EventKind.EXECUTION_STARTED, encode(payload), types=call.types)
+    changes.hint_runnable(reason)
+
+
+def encode_trace_length(length: TraceLength | None) -> dict[str, object]:
+    """Return the `trace` field of a STARTED: the length of its trace so far. Empty for a start from outside."""
+    return {} if length is None else {"trace": length}

@@ -1,0 +1,101 @@
+"""Schedules and their firings: the rows, and the names and times that follow from them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from typing import Protocol
+
+from loom.ids import ExecutionId, Incarnation, Instant, Namespace
+from loom.kernel import calls as c
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import NULL
+from loom.kernel.store.digests import digest_of_text
+
+FIRINGS_KEPT = 1_000  # of each schedule; a store deletes the oldest
+LATE_MS = 60_000  # a time that has waited longer for the timers service counts as missed
+SKIPS_MAX = 3  # in a row, then a schedule needs action
+HELD_MAX_MS = 3_600_000  # a schedule that has waited longer for one execution needs action
+HINT_KIND = "schedule"  # the only wait kind of the ExecutionParked that announces a change of a schedule
+
+
+@dataclass(frozen=True, slots=True)
+class WriteSchedule:
+    """Insert the schedule, or replace the one with the same name. Add these firings, and keep only FIRINGS_KEPT."""
+
+    schedule: c.ScheduleState
+    firings: tuple[c.Firing, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class RemoveSchedule:
+    """Delete the schedule and its firings."""
+
+    schedule: c.ScheduleState
+
+
+class ScheduleView(Protocol):
+    """The reads of schedules. Those that return several leave out their inputs."""
+
+    def schedule(self, namespace: Namespace, name: str) -> c.ScheduleState | None: ...
+
+    def schedules(self, namespace: Namespace, prefix: str, after: str, limit: int) -> tuple[c.ScheduleState, ...]:
+        """Return schedules whose names begin with `prefix`, by name, after the name `after`."""
+
+    def next_schedules(self, until: Instant, limit: int) -> tuple[c.ScheduleState, ...]:
+        """Return the schedules of all namespaces whose `look_at` is at most `until`, in its order."""
+
+    def troubled_schedules(
+        self, namespace: Namespace | None, now: Instant, ahead_at: Instant, limit: int
+    ) -> tuple[c.ScheduleState, ...]:
+        """Return up to `limit` with a `trouble_at` before `now`, and as many with a `decided_at` after `ahead_at`."""
+
+    def firings(self, schedule: Incarnation, before: int, limit: int) -> tuple[c.Firing, ...]:
+        """Return firings with a number below `before`, newest first."""
+
+    def heads_with_ids(self, namespace: Namespace, ids: Iterable[ExecutionId]) -> dict[ExecutionId, Head]:
+        """Return the heads that exist, in a single read that locks nothing."""
+
+
+def firing_id(name: str, time: Instant) -> ExecutionId:
+    """Return the id of the execution for a time, such as `report~20270104T050000Z`. No start can take such an id."""
+    return ExecutionId(f"{name}~{datetime.fromtimestamp(time // 1000, UTC):%Y%m%dT%H%M%SZ}")
+
+
+def manual_id(name: str, key: str) -> ExecutionId:
+    """Return the id of an execution that was started by hand with this Idempotency-Key."""
+    return ExecutionId(f"{name}~run-{digest_of_text(key)[:12]}")
+
+
+def without_input(schedule: c.ScheduleState) -> c.ScheduleState:
+    """Return the schedule without the arguments of its workflow."""
+    return replace(schedule, start=replace(schedule.start, input=NULL, types=None))
+
+
+def offset_of(schedule: c.ScheduleState) -> int:
+    """Return the milliseconds by which `spread_ms` delays each time of this schedule. They never change."""
+    spread_ms = schedule.timing.spread_ms
+    return int(digest_of_text(f"{schedule.namespace}/{schedule.name}")[:15], 16) % spread_ms if spread_ms else 0
+
+
+def due_at(schedule: c.ScheduleState) -> Instant | None:
+    """Return when the next time is to start, with its spread. None: the schedule is paused, or has no more times."""
+    return None if schedule.next_at is None else Instant(schedule.next_at + offset_of(schedule))
+
+
+def holder_of(schedule: c.ScheduleState) -> int:
+    """Return the number under which a schedule uses large values. It is negative, so no head has it."""
+    return -1 - schedule.incarnation
+
+
+def trouble_at(schedule: c.ScheduleState) -> Instant | None:
+    """Return from when a schedule needs action unless it changes first. Stores index this."""
+    if schedule.fault is not None or schedule.skips >= SKIPS_MAX:
+        return Instant(0)
+    limits = (
+        (schedule.look_at, LATE_MS),
+        (schedule.held_since, HELD_MAX_MS),
+        (None if schedule.paused else schedule.declared_until, 0),
+    )
+    return min((Instant(at + grace_ms) for at, grace_ms in limits if at is not None), default=None)

@@ -1,0 +1,472 @@
+"""Decisions that change schedules. Each runs under the schedule's lock, which is taken before those of heads."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import islice, takewhile
+from typing import Any
+
+from loom.errors import (
+    Contended,
+    FleetBehind,
+    IllegalTransition,
+    Invalid,
+    LoomError,
+    NotYet,
+    TooLarge,
+)
+from loom.ids import ANY, ExecutionId, Incarnation, Instant, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.gates import FLOW_CONTROL, SCHEDULES
+from loom.kernel.model.heads import LIVE, Head
+from loom.kernel.model.hints import Envelope, ExecutionParked
+from loom.kernel.model.large_values import list_digests
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.end import cancel
+from loom.kernel.rules.sizes import check_payload_size
+from loom.kernel.rules.start import VERSION_SEEN_MS, choose_version, open_head, record_start
+from loom.kernel.schedules.cron import Calendar, read_calendar
+from loom.kernel.schedules.queries import require_schedule, show_schedule
+from loom.kernel.schedules.rows import (
+    HINT_KIND,
+    LATE_MS,
+    RemoveSchedule,
+    WriteSchedule,
+    due_at,
+    firing_id,
+    holder_of,
+    manual_id,
+    offset_of,
+    without_input,
+)
+from loom.kernel.schedules.text import format_backfill, format_holder
+from loom.kernel.store.change import Change, ReleaseValues, TxContext, UseValues, Write, WriteHead, WriteHint
+from loom.kernel.store.flow_control import PRIORITY_MAX
+from loom.kernel.store.view import View
+
+HELD_LOOK_MS = (1_000, 30_000)  # a time that waits looks again after a tenth of its wait, within these bounds
+
+
+class _Draft:
+    """The new state of a schedule, its new firings, and the rows of the executions that it starts or cancels."""
+
+    def __init__(self, view: View, tx: TxContext, schedule: c.ScheduleState) -> None:
+        self.view = view
+        self.tx = tx
+        self.schedule = schedule
+        self.firings: list[c.Firing] = []
+        self.others: list[Write] = []
+
+    def update(self, **fields: Any) -> None:
+        self.schedule = replace(self.schedule, **fields)
+
+    def record(self, time: Instant, cause: str, outcome: str, **details: Any) -> None:
+        self.update(last_firing=self.schedule.last_firing + 1)
+        firing = c.Firing(number=self.schedule.last_firing, time=time, at=self.tx.now, cause=cause, outcome=outcome)
+        self.firings.append(replace(firing, **details))
+
+    def finish(self) -> tuple[Write, ...]:
+        """Return all rows. The new revision makes every firing fail that was planned before."""
+        schedule, now = self.schedule, self.tx.now
+        self.update(revision=schedule.revision + 1, look_at=_choose_look(schedule, now))
+        self.update(decided_at=max(schedule.decided_at, now))  # keeps the proof that the clock has gone back
+        return (*self.others, WriteSchedule(self.schedule, tuple(self.firings)))
+
+    def announce(self) -> tuple[Write, ...]:
+        """Return all rows, and a hint that makes a timers service look at once."""
+        hint = ExecutionParked(
+            namespace=self.schedule.namespace,
+            execution=ExecutionId(f"{self.schedule.name}~{HINT_KIND}"),
+            incarnation=Incarnation(0),
+            park_seq=Sequence(0),
+            wait_kinds=(HINT_KIND,),
+        )
+        return (*self.finish(), WriteHint(0, Envelope(hint=hint, created_at=self.tx.now)))
+
+    def show(self, writes: tuple[Write, ...]) -> Change:
+        """Return the change for a person, who may lack the right to read the input."""
+        return Change(writes, show_schedule(self.view, without_input(self.schedule), self.tx.now))
+
+
+def _choose_look(schedule: c.ScheduleState, now: Instant) -> Instant | None:
+    """Never return the past. So a schedule that catches up takes turns with all others that are due."""
+    if schedule.fault is not None:
+        return None
+    soon, due = now, due_at(schedule)
+    if schedule.held_since is not None:
+        soon = Instant(now + min(max((now - schedule.held_since) // 10, HELD_LOOK_MS[0]), HELD_LOOK_MS[1]))
+    own = due if due is None or due > now else soon
+    return own if schedule.backfill_at is None else min(own or soon, soon)
+
+
+# Definitions.
+
+
+def set_schedule(view: View, call: c.SetSchedule, tx: TxContext) -> Change:
+    """Create or redefine a schedule, which workers can't change from then on. Raises as `_define`."""
+    _check_gate(tx)
+    before = view.schedule(call.namespace, call.name)
+    draft = _Draft(view, tx, before or _make_schedule(call, call, tx))
+    if before is not None and _has_definition(before, call) and (before.declared_until, before.fault) == (None, None):
+        return draft.show(())
+    _define(draft, call)
+    draft.update(declared_since=None, declared_until=None, changed_by=tx.actor)
+    return draft.show(draft.announce())
+
+
+def declare_schedules(view: View, call: c.DeclareSchedules, tx: TxContext) -> Change:
+    """Accept each declaration that wins against those of other workers. Raises as `_define`."""
+    _check_gate(tx)
+    if len(call.items) > c.DECLARATIONS_MAX:
+        raise TooLarge(f"{len(call.items)} schedules, at most {c.DECLARATIONS_MAX}: send less at a time")
+    items = {item.name: item for item in call.items}
+    stored = {name: view.schedule(call.namespace, name) for name in items}
+    by_hand = {name: each for name, each in stored.items() if each is not None and each.declared_until is None}
+    writes = (_declare(view, call, item, stored[name], tx) for name, item in items.items() if name not in by_hand)
+    overruled = tuple(name for name, each in by_hand.items() if not _has_definition(each, _unpin(items[name])))
+    return Change(tuple(write for some in writes for write in some), c.SchedulesDeclared(overruled=overruled))
+
+
+def _declare(
+    view: View, call: c.DeclareSchedules, item: c.DeclaredSchedule, before: c.ScheduleState | None, tx: TxContext
+) -> tuple[Write, ...]:
+    since, until = Instant(tx.now - call.running_ms), Instant(tx.now + call.valid_ms)
+    rival_since = None if before is None else _locate_declarer(before, until, tx.now)
+    if before is not None and _has_definition(before, _unpin(item)):  # keeps the revision: a firing may be under way
+        return (WriteSchedule(replace(before, declared_since=max(since, rival_since or since), declared_until=until)),)
+    if (rival_since is not None and rival_since > since) or _is_outdated(view, call, item.start, tx.now):
+        return ()
+    draft = _Draft(view, tx, before or _make_schedule(call, item, tx))
+    _define(draft, _unpin(item))
+    draft.update(declared_since=since, declared_until=until, changed_by=None)
+    return draft.announce()
+
+
+def _locate_declarer(schedule: c.ScheduleState, until: Instant, now: Instant) -> Instant | None:
+    """Return when the newest worker started that declares this definition. None: it's gone, or the clock went back."""
+    is_valid = schedule.declared_until is not None and now <= schedule.declared_until <= until + LATE_MS
+    return schedule.declared_since if is_valid else None
+
+
+def _is_outdated(view: View, call: c.DeclareSchedules, start: c.StartIfAbsent, now: Instant) -> bool:
+    """Return whether starts get another version. One for which no worker has polled yet is about to be the newest."""
+    if start.code_version in (None, choose_version(view, call.namespace, start.queue, start.workflow, None, now)):
+        return False
+    own = c.ListWorkflows(
+        namespace=call.namespace, workflow=start.workflow, code_version=start.code_version, queue=start.queue
+    )
+    return bool(view.workflows(own, Instant(now - VERSION_SEEN_MS), 0, 1))
+
+
+_Definition = c.SetSchedule | c.DeclaredSchedule
+
+
+def _unpin(item: c.DeclaredSchedule) -> c.DeclaredSchedule:
+    return replace(item, start=replace(item.start, code_version=None))
+
+
+def _has_definition(schedule: c.ScheduleState, definition: _Definition) -> bool:
+    return (schedule.timing, schedule.start) == (definition.timing, definition.start)
+
+
+def _check_gate(tx: TxContext) -> None:
+    if SCHEDULES not in tx.features:
+        raise FleetBehind(f"schedules need the feature gate {SCHEDULES}: finish the upgrade, then turn the gate on")
+
+
+def _make_schedule(call: c.SetSchedule | c.DeclareSchedules, definition: _Definition, tx: TxContext) -> c.ScheduleState:
+    return c.ScheduleState(
+        namespace=call.namespace,
+        name=definition.name,
+        incarnation=tx.new_incarnation(),
+        timing=c.Timing(),
+        start=definition.start,
+        created_at=tx.now,
+        decided_at=tx.now,
+    )
+
+
+def _define(draft: _Draft, definition: _Definition) -> None:
+    """Give the schedule this definition. If its times stay the same, so do those that are due.
+
+    Raises Invalid for a timing or options that can't work, and the errors that each start would raise.
+    """
+    before, start = draft.schedule, definition.start
+    has_same_times = read_calendar(definition.timing) == _read_calendar_or_none(before.timing)
+    draft.update(timing=definition.timing, start=start)
+    _open_execution(draft, ExecutionId(before.name), draft.tx.now, start)  # only to raise now what a firing would
+    if before.fault is not None:
+        draft.update(fault=None, paused=False)
+    if not has_same_times:
+        draft.update(backfill_at=None, backfill_until=None)
+    if not has_same_times or before.fault is not None:
+        _begin_from_now(draft)
+    digests = list_digests((start.input, start.types))
+    stored = draft.view.stored_values(before.namespace, digests) if digests else ()
+    draft.others.append(ReleaseValues(holder_of(before), draft.tx.now))
+    draft.others += [UseValues(holder_of(before), before.namespace, stored)] if stored else []
+
+
+def _read_calendar_or_none(timing: c.Timing) -> Calendar | None:
+    try:
+        return read_calendar(timing)
+    except Invalid:
+        return None
+
+
+def _begin_from_now(draft: _Draft) -> None:
+    """Forget the times that have come. Raises Invalid if the schedule isn't paused and its timing is unreadable."""
+    schedule, now = draft.schedule, draft.tx.now
+    next_at = None if schedule.paused else read_calendar(schedule.timing).locate_next(now - offset_of(schedule))
+    draft.update(next_at=next_at, decided_at=now, held_since=None, skips=0, catching_up_until=None)
+
+
+# Operators.
+
+
+def pause_schedule(view: View, call: c.PauseSchedule, tx: TxContext) -> Change:
+    """Pause a schedule. Only `resume_schedule` ends this pause, also if Loom had paused it for a fault."""
+    draft = _Draft(view, tx, require_schedule(view, call))
+    note = call.reason or draft.schedule.note
+    if (draft.schedule.paused, draft.schedule.note, draft.schedule.fault) == (True, note, None):
+        return draft.show(())
+    draft.update(paused=True, note=note, fault=None, changed_by=tx.actor)
+    _begin_from_now(draft)
+    return draft.show(draft.finish())
+
+
+def resume_schedule(view: View, call: c.ResumeSchedule, tx: TxContext) -> Change:
+    """Continue from now on. An active schedule keeps the times that are due. Raises Invalid for an unreadable one."""
+    draft = _Draft(view, tx, require_schedule(view, call))
+    if not draft.schedule.paused and draft.schedule.decided_at <= tx.now + LATE_MS:
+        return draft.show(())
+    draft.update(paused=False, note=None, fault=None, changed_by=tx.actor)
+    _begin_from_now(draft)
+    return draft.show(draft.announce())
+
+
+def delete_schedule(view: View, call: c.DeleteSchedule, tx: TxContext) -> Change:
+    """Delete a schedule. Its executions keep the large values that they use."""
+    schedule = view.schedule(call.namespace, call.name)
+    writes = () if schedule is None else (ReleaseValues(holder_of(schedule), tx.now), RemoveSchedule(schedule))
+    return Change(writes, c.ScheduleDeleted(existed=schedule is not None))
+
+
+def run_schedule(view: View, call: c.RunSchedule, tx: TxContext) -> Change:
+    """Start an execution by hand. A retry finds it by its id. Raises IllegalTransition for an overlap or a fault."""
+    draft = _Draft(view, tx, require_schedule(view, call))
+    _check_sound(draft.schedule)
+    execution_id = manual_id(call.name, call.batch_id or str(tx.new_incarnation()))
+    head, holder = _read_heads(draft, execution_id)
+    if head is not None:
+        return Change((), _build_started(head))
+    if holder is not None and not call.force:
+        raise IllegalTransition(
+            f"{format_holder(draft.schedule, holder.display_status)}, and the executions of {call.name} must not "
+            "overlap: wait for its end, or force the run",
+            execution_id=holder.execution_id,
+        )
+    head = _start(draft, execution_id, Instant(tx.now // 1000 * 1000), "run")
+    return Change(draft.finish(), _build_started(head))
+
+
+def _check_sound(schedule: c.ScheduleState) -> None:
+    if schedule.fault is not None:
+        raise IllegalTransition(f"{schedule.name} is paused, because {schedule.fault}", schedule=schedule.name)
+
+
+def _build_started(head: Head) -> c.Started:
+    return c.Started(execution=head.ref, chain=head.chain, token=head.token, status=head.status, created=True)
+
+
+def backfill_schedule(view: View, call: c.BackfillSchedule, tx: TxContext) -> Change:
+    """Begin a backfill. Raises Invalid without past times, TooLarge for too many, IllegalTransition during another."""
+    draft = _Draft(view, tx, require_schedule(view, call))
+    schedule, calendar = draft.schedule, read_calendar(draft.schedule.timing)
+    _check_sound(schedule)
+    shown = draft.show(())  # reads its rows before the times are counted
+    since, until = calendar.parse_time(call.since, is_end=False), calendar.parse_time(call.until, is_end=True)
+    until = min(until, tx.now, Instant((schedule.next_at or tx.now + 1) - 1))  # later ones belong to the schedule
+    times = list(islice(takewhile(lambda at: at <= until, calendar.list_after(since - 1)), c.BACKFILL_MAX + 1))
+    if not times:
+        raise Invalid(f"{call.name} has no past time from {call.since} to {call.until}: check both, and their order")
+    if len(times) > c.BACKFILL_MAX:
+        raise TooLarge(f"{call.name} has more than {c.BACKFILL_MAX:,} times in this period: backfill it in parts")
+    if schedule.backfill_at is not None:
+        if (schedule.backfill_since, schedule.backfill_until) == (times[0], times[-1]):  # a retry
+            return shown
+        left = format_backfill(schedule)
+        raise IllegalTransition(f"{call.name} has a backfill, and {left}: wait, or stop it", schedule=call.name)
+    draft.update(backfill_since=times[0], backfill_at=times[0], backfill_until=times[-1], backfill_at_once=call.at_once)
+    return draft.show(draft.announce())
+
+
+def stop_backfill(view: View, call: c.StopBackfill, tx: TxContext) -> Change:
+    """End the backfill, if there is one."""
+    draft = _Draft(view, tx, require_schedule(view, call))
+    if draft.schedule.backfill_at is None:
+        return draft.show(())
+    draft.update(backfill_at=None, held_since=None)
+    return draft.show(draft.finish())
+
+
+# Firings.
+
+
+def fire_schedule(view: View, call: c.FireSchedule, tx: TxContext) -> Change:
+    """Decide one time. Each change has a new revision, so of all calls that were planned from one, a single one counts.
+
+    Raises NotYet for a time that hasn't come by the store's clock, and Invalid for times that don't advance.
+    """
+    schedule = view.schedule(call.namespace, call.name)
+    if schedule is None or not _is_as_seen(schedule, call):
+        return Change((), c.ScheduleFired(outcome="outdated"))
+    _check_times(schedule, call, tx.now)
+    draft = _Draft(view, tx, schedule)
+    fault = call.fault or schedule.fault
+    try:
+        if fault is None:
+            (_fire_backfill if call.backfill else _fire_own)(draft, call)
+    except (Invalid, FleetBehind) as error:  # a limit or a gate has changed, so each later time would fail, too
+        draft, fault = _Draft(view, tx, schedule), f"its start failed: {error.detail}"
+    if fault is not None:
+        draft.update(paused=True, fault=fault)
+        _begin_from_now(draft)
+    outcome = "faulty" if fault else draft.firings[-1].outcome if draft.firings else "held"
+    return Change(draft.finish(), c.ScheduleFired(outcome=outcome))
+
+
+def _is_as_seen(schedule: c.ScheduleState, call: c.FireSchedule) -> bool:
+    return (schedule.incarnation, schedule.revision) == (call.incarnation, call.revision)
+
+
+def _check_times(schedule: c.ScheduleState, call: c.FireSchedule, now: Instant) -> None:
+    times = [at for at in (call.missed_until, call.time) if at is not None]
+    if not times:
+        return
+    first = schedule.backfill_at if call.backfill else schedule.next_at
+    if first is None or times[0] < first or (call.next_at is not None and call.next_at <= max(times)):
+        raise Invalid(f"the times of the schedule {call.name} can only advance: plan the firing from its current state")
+    if max(times) + (0 if call.backfill else offset_of(schedule)) > now:
+        raise NotYet(f"this time of the schedule {call.name} has not come")
+
+
+def _fire_own(draft: _Draft, call: c.FireSchedule) -> None:
+    _note_outage(draft)
+    schedule, time = draft.schedule, call.time
+    if time is None:
+        return _advance(draft, call) if call.missed_until is not None else None
+    execution_id = firing_id(schedule.name, time)
+    existing, holder = _read_heads(draft, execution_id)
+    if existing is None and holder is not None:
+        policy = _choose_overlap(schedule, time)
+        if policy == "wait" or (policy == "cancel" and not _cancel(draft, holder)):
+            return _hold(draft)
+        holder = holder if policy == "skip" else None
+    _advance(draft, call)
+    if existing is not None:
+        draft.record(time, "schedule", "exists", execution_id=execution_id, found=existing.display_status)
+    elif holder is not None:
+        draft.record(time, "schedule", "skipped", execution_id=holder.execution_id, found=holder.display_status)
+        draft.update(skips=schedule.skips + 1)
+    else:
+        _start(draft, execution_id, time, "schedule")
+        _note_catching_up(draft, time)
+
+
+def _choose_overlap(schedule: c.ScheduleState, time: Instant) -> c.Overlap:
+    """A backfill or a catch-up delays a time, but doesn't cost it. Otherwise `all` would skip all but the first."""
+    is_catching_up = schedule.catching_up_until is not None and time <= schedule.catching_up_until
+    return "wait" if schedule.last_is_backfill or is_catching_up else schedule.timing.overlap
+
+
+def _note_outage(draft: _Draft) -> None:
+    """Begin a catch-up if Loom hasn't run. The last execution couldn't end then, and would skip each missed time."""
+    schedule, now = draft.schedule, draft.tx.now
+    is_late = now - (schedule.look_at or now) > LATE_MS
+    if is_late and (schedule.timing.catch_up, schedule.timing.overlap) == ("all", "skip"):
+        draft.update(catching_up_until=Instant(now - offset_of(schedule)))
+
+
+def _note_catching_up(draft: _Draft, time: Instant) -> None:
+    """Times that come during a catch-up don't extend it. Otherwise a slow workflow would never skip again."""
+    schedule = draft.schedule
+    if schedule.timing.catch_up == "all" and time > (schedule.catching_up_until or 0):
+        draft.update(catching_up_until=Instant(draft.tx.now - offset_of(schedule)))
+
+
+def _advance(draft: _Draft, call: c.FireSchedule) -> None:
+    first, last = draft.schedule.next_at, call.missed_until
+    if first is not None and last is not None:
+        draft.record(first, "schedule", "missed", last_time=last if last > first else None)
+    draft.update(next_at=call.next_at, decided_at=draft.tx.now, held_since=None)
+
+
+def _fire_backfill(draft: _Draft, call: c.FireSchedule) -> None:
+    schedule, time = draft.schedule, call.time
+    if time is None:
+        return
+    execution_id = firing_id(schedule.name, time)
+    existing, holder = _read_heads(draft, execution_id)
+    if existing is not None:
+        draft.record(time, "backfill", "exists", execution_id=execution_id, found=existing.display_status)
+    elif holder is not None and not schedule.backfill_at_once:
+        return _hold(draft)
+    else:
+        _start(draft, execution_id, time, "backfill")
+    has_more = call.next_at is not None and call.next_at <= (schedule.backfill_until or 0)
+    draft.update(backfill_at=call.next_at if has_more else None, held_since=None)
+
+
+def _hold(draft: _Draft) -> None:
+    draft.update(held_since=draft.schedule.held_since or draft.tx.now)
+
+
+def _read_heads(draft: _Draft, execution_id: ExecutionId) -> tuple[Head | None, Head | None]:
+    """Return the head with this id, and the last execution if a new one must not overlap it.
+
+    Neither needs a lock: only a firing creates such an id, under the schedule's lock. The last execution is read by its
+    id, which its next link and its rerun take over.
+    """
+    schedule = draft.schedule
+    last_id = None if schedule.timing.overlap == "allow" else schedule.last_id
+    heads = draft.view.heads_with_ids(schedule.namespace, [id for id in (execution_id, last_id) if id is not None])
+    last = None if last_id is None else heads.get(last_id)
+    return heads.get(execution_id), last if last is not None and last.status in LIVE else None
+
+
+def _cancel(draft: _Draft, holder: Head) -> bool:
+    """Request the cancel, and return whether the execution has ended at once."""
+    if holder.cancel_seq is not None:
+        return False
+    reason = f"the next time of the schedule {draft.schedule.name} has come"
+    call = c.Cancel(namespace=holder.namespace, execution_id=holder.execution_id, chain=ANY, reason=reason)
+    try:
+        writes = cancel(draft.view, call, draft.tx).writes
+    except LoomError as error:  # it has ended meanwhile, or can't be cancelled yet
+        return not isinstance(error, Contended)
+    draft.others += writes
+    return any(isinstance(write, WriteHead) and write.head.ended for write in writes)
+
+
+def _start(draft: _Draft, execution_id: ExecutionId, time: Instant, cause: str) -> Head:
+    schedule, is_backfill = draft.schedule, cause == "backfill"
+    is_low = is_backfill and FLOW_CONTROL in draft.tx.features
+    start = replace(schedule.start, priority=-PRIORITY_MAX) if is_low else schedule.start
+    changes = _open_execution(draft, execution_id, time, start)
+    draft.others += changes.writes
+    draft.record(time, cause, "started", execution_id=execution_id)
+    if not (is_backfill and schedule.backfill_at_once):
+        draft.update(last_id=execution_id, last_is_backfill=is_backfill, skips=0)
+    return changes.head
+
+
+def _open_execution(draft: _Draft, execution_id: ExecutionId, time: Instant, start: c.StartIfAbsent) -> ChangeBuilder:
+    if start.queue is None or start.recreate:
+        raise Invalid("the start of a schedule needs a `queue`, and can't have `recreate`: set the schedule with one")
+    check_payload_size(start.input, "an input", draft.tx.limits, start.types)
+    address = (draft.schedule.namespace, execution_id)
+    changes = open_head(draft.view, draft.tx, start, None, address=address, queue=start.queue)
+    offset_s = read_calendar(draft.schedule.timing).offset_at(time)  # recorded, because the rules of a zone may change
+    record_start(changes, start, schedule={"name": draft.schedule.name, "time": time, "offset_s": offset_s})
+    return changes

@@ -1,0 +1,146 @@
+"""The sentences about schedules, for the commands and the console."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from datetime import UTC, datetime
+
+from loom.errors import Invalid
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.model.times import UNITS_MS
+from loom.kernel.schedules.cron import LAST, read_zone
+from loom.kernel.schedules.rows import HELD_MAX_MS, LATE_MS, SKIPS_MAX
+from loom.kernel.text.commands import Commands
+from loom.kernel.text.times import show_duration, show_second
+
+_OVERLAPS = {
+    "skip": "a time is skipped while the last execution hasn't ended",
+    "wait": "a time waits until the last execution has ended",
+    "cancel": "a time cancels the last execution, and starts when that has ended",
+    "allow": "executions may overlap",
+}
+_CATCH_UPS = {
+    "latest": "of several missed times, the latest starts",
+    "all": "all missed times start",
+    "none": "missed times don't start",
+}
+_STATES = {"pending": "waiting for a worker", "runnable": "waiting for a worker", "parked": "waiting"}
+
+
+def format_timing(timing: c.Timing) -> str:
+    """Return the times in a few words: `0 6 * * MON-FRI (Europe/Berlin)`, or `every 15m, spread over 1m`."""
+    times = f"every {_format_interval(timing.every_ms)}" if timing.every_ms else timing.cron or "unreadable"
+    zone = f" ({timing.zone or 'UTC'})" if timing.cron else ""
+    return times + zone + (f", spread over {_format_interval(timing.spread_ms)}" if timing.spread_ms else "")
+
+
+def _format_interval(ms: int) -> str:
+    return next(f"{ms // size}{unit}" for unit, size in reversed(UNITS_MS.items()) if ms % size == 0)
+
+
+def format_overlap(timing: c.Timing) -> str:
+    """Return the policy for overlaps, and what it means."""
+    return f"{timing.overlap}: {_OVERLAPS[timing.overlap]}"
+
+
+def format_catch_up(timing: c.Timing) -> str:
+    """Return the policy for missed times, and what it means."""
+    return f"{timing.catch_up}: {_CATCH_UPS[timing.catch_up]}"
+
+
+def show_local(at: Instant, timing: c.Timing) -> str:
+    """Return a time in the schedule's zone: `Mon 2027-01-04 06:00:00 CET`."""
+    if at >= LAST:
+        return show_second(at)
+    local = datetime.fromtimestamp(at // 1000, UTC)
+    with suppress(Invalid):
+        local = local.astimezone(read_zone(timing.zone))
+    return f"{local:%a %Y-%m-%d %H:%M:%S %Z}"
+
+
+def format_origin(schedule: c.ScheduleState) -> str:
+    """Return who has defined the schedule."""
+    by_hand = f"set by hand, last changed by {schedule.changed_by}" if schedule.changed_by else "set by hand"
+    return by_hand if schedule.declared_until is None else "declared in the code of workers"
+
+
+def format_backfill(schedule: c.ScheduleState) -> str | None:
+    """Return how far the backfill is, or None if none is under way."""
+    if schedule.backfill_at is None or schedule.backfill_until is None:
+        return None
+    first, last = (show_local(at, schedule.timing) for at in (schedule.backfill_at, schedule.backfill_until))
+    return f"the times from {first} to {last} are left"
+
+
+def format_fate(firing: c.Firing, timing: c.Timing) -> str:
+    """Return what became of a time, and why. It doesn't name the execution, which is shown beside it."""
+    match firing.outcome:
+        case "started":
+            return _format_start(firing, timing)
+        case "skipped":
+            return f"skipped, because the last execution was still {_format_state(firing.found)}"
+        case "exists":
+            deleted = ", and its execution was deleted" if firing.found == "deleted" else ""
+            return f"not started, because this time had started before{deleted}"
+    more = f", like all times until {show_local(firing.last_time, timing)}" if firing.last_time else ""
+    why = "a later time had come" if timing.catch_up == "latest" else "it was too late"
+    return f"missed{more}: {why} when the schedule could fire"
+
+
+def _format_start(firing: c.Firing, timing: c.Timing) -> str:
+    late_ms = firing.at - firing.time
+    late = f" {show_duration(late_ms)} late" if late_ms > timing.spread_ms + 5_000 else ""
+    how = {"backfill": " by a backfill", "run": " by hand"}.get(firing.cause, late)
+    return f"started{how}, {_format_state(firing.status or 'deleted')}"
+
+
+def _format_state(status: str | None) -> str:
+    return _STATES.get(status or "", status or "running")
+
+
+def format_holder(schedule: c.ScheduleState, status: str | None) -> str:
+    """Return the execution with which the next one must not overlap, and its status."""
+    return f"{schedule.last_id} is {_format_state(status or 'deleted')}"
+
+
+def explain_trouble(schedule: c.ScheduleState, last_status: str | None, now: Instant) -> c.ScheduleTrouble | None:
+    """Return why a schedule needs action, or None. `last_status`: that of its last execution."""
+    if schedule.fault is not None:
+        return _trouble("faulty", f"is paused, because {schedule.fault}", schedule.decided_at)
+    if schedule.look_at is not None and schedule.decided_at > now + LATE_MS:
+        until = show_local(schedule.look_at, schedule.timing)
+        return _trouble("ahead", f"starts nothing before {until}, because the store's clock has gone back", now)
+    if schedule.look_at is not None and schedule.look_at + LATE_MS < now:
+        late = show_duration(now - schedule.look_at)
+        return _trouble("late", f"is {late} late: check that the timers service runs and keeps up", schedule.look_at)
+    if held := _explain_hold(schedule, last_status, now):
+        return held
+    if not schedule.paused and schedule.declared_until is not None and schedule.declared_until < now:
+        text = "still fires, but no worker declares it: start a worker that does, or delete it"
+        return _trouble("undeclared", text, schedule.declared_until)
+    return None
+
+
+def _explain_hold(schedule: c.ScheduleState, last_status: str | None, now: Instant) -> c.ScheduleTrouble | None:
+    if last_status in (None, "completed", "failed", "cancelled", "deleted"):
+        return None
+    holder = format_holder(schedule, last_status)
+    if schedule.skips >= SKIPS_MAX:
+        return _trouble("held", f"has skipped {schedule.skips:,} times in a row, because {holder}", schedule.decided_at)
+    if schedule.held_since is not None and schedule.held_since + HELD_MAX_MS < now:
+        waited = show_duration(now - schedule.held_since)
+        return _trouble("held", f"has waited for {waited}, because {holder}", schedule.held_since)
+    return None
+
+
+def _trouble(kind: str, text: str, since: Instant) -> c.ScheduleTrouble:
+    return c.ScheduleTrouble(code=f"schedule-{kind}", text=text, since=since)
+
+
+def format_schedule_remedy(commands: Commands, shown: c.ShownSchedule) -> str | None:
+    """Return the command that ends a schedule's trouble, or None if it has none."""
+    schedule = shown.schedule
+    if shown.trouble is None:
+        return None
+    return commands.within(schedule.namespace).format_for_schedule(shown.trouble.code, schedule.name, schedule.last_id)

@@ -1,0 +1,1 @@
+"""The contract between the rules and a store: the rows to read and write, and the checks of what callers send."""

@@ -1,0 +1,373 @@
+"""The outcome of a decision: rows to write and a result, or a refusal."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from loom.errors import LoomError
+from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Token
+from loom.kernel.audit.rows import AuditRow
+from loom.kernel.calls import RepairRecord
+from loom.kernel.calls.workers import WorkflowDescription
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import Event, TraceLength
+from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin
+from loom.kernel.model.hints import Envelope
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.records import Meta
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
+from loom.kernel.store.flow_control import WriteLimits, WriteQueue
+from loom.kernel.store.rates import RateRow
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TxContext:
+    """Everything that a decision needs besides rows: the store's clock, epoch and limits, and sources of new numbers.
+
+    `features`: the feature gates that are on. `actor`: the operator who makes the call, stored with its events.
+    `traceparent`: the trace context of the call. `trace_length`: set if the call comes from an execution. Both are
+    stored with the rows that the call writes, and influence no decision.
+    """
+
+    now: Instant
+    epoch: int
+    features: tuple[str, ...]
+    limits: Limits
+    new_incarnation: Callable[[], Incarnation]
+    new_head: Callable[[], int]
+    traceparent: str | None = None
+    actor: str | None = None
+    trace_length: TraceLength | None = None
+
+
+ROWS_KEPT = 1000
+"""How many grants, and how many refusals, a store keeps of each execution. It deletes the oldest."""
+
+
+@dataclass(frozen=True, slots=True)
+class WriteHead:
+    """Insert the head, or replace the one with the same `row_id`."""
+
+    head: Head
+
+
+@dataclass(frozen=True, slots=True)
+class WriteEvents:
+    head: int
+    events: tuple[Event, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class WriteEdge:
+    """Insert the edge, or replace the one with the same parent incarnation and key."""
+
+    edge: Edge
+
+
+@dataclass(frozen=True, slots=True)
+class MoveEdge:
+    """Change the edge's parent to `parent`, the next link of its chain.
+
+    Update the row in place, so that a child that ends at the same time finds the new parent (I41).
+    """
+
+    edge: Edge
+    parent: ExecutionRef
+
+
+@dataclass(frozen=True, slots=True)
+class MoveMessages:
+    """Move messages to the next link of a chain: the unread ones, and those consumed since `consumed_since`.
+
+    The next link needs the ids of the latter to recognise a message that is sent again.
+    """
+
+    head: int
+    to: int
+    consumed_since: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class WriteMessage:
+    """Insert the message, or replace the one with the same id."""
+
+    head: int
+    message: InboxMessage
+
+
+@dataclass(frozen=True, slots=True)
+class WriteApproval:
+    """Insert an open approval under the next number in place of any with the same chain and key, or close that one.
+
+    The end of a run needs no such writes: a store that writes an ended head closes its open approvals as `ended`.
+    """
+
+    approval: Approval
+
+
+@dataclass(frozen=True, slots=True)
+class WriteMeta:
+    """Insert the execution's meta, or replace it."""
+
+    head: int
+    meta: Meta
+
+
+@dataclass(frozen=True, slots=True)
+class WriteTranscript:
+    """Insert the transcript, or replace the one with the same name. `digest` is that of its bytes."""
+
+    head: int
+    ref: str
+    data: bytes
+    digest: str
+    fence: Token
+
+
+@dataclass(frozen=True, slots=True)
+class WriteValue:
+    """Insert a large value, or note that the existing one was stored again at `at`."""
+
+    namespace: Namespace
+    digest: str
+    data: bytes
+    at: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class UseValues:
+    """Keep these values as long as the execution has its rows."""
+
+    head: int
+    namespace: Namespace
+    digests: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ReleaseValues:
+    """Undo all UseValues of this `head`. Values that nothing else uses are unused since `at`."""
+
+    head: int
+    at: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class ForgetValues:
+    """Delete up to `limit` values that no execution has used since `before`."""
+
+    before: Instant
+    limit: int = 100
+
+
+@dataclass(frozen=True, slots=True)
+class WriteReport:
+    """Insert the report under the next number. Delete those of the same step that it replaces."""
+
+    head: int
+    step: str
+    start: int
+    values: RawJson
+    fence: Token
+
+
+@dataclass(frozen=True, slots=True)
+class RemoveReports:
+    """Delete the reports of this step."""
+
+    head: int
+    step: str
+
+
+@dataclass(frozen=True, slots=True)
+class RemoveTranscript:
+    head: int
+    ref: str
+
+
+@dataclass(frozen=True, slots=True)
+class WriteHint:
+    """Put a hint into the outbox."""
+
+    head: int
+    envelope: Envelope
+
+
+@dataclass(frozen=True, slots=True)
+class WriteGrant:
+    head: int
+    grant: GrantRow
+
+
+@dataclass(frozen=True, slots=True)
+class WritePin:
+    head: int
+    pin: Pin
+
+
+@dataclass(frozen=True, slots=True)
+class RemovePinRow:
+    head: int
+    owner: str
+
+
+@dataclass(frozen=True, slots=True)
+class WriteAudit:
+    """Insert the row, or replace it under the next version. Set or remove the pin of its findings."""
+
+    row: AuditRow
+
+
+@dataclass(frozen=True, slots=True)
+class WriteRepair:
+    head: int
+    record: RepairRecord
+
+
+@dataclass(frozen=True, slots=True)
+class RemoveRows:
+    """Delete every row of the execution except its head.
+
+    These are events, meta, transcripts, reports, inbox, approvals, grants, refusals, pins, and the edges to its
+    children. Values that no other execution uses are unused since `at`.
+    """
+
+    head: int
+    parent: ExecutionRef
+    at: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class WriteTombstones:
+    """Write these tombstones, and remove their rows as RemoveRows does. `edges`: those to their children.
+
+    All have the same `status_at` and `deletion`.
+    """
+
+    heads: tuple[Head, ...]
+    edges: tuple[Edge, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class WriteDescription:
+    """Insert the description, or replace that of the same version. Write nothing if it is the same."""
+
+    namespace: Namespace
+    queue: str
+    item: WorkflowDescription
+
+
+@dataclass(frozen=True, slots=True)
+class WriteRate:
+    """Insert the row, or replace that of the same rate and key."""
+
+    row: RateRow
+
+
+@dataclass(frozen=True, slots=True)
+class ForgetRates:
+    """Delete up to `limit` rows of rates that expired before `before`."""
+
+    before: Instant
+    limit: int
+
+
+@dataclass(frozen=True, slots=True)
+class WriteLeaderLease:
+    leader_lease: LeaderLease
+
+
+@dataclass(frozen=True, slots=True)
+class WriteNode:
+    """Insert the node, or replace the one with the same instance."""
+
+    node: Node
+
+
+@dataclass(frozen=True, slots=True)
+class ForgetNodes:
+    """Delete the nodes whose last heartbeat is older than `since`."""
+
+    since: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class ForgetTombstones:
+    """Delete up to `limit` tombstones of executions that were deleted before `before`."""
+
+    before: Instant
+    limit: int
+
+
+@dataclass(frozen=True, slots=True)
+class WriteFeatures:
+    """Turn on these feature gates and turn off all others."""
+
+    features: tuple[str, ...]
+
+
+JsonWrite = (
+    WriteHead
+    | WriteEvents
+    | WriteEdge
+    | MoveEdge
+    | MoveMessages
+    | WriteMessage
+    | WriteApproval
+    | WriteMeta
+    | RemoveTranscript
+    | WriteReport
+    | RemoveReports
+    | UseValues
+    | ReleaseValues
+    | WriteSchedule
+    | RemoveSchedule
+    | ForgetValues
+    | WriteHint
+    | WriteGrant
+    | WritePin
+    | RemovePinRow
+    | WriteAudit
+    | WriteRepair
+    | RemoveRows
+    | WriteTombstones
+    | WriteDescription
+    | WriteRate
+    | ForgetRates
+    | WriteLimits
+    | WriteQueue
+    | WriteLeaderLease
+    | WriteNode
+    | ForgetNodes
+    | ForgetTombstones
+    | WriteFeatures
+)
+"""Writes that fit into JSON."""
+
+Write = JsonWrite | WriteTranscript | WriteValue
+
+
+@dataclass(slots=True)
+class Change:
+    """The rows to write in one transaction, in this order, and the call's result.
+
+    If `answer` is an error, the store commits the rows and then raises it.
+    """
+
+    writes: tuple[Write, ...]
+    answer: Any
+
+
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    """A rejected call, which writes nothing. With `presented`, the store tries to record a late write by that token."""
+
+    error: LoomError
+    surface: str
+    at: Instant
+    head: int | None = None
+    presented: Token | None = None
+    current: Token | None = None

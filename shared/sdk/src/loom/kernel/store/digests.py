@@ -1,0 +1,85 @@
+"""Digests of calls, grant secrets and results, and the ids that are derived from others."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+from dataclasses import fields
+from functools import lru_cache
+from typing import Any
+
+from loom.ids import ExecutionId, ExecutionRef, GrantSecret, Incarnation
+from loom.kernel.calls import Claim, Send, Start
+from loom.kernel.model.raw_json import Encoders, Members
+
+_CALLER = frozenset({"credential", "incarnation", "batch_id"})
+_NOTES = "types"  # a newer worker or client may add them when it repeats the call of an older one
+# An earlier version leaves these values out of its digests. Otherwise it and this one wouldn't recognise a retry.
+_FORMER_DEFAULTS = {(name, "code_version"): ("0",) for name in ("Start", "StartChild", "StartIfAbsent")}
+
+
+def digest_of(call: Any) -> str:
+    """Return a digest of the call's content, without `types` and the fields that identify the caller.
+
+    It distinguishes a retry from another call with the same Idempotency-Key (I3). Fields with their default value are
+    left out, so that a retry is still recognised after an upgrade that added a field.
+    """
+    return digest_of_text(type(call).__name__ + _CONTENT[type(call)](call))
+
+
+def _list_content(cls: type[Any]) -> Members:
+    return {
+        field.name: (field.default, *_FORMER_DEFAULTS.get((cls.__name__, field.name), ()))
+        for field in fields(cls)
+        if field.name not in _CALLER and field.name != _NOTES
+    }
+
+
+_CONTENT = Encoders(_list_content)
+
+
+def digest_of_text(text: str) -> str:
+    """Return the SHA-256 of the text, in hexadecimal."""
+    return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
+
+
+def recreated_incarnation(call: Start | Send | Claim) -> Incarnation:
+    """Return the incarnation of an execution that was started with `recreate`.
+
+    It is derived from what a retry repeats. So a retry is recognised by the tombstone, even after the log was deleted.
+    """
+    match call:
+        case Start():
+            key = call.batch_id
+        case Send():
+            key = call.message_id
+        case Claim():
+            key = grant_hash(call.grant_secret)
+    text = f"{call.namespace}/{call.execution_id}/{key}"
+    return Incarnation(int.from_bytes(hashlib.sha256(text.encode()).digest()[:8]) >> 1)
+
+
+@lru_cache(maxsize=1024)  # every write of an owner has the same secret
+def grant_hash(grant_secret: GrantSecret) -> str:
+    """Return the hash of a grant secret that the head stores."""
+    return digest_of_text(f"grant_secret:{grant_secret}")
+
+
+def ended_link_id(link: ExecutionRef) -> ExecutionId:
+    """Return the id that an ended link gets, `<id>~<incarnation>`. The old id is that of the newest link (I58)."""
+    return ExecutionId(f"{link.execution_id}~{int(link.incarnation)}")
+
+
+def chain_id(link: ExecutionRef) -> ExecutionId:
+    """Return the id of the newest link, from any link of its chain."""
+    return ExecutionId(link.execution_id.removesuffix(f"~{int(link.incarnation)}"))
+
+
+def child_id(parent: ExecutionRef, child_key: str) -> ExecutionId:
+    """Return the id of a child, `<parent, cut to 190 characters>~c<26 characters>`.
+
+    The same parent incarnation and key always give the same id, so a parent has one child per key (I39).
+    """
+    text = f"{parent.namespace}/{parent.execution_id}/{int(parent.incarnation)}/{child_key}"
+    name = base64.b32encode(hashlib.sha256(text.encode()).digest()[:20]).decode().lower()[:26]
+    return ExecutionId(f"{parent.execution_id[:190]}~c{name}")

@@ -1,0 +1,212 @@
+"""The rows of flow control: the slots of a group, and the lanes in which its executions wait (ADR 20).
+
+A *lane* stands for the waiting executions of a group that are alike for a poll. Only claims write lanes, from the
+heads. Every other write leaves a *change*, which names the group. No limit relies on either: a claim counts the heads.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Literal, NamedTuple, Protocol
+
+from loom.errors import FleetBehind
+from loom.ids import ExecutionId, Incarnation, Instant, Namespace
+from loom.kernel import calls as c
+from loom.kernel.model.gates import FLOW_CONTROL
+from loom.kernel.model.heads import LIVE, Head, Status
+
+Slot = Literal["running", "open"]
+
+READY = Instant(0)
+"""The `due_at` of a lane whose first execution can be claimed."""
+
+FREED_MS = 5_000
+"""A freed slot that no poll has noticed for so long shows that its group waits for a worker, not for its limit."""
+
+EVERY_GROUP = "*"
+"""The name under which a limit applies to each group of its queue."""
+
+PRIORITY_MAX = 100
+"""Priorities lie between this and its negative. A claim reads a row for each one that its group has in use."""
+
+
+class Place(NamedTuple):
+    """A queue of a namespace."""
+
+    namespace: Namespace
+    queue: str
+
+    @classmethod
+    def of(cls, head: Head) -> Place:
+        return cls(head.namespace, head.queue or "")
+
+    def __str__(self) -> str:
+        return f"{self.namespace}/{self.queue}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Room:
+    """The limits that apply to a group, and its taken slots. These are only counted up to their limit, if any."""
+
+    running: int | None = None
+    open: int | None = None
+    weight: int = 1
+    running_taken: int = 0
+    open_taken: int = 0
+
+    def why_full(self, *, is_new: bool) -> Slot | None:
+        """Return the limit that holds an execution, or None. `room_of` in Postgres has the same rule."""
+        if self.running is not None and self.running_taken >= self.running:
+            return "running"
+        return "open" if is_new and self.open is not None and self.open_taken >= self.open else None
+
+
+def list_numbers(limit: c.GroupLimit | c.SetLimit | c.DeclaredLimit) -> dict[str, int]:
+    """Return the numbers that are set, by their names."""
+    return {name: number for name in ("running", "open", "weight") if (number := getattr(limit, name)) is not None}
+
+
+def choose_limits(limits: Iterable[c.GroupLimit]) -> Room:
+    """Return the empty room of a group, from its own limits and those of every group.
+
+    For each number an operator wins over code, then the group over `*`, and among workflows the lowest.
+    """
+    ranked = [((each.workflow is not None, each.group == EVERY_GROUP), each) for each in limits]
+
+    def choose(name: str) -> int | None:
+        given = [(rank, getattr(each, name)) for rank, each in ranked if getattr(each, name) is not None]
+        return min(given)[1] if given else None
+
+    return Room(running=choose("running"), open=choose("open"), weight=choose("weight") or 1)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Lane:
+    """Waiting executions of a group that have the same `track`. The group is empty if they only have a priority."""
+
+    group: str
+    track: str
+    workflow: str  # with its version
+    replay: int
+    quarantined: bool
+    priority: int
+    is_new: bool
+    due_at: Instant | None  # READY, or the end of the first delay; None while a limit holds them
+    turn: int  # within a priority, the lowest is next
+    served: int = 0  # executions in this turn
+
+
+def is_laned(head: Head) -> bool:
+    """Return whether the execution waits in lanes. The others are *plain*, and share one turn."""
+    return head.queue is not None and (head.group is not None or head.priority is not None)
+
+
+def is_waiting(head: Head) -> bool:
+    """Return whether the execution waits for a worker, a limit or a delay."""
+    return head.status in (Status.PENDING, Status.RUNNING) and head.grant_hash is None and not head.unknown_tail
+
+
+def is_new(head: Head) -> bool:
+    """Return whether the execution needs an open slot to begin. A next run has the `lease_ms` of the one before."""
+    return head.lease_ms is None and not head.shares_slot
+
+
+def has_slot(head: Head, slot: Slot) -> bool:
+    """Return whether the execution counts for this limit. An expired lease does, until a poll has removed it."""
+    if slot == "running":
+        return head.status is Status.RUNNING and head.grant_hash is not None
+    return head.status in LIVE and head.lease_ms is not None and not head.shares_slot
+
+
+def track_of(head: Head) -> str:
+    """Return everything by which a poll selects, so that it passes no execution that it can't take."""
+    flags = (head.quarantined_at is not None) * 4 + is_new(head) * 2 + (head.not_before is not None)
+    return f"{head.replay} {head.priority or 0} {flags} {head.workflow_key}"
+
+
+@dataclass(frozen=True, slots=True)
+class WriteLimits:
+    """Replace an operator's limits of `group`, or with None all that code declares for the queue.
+
+    Also write a change at `at` for each of the `changed` groups that has a held lane. `*` stands for all of them.
+    """
+
+    place: Place
+    group: str | None
+    limits: tuple[c.GroupLimit, ...]
+    changed: tuple[str, ...]
+    at: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class WriteQueue:
+    state: c.QueueState
+
+
+class Waiter(NamedTuple):
+    """The few columns of a waiting head that counts need. They are much cheaper to read than the head."""
+
+    row_id: int
+    execution_id: ExecutionId
+    incarnation: Incarnation
+    workflow: str
+    code_version: str
+    replay: int
+    group: str | None
+    quarantined_at: Instant | None
+    status_at: Instant
+    not_before: Instant | None
+    lease_until: Instant | None
+
+    @classmethod
+    def of(cls, head: Head) -> Waiter:
+        return cls._make(getattr(head, name) for name in cls._fields)
+
+
+class FlowView(Protocol):
+    """The part of a `View` that flow control reads. Each method is a single read."""
+
+    def lock_queue(self, place: Place) -> None:
+        """Make the queue's claims wait until the transaction ends. Later reads see what earlier claims have done."""
+
+    def queue_state(self, place: Place) -> c.QueueState: ...
+
+    def paused_queues(self, limit: int) -> tuple[c.QueueState, ...]:
+        """Return the paused queues, ordered by namespace and name."""
+
+    def locate_queued(self, place: Place) -> Head | None:
+        """Return the pending or running execution that has been in the queue longest."""
+
+    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]: ...
+
+    def holders(self, place: Place, group: str, slot: Slot, limit: int) -> tuple[Head, ...]:
+        """Return executions that have such a slot of the group."""
+
+    def limits_of(self, place: Place, group: str) -> tuple[c.GroupLimit, ...]:
+        """Return the limits with exactly this group."""
+
+    def declared_limits(self, place: Place) -> tuple[c.GroupLimit, ...]: ...
+
+    def list_limits(
+        self, namespace: Namespace, queue: str | None, skipped: int, limit: int
+    ) -> tuple[c.GroupLimit, ...]:
+        """Return limits that have a number, ordered by queue, group and workflow."""
+
+    def is_limited(self, head: Head, now: Instant) -> bool:
+        """Return whether a pause holds the execution, or a limit did when a poll last looked (see FREED_MS)."""
+
+    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Waiter, ...]:
+        """Return the limited ones among the `limit` executions that have waited longest."""
+
+    def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
+        """Return by `row_id` the `due_at` of each waiting head's lane. Leave out those whose group has a change."""
+
+
+def check_gate(what: str, features: tuple[str, ...]) -> None:
+    """Raise FleetBehind while an older event store may run, which would ignore `what`."""
+    if FLOW_CONTROL not in features:
+        raise FleetBehind(
+            f"{what} needs the feature gate {FLOW_CONTROL}: "
+            f"finish the upgrade, then run `loom features on {FLOW_CONTROL}`"
+        )

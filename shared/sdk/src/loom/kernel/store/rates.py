@@ -1,0 +1,46 @@
+"""Rates of steps: the row of a rate and key, and the wait of a step that has no permit yet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from loom.ids import Instant, Namespace
+from loom.kernel.calls import Reason
+from loom.kernel.model.parks import Timer, TimerWait, Wait
+
+INTERVAL_MAX_US = 10**15  # about 30 years; times that are further away could overflow their columns
+
+WAIT_PREFIX = "~rate "
+"""Begins the id of a timer that stands for the steps which a rate holds. The indexes `heads_held` contain it, too."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RateRow:
+    """The state of one key of a rate. Its times are in microseconds, because permits may be less than 1 ms apart."""
+
+    namespace: Namespace
+    rate: str
+    key: str  # empty for a rate without keys
+    last_us: int  # the time of the last permit
+    interval_us: int  # with which that was requested
+    booked_us: int  # the first turn that nobody has booked
+    written_at: Instant
+    expires_at: Instant  # from then on, the row makes no difference
+
+
+def make_wait(rate: str, until: Instant) -> TimerWait:
+    """Return the wait for a turn at this rate."""
+    return TimerWait(id=WAIT_PREFIX + rate, timer=Timer(wake_at=until))
+
+
+def rate_of(wait: Wait) -> str | None:
+    """Return the name of the rate if this is the wait for a turn, or None."""
+    is_for_rate = isinstance(wait, TimerWait) and wait.id.startswith(WAIT_PREFIX)
+    return wait.id.removeprefix(WAIT_PREFIX) if is_for_rate else None
+
+
+def list_holds(waits: Iterable[Wait], since: Instant | None, now: Instant) -> tuple[Reason, ...]:
+    """Return a reason for each of the waits that is for a turn which hasn't come yet."""
+    timers = ((rate_of(wait), wait.timer.wake_at or now) for wait in waits if isinstance(wait, TimerWait))
+    return tuple(Reason(code="rate", detail=rate, since=since, until=at) for rate, at in timers if rate and at > now)

@@ -1,0 +1,287 @@
+"""The rows that the kernel reads from a store, all from one snapshot."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Protocol, TypeVar, TypeVarTuple
+
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
+from loom.kernel import calls as c
+from loom.kernel.audit.rows import AuditView
+from loom.kernel.failures.rows import TroubleView
+from loom.kernel.model.approvals import Approval
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.parks import Edge, EdgeStatus
+from loom.kernel.model.pins import Ties
+from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.schedules.rows import ScheduleView
+from loom.kernel.store.change import ForgetTombstones, ForgetValues
+from loom.kernel.store.flow_control import FlowView, Waiter
+from loom.kernel.store.rates import RateRow
+
+T = TypeVar("T")
+Ts = TypeVarTuple("Ts")
+
+
+@dataclass(frozen=True, slots=True)
+class UncheckedEdge:
+    """An edge whose child has ended, and which no sweep has checked yet. `number` orders all edges."""
+
+    number: int
+    parent: Incarnation
+    child_key: str
+
+
+@dataclass(frozen=True, slots=True)
+class PendingItems:
+    """The pending work of an owner: its newest unread message, and the keys of up to a thousand ended children."""
+
+    inbox_seq: int | None = None
+    child_keys: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class StoreRow:
+    """The store's own row: its epoch, the version of its schema, and the feature gates that are on."""
+
+    epoch: int
+    schema_version: int
+    features: tuple[str, ...]
+    database: str | None = None  # `postgres` or `sqlite`
+
+
+class View(FlowView, AuditView, ScheduleView, TroubleView, Protocol):
+    """Read access to a store, without waiting.
+
+    Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take
+    a `head` want its `row_id`.
+    """
+
+    def head_named(self, namespace: Namespace, execution_id: ExecutionId) -> Head | None: ...
+
+    def heads_named(self, namespace: Namespace, ids: Iterable[ExecutionId]) -> dict[ExecutionId, Head | None]:
+        """Return `head_named` for each id. Only for calls that write, which lock them all at once."""
+
+    def head_of(self, incarnation: Incarnation) -> Head | None:
+        """Return the head of this incarnation, which may have ended, been renamed by a next link, or be a tombstone."""
+
+    def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]:
+        """Return the heads that exist, in a single read."""
+
+    def event(self, head: int, seq: Sequence) -> Event | None: ...
+
+    def terminal_event(self, head: int) -> Event | None: ...
+
+    def event_of_batch(self, head: int, batch_id: str) -> Event | None:
+        """Return the first event of the call with this Idempotency-Key, or None."""
+
+    def answer_of_park(self, head: int, park_seq: Sequence) -> Event | None:
+        """Return the RESUMED that answered this park, or None."""
+
+    def edge(self, parent: ExecutionRef, child_key: str) -> Edge | None: ...
+
+    def awaited_edges(self, heads: Iterable[Head]) -> dict[Incarnation, dict[str, Edge]]:
+        """Return for each head the edges that its waits name, by key and in that order, in a single read.
+
+        They come without outcomes, since a wait may name thousands.
+        """
+
+    def marked_edges(self, parent: ExecutionRef, statuses: tuple[EdgeStatus, ...], limit: int) -> tuple[Edge, ...]:
+        """Return unconsumed edges that are marked as awaited, without outcomes: by status, and then oldest first."""
+
+    def edges_of_child(self, child: ExecutionRef) -> tuple[Edge, ...]:
+        """Return the edges to the parents of this execution, in the order of their surrogate keys."""
+
+    def edges_of_parent(self, parent: ExecutionRef) -> tuple[Edge, ...]:
+        """Return the edges to the children of this execution, oldest first."""
+
+    def message(self, head: int, message_id: str) -> InboxMessage | None: ...
+
+    def messages(self, head: int) -> tuple[InboxMessage, ...]:
+        """Return all messages in the inbox, oldest first, also the consumed ones."""
+
+    def oldest_message(self, head: int, name: str, key: str | None) -> InboxMessage | None:
+        """Return the oldest unread message with this name, or None. Without a `key` any key will do."""
+
+    def waiting_messages(self, head: int) -> int: ...
+
+    def last_inbox_seq(self, head: int) -> int: ...
+
+    def approval(self, chain: Chain, key: str) -> Approval | None: ...
+
+    def open_approvals(
+        self, namespace: Namespace, head: int | None, after: int, limit: int, now: Instant
+    ) -> tuple[Approval, ...]:
+        """Return the approvals of a head, or of all, that are open at `now` and have a number above `after`."""
+
+    def open_children(self, parent: ExecutionRef) -> int: ...
+
+    def has_outcomes(self, parent: ExecutionRef) -> bool:
+        """Return whether a child has ended with an outcome that is neither consumed nor ignored."""
+
+    def pending_items(self, heads: Iterable[Head]) -> dict[int, PendingItems]:
+        """Return the pending work of each head's owner, by `row_id`, in a single read."""
+
+    def meta(self, head: int) -> Meta | None: ...
+
+    def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
+        """Return the digests under which a large value is stored."""
+
+    def pins(self, head: int) -> tuple[Pin, ...]: ...
+
+    def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
+        """Return the rows that may pin each head, by `row_id`, in a few reads. Edges may lack their outcomes."""
+
+    def has_more(self, tombstones: ForgetTombstones, values: ForgetValues) -> bool:
+        """Return whether these writes would leave something behind because of their limits."""
+
+    def rate(self, namespace: Namespace, rate: str, key: str) -> RateRow | None: ...
+
+    def leader_lease(self, name: str) -> LeaderLease | None: ...
+
+    def fleet(self) -> tuple[Node, ...]:
+        """Return the processes of all services, ordered by role and instance."""
+
+    # For calls that only read.
+
+    def now(self) -> Instant:
+        """Return the time of the store's clock."""
+
+    def store(self) -> StoreRow: ...
+
+    # The next four return pages, which may end before `limit` because of their size (`loom.kernel.model.pages`).
+
+    def events(self, head: int, from_seq: Sequence, limit: int) -> tuple[Event, ...]: ...
+
+    def last_events(self, head: int, limit: int) -> tuple[Event, ...]:
+        """Return the newest events, in the order of the log."""
+
+    def inbox(self, head: int, name: str | None, key: str | None, after: int, limit: int) -> tuple[InboxMessage, ...]:
+        """Return unread messages with an `inbox_seq` above `after`, oldest first. None matches any name or key."""
+
+    def children(self, parent: ExecutionRef, after: str | None, limit: int) -> tuple[Edge, ...]:
+        """Return edges, oldest first, after the one with the key `after`. Begin with the first if there is none."""
+
+    def metas(self, heads: Iterable[int], *, whole: bool = False) -> dict[int, Meta]:
+        """Return the metas of these heads in a single read. Only `whole` ones have their `meta`."""
+
+    def bytes_beside_logs(self, heads: tuple[int, ...], line_bytes: int) -> dict[int, int]:
+        """Return about the size of the meta and the edges of each head, with `line_bytes` more for each edge.
+
+        Leave out the heads that have transcripts or unread messages.
+        """
+
+    def whole_logs(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        """Return all events of these heads, in a single read."""
+
+    def whole_edges(self, heads: tuple[int, ...]) -> dict[int, list[Edge]]:
+        """Return the edges to all children of these heads, oldest first, in a single read."""
+
+    def transcript_bytes(self, head: int, ref: str) -> bytes | None: ...
+
+    def transcripts(self, head: int, prefix: str, after: str, limit: int) -> tuple[Transcript, ...]:
+        """Return transcripts whose names begin with `prefix`, sorted by the bytes of their names, after `after`."""
+
+    def value_bytes(self, namespace: Namespace, digest: str) -> bytes | None: ...
+
+    def reports(self, head: int, after: int, limit: int) -> tuple[StepReport, ...]:
+        """Return reports with a number above `after`, oldest first."""
+
+    def count_reports(self, head: int) -> int: ...
+
+    def grants(self, head: int) -> tuple[GrantRow, ...]: ...
+
+    def refusals(self, head: int) -> tuple[RefusalRow, ...]:
+        """Return the late writes that were rejected. The most recent comes last."""
+
+    def writes(self, head: int) -> tuple[c.Writes, ...]:
+        """Return which events were written under each token, in the order of the log."""
+
+    def hints(self, head: int) -> int:
+        """Count the hints of this execution that wait for the relay."""
+
+    def pollers(self, head: Head, since: Instant) -> int:
+        """Count the workers that could run this execution and have polled its queue since.
+
+        For a quarantined one these are the workers that asked for quarantined ones.
+        """
+
+    def known_workflows(self, head: Head, since: Instant) -> tuple[str, ...]:
+        """Return up to a hundred workflows, such as `hello@0`, for which workers have polled the head's queue since."""
+
+    def newest_version(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> str | None:
+        """Return the version of the workflow that appeared last among the queue's workers, or None if it has had none.
+
+        Versions for which no worker has polled since this time only count if there are no others.
+        """
+
+    def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
+        """Return by workflow and queue the `newest_version`, and then others for which workers have polled since."""
+
+    def workers(self, call: c.ListWorkers, since: Instant, limit: int) -> tuple[c.KnownWorker, ...]:
+        """Return the workers that have polled since, by queue and name. Quarantine polls don't count."""
+
+    def busy(self, head: Head, now: Instant) -> int:
+        """Count the workers that could run this execution and own others of its queue at `now`."""
+
+    def oldest_hint(self) -> Instant | None:
+        """Return when the oldest hint that waits for the relay was written, or None if none waits."""
+
+    def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+        """Return candidates for a list, newest first, with a `row_id` below `before`.
+
+        They match the filters for metas. They may fail others that `listing.choose_index` hasn't chosen.
+        """
+
+    def started_between(self, since: Instant, before: Instant) -> tuple[int, int] | None:
+        """Return the least and the greatest `row_id` of the heads created in this time, in all namespaces."""
+
+    def newest_children(
+        self, namespace: Namespace, parents: tuple[Incarnation, ...], statuses: tuple[Status, ...], limit: int
+    ) -> tuple[Head, ...]:
+        """Return the newest `limit` heads in each status that each parent has started, without replaced runs."""
+
+    def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]: ...
+
+    def ended(self, call: c.ListEnded) -> tuple[Head, ...]:
+        """Return the heads that the call asks for, ordered by `ended_at` and `row_id`."""
+
+    def count_ended(self, call: c.CountEnded, limit: int) -> c.EndedCount: ...
+
+    def counts(self, namespace: Namespace, limit: int) -> dict[str, int]:
+        """Count up to `limit` executions in each status, including tombstones, but not replaced runs."""
+
+    def namespaces(self) -> tuple[Namespace, ...]:
+        """Return the namespaces, ordered by name."""
+
+    def due(self, kind: str, after: int, limit: int, before: Instant) -> tuple[Head, ...]:
+        """Return candidates for a sweep: heads that have not ended and whose time came by `before`.
+
+        They have a `row_id` above `after`, and are in its order. The kernel checks each one. So returning too many only
+        costs time, but an execution that is left out is never woken.
+        """
+
+    def unchecked_edges(self, after: int, limit: int) -> tuple[UncheckedEdge, ...]:
+        """Return edges above the number `after` that have ended, are not consumed or ignored, and not checked yet."""
+
+    # Executions that need action: never more than `limit`, those that have waited longest first.
+
+    def oldest_approvals(self, namespace: Namespace | None, limit: int, now: Instant) -> tuple[Approval, ...]:
+        """Return approvals that are open at `now`, with None of all. Their `show` and `schema` may be left out."""
+
+    def held_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        """Return heads parked for a turn at a rate, in descending order of namespace and `wake_at`."""
+
+    def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
+        """Return the queues with running or waiting executions, ordered by namespace and name."""
+
+    def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Waiter, ...]:
+        """Return those of the queue that could be claimed at `now`, without those that a limit or a pause holds."""
+
+    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+        """Return `part(self, *arguments)`, which the caller must not change.
+
+        Postgres starts a decision again after each read. It keeps this result, so that costly parts aren't repeated.
+        """

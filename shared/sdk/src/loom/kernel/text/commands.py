@@ -1,0 +1,113 @@
+"""The commands that Loom suggests, written so that they can be pasted into a shell."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from loom.ids import ExecutionRef
+from loom.kernel.calls import SUSPECT, Need, Reason
+from loom.kernel.model.heads import Head
+
+Option = str | bool | tuple[str, ...] | None
+"""The value of an option. True is a flag, and a tuple repeats the option. None and False leave it out."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Commands:
+    """Writes commands for one server and namespace. Commands don't name those that are None."""
+
+    program: tuple[str, ...] = ("loom",)
+    env_files: tuple[str, ...] = ()
+    url: str | None = None
+    namespace: str | None = None
+
+    def format(self, verb: str, /, *arguments: str, **options: Option) -> str:
+        """Return a command that talks to the server: `format("send", "o-1", "paid", key="7")`."""
+        place = {"namespace": self.namespace, "url": self.url, "env_file": self.env_files}
+        return self.format_local(verb, *arguments, **options, **place)
+
+    def format_local(self, verb: str, /, *arguments: str, **options: Option) -> str:
+        """Return a command that has no server, such as `loom new`."""
+        return " ".join(map(quote, (*self.program, *verb.split(), *list_words(*arguments, **options))))
+
+    def within(self, namespace: str) -> Commands:
+        """Return the commands for a namespace of the same server."""
+        return self if namespace == (self.namespace or "default") else replace(self, namespace=namespace)
+
+    def format_remedy(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> str | None:
+        """Return the command that ends the execution's wait, or None if there is none."""
+        commands = self.within(execution.namespace)
+        match reason.code:
+            case "no-worker" if not (isinstance(reason, Reason) and reason.count):  # else the workers are too old
+                return commands.format("run", "FILE", queue=queue != "default" and queue)
+            case "finding":
+                is_sound = isinstance(reason, Reason) and not (reason.detail or "").startswith(SUSPECT)
+                return commands.format("audit", execution.execution_id, repair=is_sound)
+            case "paused" if queue:
+                return commands.format("queues", "resume", queue)
+            case "running-limit" | "open-limit" if queue and reason.key:
+                return commands.format("limit", "set", queue, reason.key, **{reason.code.removesuffix("-limit"): "N"})
+            case "blocked":
+                return commands.format("resume", execution.execution_id)
+            case "failed" if isinstance(execution, Head) and execution.is_rerunnable:
+                return commands.format("rerun", execution.execution_id, with_parent=execution.parent_key is not None)
+            case "failed" if isinstance(reason, Need):
+                return commands.format("rerun", execution.execution_id)
+            case "approval":
+                return commands.format("decide", execution.execution_id, reason.key or "", "DECISION")
+            case "message":
+                return commands.format("send", execution.execution_id, reason.message or "", "PAYLOAD", key=reason.key)
+        return None
+
+    def format_for_schedule(self, code: str, name: str, last_id: str | None) -> str:
+        """Return the command for a schedule in this trouble. `last_id`: its last execution."""
+        if code == "schedule-held" and last_id is not None:
+            return self.format("why", last_id)
+        if code == "schedule-late":
+            return self.format("doctor")
+        verbs = {"schedule-ahead": "resume", "schedule-undeclared": "delete"}
+        return self.format(f"schedule {verbs.get(code, 'show')}", name)
+
+    def list_for_need(self, need: Need) -> tuple[str, ...]:
+        """Return the commands that explain and answer the need of the execution that has waited longest."""
+        commands = self.within(need.namespace)
+        if need.schedule is not None:
+            holder = need.oldest[0].execution_id if need.oldest else None
+            return (commands.format_for_schedule(need.code, need.schedule, holder),)
+        if need.code == "paused":
+            return (commands.format("queues", "resume", need.queue or ""),)
+        first = need.oldest[0]
+        check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
+        lines = commands.format("why", first.execution_id), self.format_remedy(first, need, need.queue), check
+        return tuple(filter(None, lines))
+
+
+def list_words(*arguments: str, **options: Option) -> tuple[str, ...]:
+    """Return the words after the verb. An argument that begins with `-` would be an option, unless it follows `--`."""
+    named = tuple(word for name, value in options.items() for word in _spell_option(name, value))
+    return (*named, "--", *arguments) if any(word.startswith("-") for word in arguments) else (*arguments, *named)
+
+
+def _spell_option(name: str, value: Option) -> Iterator[str]:
+    option = "--" + name.replace("_", "-")
+    if value is True:
+        yield option
+    elif isinstance(value, tuple):
+        yield from (word for each in value for word in _spell_option(name, each))
+    elif isinstance(value, str) and value.startswith("-"):
+        yield f"{option}={value}"
+    elif isinstance(value, str):
+        yield from ("-n" if name == "namespace" else option, value)
+
+
+def quote(word: str) -> str:
+    """Return a word as a shell reads it. Control characters become escapes, because nobody can copy them."""
+    if word.isprintable():
+        return shlex.quote(word)
+    return "$'" + "".join(char if char.isprintable() and char not in "\\'!" else _escape(char) for char in word) + "'"
+
+
+def _escape(char: str) -> str:
+    return "".join(f"\\{byte:03o}" for byte in char.encode("utf-8", "surrogateescape"))

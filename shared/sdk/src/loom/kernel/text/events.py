@@ -1,0 +1,281 @@
+"""Turns events and waits into one line of text each."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any
+
+from loom.ids import Token, WorkflowKey
+from loom.kernel.model import parks as p
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import Event
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.large_values import read_reference
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store import blocked_steps, map_progress
+from loom.kernel.store.rates import WAIT_PREFIX, rate_of
+from loom.kernel.text.times import show_duration, show_instant
+
+_CODED = re.compile(r'\{"loom\.coded":"[A-Za-z0-9+/=]*"\}')
+_DELAYED = K.EXECUTION_STEP_DELAYED
+
+
+def format_event(event: Event) -> str:
+    """Describe what happened. Never raises: a payload that can't be read is returned as it is."""
+    format_payload = _FORMATTERS.get(event.kind)
+    if format_payload is None:
+        return _show_payload(event)
+    try:
+        return format_payload(event.payload.parse())
+    except (AttributeError, KeyError, TypeError, ValueError, RecursionError):
+        return _show_payload(event)
+
+
+def format_events(events: Iterable[Event]) -> Iterator[str]:
+    """Describe each event and name who caused it.
+
+    The end or retry of a step also mentions if an earlier owner began the step.
+    """
+    began: dict[str, Token] = {}
+    for event in events:
+        text, step = format_event(event), _step_of(event)
+        if step is not None and began.setdefault(step, event.fence) != event.fence and event.kind != _DELAYED:
+            text += f" (run again: begun under token {began[step].display})"
+        if step is not None and event.kind != K.STEP_STARTED:  # the next attempt may follow a park
+            del began[step]
+        yield f"{text} (by {event.actor})".lstrip() if event.actor else text
+
+
+def list_running_steps(events: Iterable[Event], before: Iterable[str] = ()) -> tuple[str, ...]:
+    """Return the ids of the steps that began in `events` or `before` them and haven't ended, such as `0/charge/0`."""
+    running = dict.fromkeys(before)
+    for event in events:
+        step = _step_of(event)
+        if step is None:
+            continue
+        if event.kind == K.STEP_STARTED and event.payload.parse().get("type") == "step":
+            running[step] = None
+        elif event.kind in (K.STEP_COMPLETED, K.STEP_FAILED):
+            running.pop(step, None)
+    return tuple(running)
+
+
+def _step_of(event: Event) -> str | None:
+    if event.kind not in (K.STEP_STARTED, K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED, _DELAYED):
+        return None
+    try:
+        return str(event.payload.parse()["command"])
+    except (KeyError, TypeError, ValueError, RecursionError):
+        return None
+
+
+def _show_payload(event: Event) -> str:
+    return "" if event.payload == "null" else _show_json(event.payload)
+
+
+def _format_started(form: Mapping[str, Any]) -> str:
+    parent = form.get("parent")
+    workflow = WorkflowKey(form["workflow"], form["code_version"])
+    text = f"{workflow} on {form['queue'] or 'no queue'}, input {format_value(form['input'])}"
+    return text + (f", child {parent['key']} of {parent['execution_id']}" if parent else "")
+
+
+def _format_suspended(form: Mapping[str, Any]) -> str:
+    return "waits for " + "; ".join(map(format_wait, p.waits_from(form["waits"])))
+
+
+def _format_resumed(form: Mapping[str, Any]) -> str:
+    by, wait, keys = form["by"], form.get("wait"), form.get("keys")
+    if keys:
+        return f"{'child' if len(keys) == 1 else 'children'} {', '.join(keys)} ended"
+    if by == "resume" and wait and wait.startswith(WAIT_PREFIX):
+        return f"its turn of the rate {wait.removeprefix(WAIT_PREFIX)} came"
+    if by == "resume" and wait:  # messages and operators answer with another `by`
+        return f"timer {wait} fired"
+    return _RESUMED_BY.get(by, f"by {by}")
+
+
+_RESUMED_BY = {
+    "send": "the message arrived",
+    "decide": "the approval was decided",
+    "park": "at once, without waiting",
+    "cancel": "because of a cancel request",
+    "operator": "by an operator",
+    "resume": "by its owner",
+}
+
+
+def _format_rerun(form: Mapping[str, Any]) -> str:
+    start = f", to start at {form['start_at']}" if form["start_at"] else ""
+    return f"{'fork' if form['fork'] else 'rerun'} of {form['of']['execution_id']}, cut at event {form['cut']}{start}"
+
+
+def _format_cancel_heard(form: Mapping[str, Any]) -> str:
+    return f"the request of event {form['request']}"
+
+
+def _format_message(form: Mapping[str, Any]) -> str:
+    if form["name"] == DECISION:
+        return f"the decision of {form['key']}"
+    key = f" with key {form['key']}" if form.get("key") is not None else ""
+    return f"{form['name']}{key}: {format_value(form['payload'])}"
+
+
+def _format_approval_requested(form: Mapping[str, Any]) -> str:
+    by = f", by {' or '.join(form['by'])}" if form.get("by") else ""
+    within = f", within {show_duration(form['timeout_ms'])}" if form.get("timeout_ms") is not None else ""
+    return f"{form['key']}{by}{within}" + ("" if form.get("show") is None else f": {format_value(form['show'])}")
+
+
+def _format_approval_closed(form: Mapping[str, Any]) -> str:
+    if form["status"] != "decided":
+        return f"{form['key']} {'timed out' if form['status'] == 'timed-out' else 'was withdrawn'}"
+    by = f" by {form['decided_by']}" if form["decided_by"] else ""
+    return f"{form['key']} was decided{by}: {format_value(form['decision'])}"
+
+
+def _format_set_aside(form: Mapping[str, Any]) -> str:
+    return f"{form['name']} of event {form['event']} doesn't fit: {format_failure(form['failure'])}"
+
+
+def _format_child(form: Mapping[str, Any]) -> str:
+    return f"{form['key']} is {form['child']['execution_id']}, {form['workflow']}"
+
+
+def _format_outcome(form: Mapping[str, Any]) -> str:
+    return f"{form['key']} {form['status']}: {format_value(form['outcome'])}"
+
+
+def _format_cancelled(form: Mapping[str, Any]) -> str:
+    detail = form.get("detail")
+    return _by(form) + (f", {format_value(detail)}" if detail is not None else "")
+
+
+def format_failure(form: Mapping[str, Any]) -> str:
+    """Return the type and message of a failure. Raises KeyError or TypeError if it has another form."""
+    return f"{form['type']}: {form['message']}"
+
+
+def _format_step_started(form: Mapping[str, Any]) -> str:
+    until = f", until {show_instant(form['wake_at'])}" if "wake_at" in form else ""
+    label = f" ({form['label']})" if "label" in form else ""
+    return f"{form['type']} {form['command']}{label}{until}"
+
+
+def _format_step_completed(form: Mapping[str, Any]) -> str:
+    if form.get("type") == map_progress.TYPE:
+        return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
+    replaced = " (replaced in a rerun)" if "replaced" in form else ""
+    return str(form["command"]) + (f": {format_value(form['result'])}" if "result" in form else "") + replaced
+
+
+def _format_step_failed(form: Mapping[str, Any]) -> str:
+    return f"{form['command']}: {format_failure(form['failure'])}"
+
+
+def _format_step_retried(form: Mapping[str, Any]) -> str:
+    blocks = ", waits for a resume" if form.get(blocked_steps.MEMBER) else ""
+    return f"{form['command']}, attempt {form['attempt']}{blocks}: {format_failure(form['failure'])}"
+
+
+def _format_step_delayed(form: Mapping[str, Any]) -> str:
+    return f"{form['command']} waits for the rate {form['rate']}, until {show_instant(form['until'])}"
+
+
+def _by(form: Mapping[str, Any]) -> str:
+    return f"by {form['by']}" + (f": {form['reason']}" if form.get("reason") else "")
+
+
+def format_value(value: Any) -> str:
+    """Return a parsed value as JSON, or a description if it only stands for a large or a coded one."""
+    return _show_json(RawJson.of(value))
+
+
+def _show_json(text: RawJson) -> str:
+    if reference := read_reference(text):
+        return f"({reference.size:,} bytes, stored apart)"
+    return "(coded)" if _CODED.fullmatch(text) else str(text)
+
+
+_FORMATTERS: dict[str, Callable[[Any], str]] = {
+    K.EXECUTION_STARTED: _format_started,
+    K.EXECUTION_SUSPENDED: _format_suspended,
+    K.EXECUTION_RESUMED: _format_resumed,
+    K.EXECUTION_RERUN: _format_rerun,
+    K.EXECUTION_CANCEL_REQUESTED: _by,
+    K.EXECUTION_CANCELLED: _format_cancelled,
+    K.EXECUTION_FAILED: format_failure,
+    K.STEP_STARTED: _format_step_started,
+    K.STEP_COMPLETED: _format_step_completed,
+    K.STEP_FAILED: _format_step_failed,
+    K.STEP_RETRIED: _format_step_retried,
+    K.EXECUTION_STEP_DELAYED: _format_step_delayed,
+    K.CANCEL_HEARD: _format_cancel_heard,
+    K.MESSAGE_CONSUMED: _format_message,
+    K.MESSAGE_SET_ASIDE: _format_set_aside,
+    K.CHILD_STARTED: _format_child,
+    K.CHILD_OUTCOME: _format_outcome,
+    K.EXECUTION_MESSAGE_REPLIED: _format_message,
+    K.EXECUTION_MESSAGE_REJECTED: _format_message,
+    K.EXECUTION_APPROVAL_REQUESTED: _format_approval_requested,
+    K.EXECUTION_APPROVAL_CLOSED: _format_approval_closed,
+    K.EXECUTION_PATCHED: lambda form: str(form["name"]),
+    K.EXECUTION_MIGRATED: lambda form: f"from version {form['from']} to {form['to']}",
+}
+
+
+# --- what a park waits for --------------------------------------------------------------------------------------------
+
+
+def format_wait(wait: p.Wait) -> str:
+    """Describe what the execution waits for."""
+    match wait:
+        case p.TimerWait(timer=timer) if timer.wake_at is not None:
+            what = f"a turn of the rate {rate}" if (rate := rate_of(wait)) else "timer"
+            return f"{what} at {show_instant(timer.wake_at)}"
+        case p.TimerWait(timer=timer):
+            return f"timer of {show_duration(timer.delay_ms or 0)}"
+        case p.ChildWait(child=child):
+            return f"child {child.key}"
+        case p.GroupWait(group=group) if not group.members:
+            return f"{group.policy} of its awaited children"
+        case p.GroupWait(group=group):
+            return f"{_format_policy(group)} ({', '.join(group.members[:3])}{', …' if len(group.members) > 3 else ''})"
+        case p.MessageWait(message=message) if message.name == DECISION:
+            return f"approval {message.key}"
+        case p.MessageWait(message=message):
+            return f"message {message.name}" + (f" with key {message.key}" if message.key is not None else "")
+        case p.OperatorWait(operator=operator):
+            return f"operator: {format_block(operator)}"
+
+
+def format_block(operator: p.Operator) -> str:
+    """Return why an execution is blocked, in one line."""
+    if operator.expected is None:
+        return operator.reason
+    return (
+        f"{operator.reason}: at {operator.at} the event log has {operator.expected}, "
+        f"but the code now has {operator.actual}"
+    )
+
+
+def why_blocked(waits: tuple[p.Wait, ...]) -> str | None:
+    """Return why the execution is blocked, or None if it isn't."""
+    return next((format_block(wait.operator) for wait in waits if isinstance(wait, p.OperatorWait)), None)
+
+
+def _format_policy(group: p.Group) -> str:
+    count = len(group.members)
+    match group.policy:
+        case "all":
+            return f"all of {count} children"
+        case "any":
+            return f"any of {count} children"
+        case needed:
+            return f"{needed} of {count} children"
+
+
+def shorten(text: str, length: int) -> str:
+    """Return at most `length` characters, the last an ellipsis if some were cut."""
+    return text if len(text) <= length else text[: length - 1] + "…"

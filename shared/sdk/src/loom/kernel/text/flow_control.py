@@ -1,0 +1,20 @@
+"""The sentences about queues and their limits, for the commands and the console."""
+
+from __future__ import annotations
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.text.times import show_duration
+
+
+def format_pause(backlog: c.Backlog, now: Instant) -> str | None:
+    """Return since when the queue is paused and by whom, or None if it isn't."""
+    if backlog.paused_at is None:
+        return None
+    by = f" by {backlog.paused_by}" if backlog.paused_by else ""
+    return f"paused {show_duration(max(0, now - backlog.paused_at))} ago{by}"
+
+
+def format_setter(limit: c.GroupLimit) -> str:
+    """Return who has set the limit."""
+    return f"the code of {limit.workflow}" if limit.workflow else limit.set_by or "an operator"
