@@ -27,7 +27,7 @@ from tools.generate.chart_docs import CHARTS
 AUDITED = ["aiohttp", "anyio", "click", "fastapi", "h11", "idna", "rich", "starlette", "tenacity", "uvicorn"]
 APPROVAL = '{"by": "the cluster"}'
 TRACED_S = 30
-LEFT = ("job.batch/loom-migrate", "pod/loom-migrate-", "pod/loom-test-")  # as UPGRADING.md says
+LEFT = ("job.batch/loom-migrate", "pod/loom-migrate-", "pod/loom-test-")  # as the chart's README says
 QUEUE = "inside"
 WORKER = (
     "workers.audit.target=workflows",
@@ -186,15 +186,15 @@ class Course:
         self._say("rolled back to revision 1")
 
     def uninstall(self) -> None:
-        """Uninstall Loom; what stays must be what UPGRADING.md names, and its command must remove it."""
+        """Uninstall Loom; what stays must be what the chart's README names, and its command must remove it."""
         self._in.helm("uninstall", "loom", "--wait", "--cascade", "foreground", "--timeout", "3m")
         left = self._list_objects()
         if any(not name.startswith(LEFT) for name in left):
             raise Unexpected(f"uninstalling left {left}")
         self._in.kubectl("delete", "job,pod", "-l", LABEL)
         if again := self._list_objects():
-            raise Unexpected(f"the command of UPGRADING.md left {again}")
-        self._say(f"uninstalled; then removed {', '.join(left)}, as UPGRADING.md says")
+            raise Unexpected(f"the command of the chart's README left {again}")
+        self._say(f"uninstalled; then removed {', '.join(left)}, as the chart's README says")
 
     def _chart(self, *values: str) -> list[str]:
         chart = CHARTS / "loom"
