@@ -15,7 +15,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay.logs import list_open_heads
 from loom_cli.commands.replay.processes import NotImported, Stage
-from loom_cli.commands.replay.rehearsing import Rehearsal, choose_workflow
+from loom_cli.commands.replay.replay_check import Rehearsal, choose_workflow
 from loom_cli.commands.replay.report import Report
 from loom_cli.commands.replay.verdicts import Result
 from loom_cli.exits import Exit

@@ -10,12 +10,12 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-from loom_cli.commands.replay.stage import SIZE_BYTES, BrokenCode, Code, pack
+from loom_cli.commands.replay.child import SIZE_BYTES, BrokenCode, Code, pack
 from loom_cli.commands.replay.verdicts import Result, Trial, Verdict
 
 IMPORT_S = 120.0
 GRACE_S = 3.0  # for a process to report a hang itself, which it can't do inside a call to C
-_PROGRAM = "from loom_cli.commands.replay.stage import main; main()"
+_PROGRAM = "from loom_cli.commands.replay.child import main; main()"
 
 
 class NotImported(Exception):

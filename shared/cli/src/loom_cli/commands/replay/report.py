@@ -9,7 +9,7 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from loom_cli.commands.replay.frames import Place
-from loom_cli.commands.replay.rehearsing import Finding
+from loom_cli.commands.replay.replay_check import Finding
 from loom_cli.commands.replay.verdicts import Result
 
 IDS_SHOWN = 3
