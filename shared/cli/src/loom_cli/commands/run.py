@@ -31,7 +31,14 @@ from loom_cli.frame.inputs import ask_with_notes, read_arguments
 from loom_cli.frame.output import Output
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.reload import Sources, end_with_parent, list_failed, run_until_change
-from loom_cli.loading.targets import AnyWorkflow, Targets, declare_codec, format_file_error, list_places, split_target
+from loom_cli.loading.targets import (
+    AnyWorkflow,
+    Targets,
+    declare_codec,
+    format_file_error,
+    list_locations,
+    split_target,
+)
 from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
 
 _PAUSE_S = 1.0  # between two attempts to reach the server
@@ -140,7 +147,7 @@ async def _run_for_dev(args: Namespace, session: Session, sources: Sources, code
     if isinstance(code, BaseException):
         _report_target(code, session.output)
         session.output.note(f"loom: waiting until {args.target} changes")
-        await sources.await_change(*list_places(args.target), *list_failed(code))
+        await sources.await_change(*list_locations(args.target), *list_failed(code))
         return Exit.COMPLETED
     exit = await run_until_change(_run_workflows(args, session, code), sources, session.output)
     parent.cancel()

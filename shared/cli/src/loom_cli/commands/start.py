@@ -45,7 +45,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--delay", type=duration, metavar="DURATION", help="wait this long before the first run")
     parser.add_argument("--timeout", type=duration, metavar="DURATION", help="request cancellation after this time")
     parser.add_argument("--subject", type=filled_text, help="whose data it holds, such as a customer")
-    parser.add_argument("--group", type=filled_text, help="group whose turns and limits it shares, such as a tenant")
+    parser.add_argument("--group", type=filled_text, help="group in flow control, such as a tenant")
     parser.add_argument("--priority", type=int, metavar="N", help="-100 to 100; a higher one runs first (default: 0)")
     parser.add_argument("-w", "--wait", action="store_true", help="wait for the execution to end and print its result")
     declare_codec(parser)

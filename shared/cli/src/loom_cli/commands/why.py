@@ -37,7 +37,7 @@ async def _why(args: Namespace, session: Session) -> Exit:
                     await warn_of_reuse(server.store, purged.archive, session.output)
                 return _print_purged(args.execution, purged, session)
             raise
-        kept = await _read_whereabouts(server.store, why.head)
+        kept = await _read_retention(server.store, why.head)
         causes = [await _ask_timers(server.timers, cause) for cause in why.explained]
         result = WaitResult(head=why.head, last_event=await read_ending(server.store, why.head))
     document = {
@@ -51,7 +51,7 @@ async def _why(args: Namespace, session: Session) -> Exit:
     return result.exit
 
 
-def _print_purged(execution: str, purged: Whereabouts, session: Session) -> Exit:
+def _print_purged(execution: str, purged: RetentionState, session: Session) -> Exit:
     sentence = f"{execution} was deleted by retention, and only the archive still knows it"
     document: dict[str, object] = {
         "sentence": sentence,
@@ -64,7 +64,7 @@ def _print_purged(execution: str, purged: Whereabouts, session: Session) -> Exit
     return Exit.NOT_FOUND
 
 
-def _format_why(why: c.Why, kept: Whereabouts, commands: Commands) -> Iterator[Block]:
+def _format_why(why: c.Why, kept: RetentionState, commands: Commands) -> Iterator[Block]:
     """Yield the sentences, and the command that ends the wait of the execution that holds up the others."""
     yield FieldsBlock(
         tuple((name, text) for name, text in (("why", why.sentence), *kept.fields, ("next", why.next)) if text)
@@ -142,7 +142,7 @@ def format_timer(row: TimerRow) -> str:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Whereabouts:
+class RetentionState:
     """Retention's response about an execution, and the `fields` that show it. All are empty for a live one."""
 
     keeping: Keeping | None = None
@@ -150,22 +150,22 @@ class Whereabouts:
     fields: tuple[tuple[str, str], ...] = ()
 
 
-async def _read_whereabouts(store: EventStore, head: Head) -> Whereabouts:
+async def _read_retention(store: EventStore, head: Head) -> RetentionState:
     """Ask retention about an execution that has ended or is deleted. An outage becomes the text of a field."""
     try:
         if head.status is Status.DELETED:
             return await _read_archive(store, head.namespace, head.execution_id, head.incarnation)
         if head.ended:
             keeping = await store.ask(ReadKeeping(namespace=head.namespace, execution_id=head.execution_id))
-            return Whereabouts(keeping=keeping, fields=(("kept", keeping.text),))
+            return RetentionState(keeping=keeping, fields=(("kept", keeping.text),))
     except StoreUnavailable as error:
-        return Whereabouts(fields=(("kept" if head.ended else "archive", f"unknown: {error.detail}"),))
+        return RetentionState(fields=(("kept" if head.ended else "archive", f"unknown: {error.detail}"),))
     except (NotFound, ExecutionGone, IllegalTransition):  # an older server, or it has just been deleted
         pass
-    return Whereabouts()
+    return RetentionState()
 
 
-async def _locate_purged(store: EventStore, namespace: NamespaceName, execution: ExecutionId) -> Whereabouts | None:
+async def _locate_purged(store: EventStore, namespace: NamespaceName, execution: ExecutionId) -> RetentionState | None:
     """Return where the archive has an execution whose tombstone is gone, too. None if it has none, or is down."""
     try:
         found = await _read_archive(store, namespace, execution, None)
@@ -176,10 +176,10 @@ async def _locate_purged(store: EventStore, namespace: NamespaceName, execution:
 
 async def _read_archive(
     store: EventStore, namespace: NamespaceName, execution: ExecutionId, incarnation: Incarnation | None
-) -> Whereabouts:
+) -> RetentionState:
     manifest = await locate_manifest(store, namespace, execution, incarnation)
     place = "none: it was deleted without a copy" if manifest is None else manifest.location or manifest.file
-    return Whereabouts(archive=manifest, fields=(("archive", place),))
+    return RetentionState(archive=manifest, fields=(("archive", place),))
 
 
 COMMAND = Command("why", "explain what an execution is waiting for", declare_execution, _why)

@@ -29,7 +29,7 @@ def read_arguments(words: Sequence[str], files: Sequence[str] | None, warn: Call
     """Return the input in the SDK's form, a JSON list of the arguments. Raises Invalid for a file."""
     typed = [read_word(word, warn) for word in words]
     items = [*(item.json for item in typed), *map(read_file, files or ())]
-    notes = {str(place): decode_note(item.types) for place, item in enumerate(typed) if item.types}
+    notes = {str(position): decode_note(item.types) for position, item in enumerate(typed) if item.types}
     return Packed(RawJson(f"[{','.join(items)}]"), encode_note({"items": notes} if notes else {}))
 
 
@@ -52,7 +52,7 @@ def read_input(whole: RawJson) -> Packed:
         case _Number() as number:
             return Packed(whole, encode_note({"text": number}))
         case list() as items:
-            arguments = {str(place): item for place, item in enumerate(items)}
+            arguments = {str(position): item for position, item in enumerate(items)}
         case form:
             arguments = form if isinstance(form, dict) else {}
     notes: dict[str, Note] = {key: {"text": item} for key, item in arguments.items() if isinstance(item, _Number)}

@@ -60,8 +60,8 @@ class Output:
         if self.json or not blocks:
             _print_json(document, self._stdout)
             return
-        for place, block in enumerate(blocks):
-            if place and not isinstance(block, TextBlock):
+        for position, block in enumerate(blocks):
+            if position and not isinstance(block, TextBlock):
                 self._print("")
             self._show(block)
 

@@ -25,22 +25,22 @@ class NoTarget(Exception):
     """A target can't be used. The message says why."""
 
 
-def import_place(place: str, warn: Callable[[str], None]) -> ModuleType | Path:
+def import_location(location: str, warn: Callable[[str], None]) -> ModuleType | Path:
     """Import `hello`, `hello.py` or `shop.flows`. For a folder that is no package, return its path.
 
     Raises NoTarget if there is no such thing, and whatever the module raises.
     """
     _search_first(Path.cwd(), warn)
-    file = Path(place if place.endswith(".py") else f"{place}.py")
+    file = Path(location if location.endswith(".py") else f"{location}.py")
     if file.is_file():
         return import_file(file, warn)
-    if (Path(place) / "__init__.py").is_file() and place.strip("."):
-        return import_file(Path(place) / "__init__.py", warn)
-    if not place.endswith(".py") and (module := _import_by_name(place, warn)):
+    if (Path(location) / "__init__.py").is_file() and location.strip("."):
+        return import_file(Path(location) / "__init__.py", warn)
+    if not location.endswith(".py") and (module := _import_by_name(location, warn)):
         return module
-    if place and Path(place).is_dir():
-        return Path(place)
-    raise NoTarget(f"no file {file} and no module {place} found")
+    if location and Path(location).is_dir():
+        return Path(location)
+    raise NoTarget(f"no file {file} and no module {location} found")
 
 
 def _import_by_name(name: str, warn: Callable[[str], None]) -> ModuleType | None:
@@ -115,8 +115,8 @@ def _import_top(path: Path) -> ModuleType:
 
 
 def _is_spec_of(spec: ModuleSpec, path: Path) -> bool:
-    places = spec.submodule_search_locations or ([spec.origin] if spec.origin else [])
-    return any(Path(place).resolve() == path for place in places)
+    locations = spec.submodule_search_locations or ([spec.origin] if spec.origin else [])
+    return any(Path(location).resolve() == path for location in locations)
 
 
 def _import_below(top: ModuleType, names: Sequence[str], file: Path) -> ModuleType:

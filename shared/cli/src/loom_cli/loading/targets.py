@@ -17,7 +17,7 @@ from typing import Any, TypeGuard
 from loom.client.values import Codec
 from loom.errors import Invalid
 from loom.worker.registry import Workflow
-from loom_cli.loading.modules import NoTarget, choose_sources, import_file, import_place
+from loom_cli.loading.modules import NoTarget, choose_sources, import_file, import_location
 
 AnyWorkflow = Workflow[..., Any]
 
@@ -38,27 +38,27 @@ class Targets:
         `one`: the caller needs one workflow, so a package that has any in its `__init__.py` isn't searched. Raises
         NoTarget if a target has none, and whatever its modules raise.
         """
-        places = [split_target(target) for target in targets]
-        modules = [self._import(place, name, one=one) for place, name in places]
+        locations = [split_target(target) for target in targets]
+        modules = [self._import(location, name, one=one) for location, name in locations]
         finder = WorkflowFinder()
-        found = (self._choose(finder, each, *place) for each, place in zip(modules, places, strict=True))
+        found = (self._choose(finder, each, *location) for each, location in zip(modules, locations, strict=True))
         return tuple(dict.fromkeys(workflow for workflows in found for workflow in workflows))
 
     def find_codec(self, target: str) -> Codec:
         """Return the codec that `module:name` names, or an instance if that is a class. Raises NoTarget."""
-        place, name = split_target(target)
-        found: Any = getattr(import_place(place, self._warn), name, None)
+        location, name = split_target(target)
+        found: Any = getattr(import_location(location, self._warn), name, None)
         if not (hasattr(found, "encode") and hasattr(found, "decode")):
             raise NoTarget(f"--codec {target} is no object with `encode` and `decode`; use the form secure.py:codec")
         codec: Codec = found() if isinstance(found, type) else found
         return codec
 
-    def _import(self, place: str, name: str, *, one: bool) -> list[ModuleType]:
+    def _import(self, location: str, name: str, *, one: bool) -> list[ModuleType]:
         """Return the target's module, followed by those in it if it is a package."""
-        found = import_place(place, self._warn)
+        found = import_location(location, self._warn)
         if isinstance(found, Path):
             return [import_file(file, self._warn) for file in self._search(found)]
-        if not hasattr(found, "__path__") or place.endswith(".py"):
+        if not hasattr(found, "__path__") or location.endswith(".py"):
             return [found]
         own = _filter(WorkflowFinder().list_workflows(found), name)
         return [found] if own and (name or one) else [found, *self._import_inner(found, is_optional=bool(own))]
@@ -80,27 +80,27 @@ class Targets:
         self.folders.append(folder)
         return choose_sources(folder)
 
-    def _choose(self, finder: WorkflowFinder, modules: list[ModuleType], place: str, name: str) -> list[AnyWorkflow]:
+    def _choose(self, finder: WorkflowFinder, modules: list[ModuleType], location: str, name: str) -> list[AnyWorkflow]:
         """Return the target's workflows. Of two with one name and version, a package's `__init__.py` can choose one."""
         found = _filter((each for module in modules for each in finder.list_workflows(module)), name)
         if not found:
             missing = f"workflow {name}" if name else "function decorated with @loom.workflow"
-            raise NoTarget(f"{place} has no {missing}")
+            raise NoTarget(f"{location} has no {missing}")
         chosen = finder.list_workflows(modules[0]) if hasattr(modules[0], "__path__") else []
         return [each for each in found if each in chosen or each.key not in {own.key for own in chosen}]
 
 
 def split_target(target: str) -> tuple[str, str]:
-    """Return the place and the name after the colon. The name of a folder may contain a colon, too."""
-    place, colon, name = target.rpartition(":")
+    """Return the location and the name after the colon. The name of a folder may contain a colon, too."""
+    location, colon, name = target.rpartition(":")
     is_named = colon and not Path(target).exists()
-    return (place, name) if is_named else (target, "")
+    return (location, name) if is_named else (target, "")
 
 
-def list_places(target: str) -> tuple[str, str]:
+def list_locations(target: str) -> tuple[str, str]:
     """Return the paths at which a missing target may be created."""
-    place = split_target(target)[0]
-    return place, f"{place.replace('.', '/')}.py"
+    location = split_target(target)[0]
+    return location, f"{location.replace('.', '/')}.py"
 
 
 def _filter(workflows: Iterable[AnyWorkflow], name: str) -> list[AnyWorkflow]:

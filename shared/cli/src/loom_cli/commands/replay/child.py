@@ -1,4 +1,4 @@
-"""The child process of `loom replay`: it imports the targets, then reads trials and writes verdicts, as pickles."""
+"""The child process of `loom replay`: it imports the targets, then reads jobs and writes verdicts, as pickles."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def pack(message: object) -> bytes:
 def main() -> None:
     """Serve until the parent closes the pipe. The arguments are the seconds for each replay, and the targets."""
     limit_s, targets, warnings = float(sys.argv[1]), sys.argv[2:], list[str]()
-    trials, verdicts = _take_pipes()
+    jobs, verdicts = _take_pipes()
     try:
         workflows = register(_load(Targets(warnings.append), targets))
     except NoTarget as error:
@@ -62,11 +62,11 @@ def main() -> None:
     signal.signal(signal.SIGALRM, lambda number, frame: _give_up(verdicts, frame, limit_s))
     patches = _list_patches(workflows.values())
     _send(verdicts, Code(workflows=tuple(workflows), patches=patches, warnings=tuple(warnings)))
-    while size := int.from_bytes(trials.read(SIZE_BYTES)):
-        trial = pickle.loads(trials.read(size))
+    while size := int.from_bytes(jobs.read(SIZE_BYTES)):
+        job = pickle.loads(jobs.read(size))
         signal.setitimer(signal.ITIMER_REAL, limit_s)
         try:
-            verdict = judge(workflows[trial.workflow], trial)
+            verdict = judge(workflows[job.workflow], job)
         except Exception as error:  # for example from a log that another engine wrote
             verdict = Verdict(result=Result.UNCHECKED, detail=f"the event log can't be replayed: {error!r}")
         signal.setitimer(signal.ITIMER_REAL, 0)

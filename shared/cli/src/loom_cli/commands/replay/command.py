@@ -1,4 +1,4 @@
-"""The arguments and the course of `loom replay`."""
+"""The arguments of `loom replay`, and the order of its work."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay.logs import list_open_heads
-from loom_cli.commands.replay.processes import NotImported, Stage
-from loom_cli.commands.replay.replay_check import Rehearsal, choose_workflow
+from loom_cli.commands.replay.processes import NotImported, Replayer
+from loom_cli.commands.replay.replay_check import ReplayCheck, choose_workflow
 from loom_cli.commands.replay.report import Report
 from loom_cli.commands.replay.verdicts import Result
 from loom_cli.exits import Exit
@@ -57,38 +57,38 @@ def _check_arguments(args: Namespace) -> None:
 async def _replay(args: Namespace, session: Session) -> Exit:
     _check_arguments(args)
     codec, output = load_codec(args.codec, session.output.warn), session.output
-    stages = [Stage(args.targets, args.timeout / 1000) for _ in range(min(PROCESSES_MAX, os.cpu_count() or 1))]
+    replayers = [Replayer(args.targets, args.timeout / 1000) for _ in range(min(PROCESSES_MAX, os.cpu_count() or 1))]
     try:
         async with session.connect(args.url) as server:
-            report = await _rehearse(args, server.store, stages, codec, output)
+            report = await _check_code(args, server.store, replayers, codec, output)
             await _warn_of_missing_workers(report, server.store, output)
     except NotImported as error:
         for line in error.code.lines:
             output.note(line)
         return Exit.USAGE if error.code.is_missing else Exit.FAILED
     finally:
-        for stage in stages:
-            await stage.stop()
+        for replayer in replayers:
+            await replayer.stop()
     output.result(report.as_document(), *(TextBlock(visible(line)) for line in report.format_lines()))
     _suggest(args, report, output)
     is_left = any(finding.why_not_moved for finding in report.findings)
     return Exit.FAILED if report.stops_deploy or is_left else Exit.COMPLETED
 
 
-async def _rehearse(
-    args: Namespace, store: EventStore, stages: Sequence[Stage], codec: Codec | None, output: Output
+async def _check_code(
+    args: Namespace, store: EventStore, replayers: Sequence[Replayer], codec: Codec | None, output: Output
 ) -> Report:
-    code = await stages[0].start()
+    code = await replayers[0].start()
     for warning in code.warnings:
         output.warn(warning)
     if args.id is not None:
         head = await _read_one(args, store, code.workflows)
-        rehearsal = Rehearsal(store, stages[:1], code.workflows, codec, moves=args.move)
-        return Report([await rehearsal.check(head, until=args.at, wants_scopes=args.locals)], (), is_whole=False)
+        check = ReplayCheck(store, replayers[:1], code.workflows, codec, moves=args.move)
+        return Report([await check.check(head, until=args.at, wants_scopes=args.locals)], (), is_whole=False)
     heads = await _list_open(args, store, code.workflows, output)
-    rehearsal = Rehearsal(store, stages[: 1 + len(heads) // LOGS_PER_PROCESS], code.workflows, codec, moves=args.move)
+    check = ReplayCheck(store, replayers[: 1 + len(heads) // LOGS_PER_PROCESS], code.workflows, codec, moves=args.move)
     with output.progress(lines=False) as show:
-        return Report(await rehearsal.check_all(heads, show), code.patches, is_whole=args.queue is None)
+        return Report(await check.check_all(heads, show), code.patches, is_whole=args.queue is None)
 
 
 async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]) -> Head:

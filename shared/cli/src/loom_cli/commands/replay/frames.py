@@ -30,12 +30,12 @@ _REPR = reprlib.Repr()
 _REPR.maxstring = _REPR.maxother = _REPR.maxlong = 2_000
 _REPR.maxlist = _REPR.maxtuple = _REPR.maxdict = _REPR.maxset = _REPR.maxfrozenset = _REPR.maxdeque = 100
 
-Spot = tuple[FrameType, int]
+FrameLine = tuple[FrameType, int]
 """A frame and a line in it."""
 
 
 @dataclass(frozen=True, slots=True, order=True)
-class Place:
+class SourceLine:
     """A line of the user's code."""
 
     file: str
@@ -51,7 +51,7 @@ class Scope:
     """The variables of one frame, as text."""
 
     branch: str
-    place: Place
+    place: SourceLine
     variables: dict[str, str]
 
 
@@ -69,7 +69,7 @@ class Frames:
             self._main.append(frame)
             sys.setprofile(None)
 
-    def locate(self, branch: str) -> Place | None:
+    def locate(self, branch: str) -> SourceLine | None:
         """Return where this branch waits. If it doesn't exist, its nearest ancestor counts, at last the main one."""
         branches = self._list_branches()
         while branch not in branches and "." in branch:
@@ -79,7 +79,7 @@ class Frames:
     def list_scopes(self) -> tuple[Scope, ...]:
         """Return the variables of the user's frames in all branches, the outermost frame first."""
         return tuple(
-            Scope(branch=branch, place=_make_place(frame, frame.f_lineno), variables=_show_variables(frame))
+            Scope(branch=branch, place=_make_source_line(frame, frame.f_lineno), variables=_show_variables(frame))
             for branch, frames in self._list_branches().items()
             for frame in frames
         )
@@ -90,14 +90,14 @@ class Frames:
         return {"0": self._main} | {branch: frames for branch, frames in stacks.items() if frames}
 
 
-def locate_error(error: BaseException) -> Place | None:
+def locate_error(error: BaseException) -> SourceLine | None:
     """Return the line of the user's code that raised the error, or at which it arrived."""
     return locate_innermost(traceback.walk_tb(error.__traceback__))
 
 
-def locate_innermost(spots: Iterable[Spot]) -> Place | None:
+def locate_innermost(frames: Iterable[FrameLine]) -> SourceLine | None:
     """Return the last place in the user's code, and prefer it to that of installed packages. None if there is none."""
-    places = [_make_place(frame, line) for frame, line in spots if _is_own(frame)]
+    places = [_make_source_line(frame, line) for frame, line in frames if _is_own(frame)]
     own = [place for place in places if not _is_installed(place.file)]
     return (own or places)[-1] if places else None
 
@@ -117,9 +117,9 @@ def _is_installed(file: str) -> bool:
     return f"-packages{os.sep}" in file
 
 
-def _make_place(frame: FrameType, line: int) -> Place:
+def _make_source_line(frame: FrameType, line: int) -> SourceLine:
     file = frame.f_code.co_filename.removeprefix(f"{Path.cwd()}{os.sep}")
-    return Place(file, line, frame.f_code.co_name)
+    return SourceLine(file, line, frame.f_code.co_name)
 
 
 def _show_variables(frame: FrameType) -> dict[str, str]:

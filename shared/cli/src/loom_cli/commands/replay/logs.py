@@ -1,4 +1,4 @@
-"""The reading of open executions and their event logs for a rehearsal. It needs only the scope `read`."""
+"""The reading of open executions and their event logs for a replay check. It needs only the scope `read`."""
 
 from __future__ import annotations
 

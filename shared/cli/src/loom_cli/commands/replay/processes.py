@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import Any
 
 from loom_cli.commands.replay.child import SIZE_BYTES, BrokenCode, Code, pack
-from loom_cli.commands.replay.verdicts import Result, Trial, Verdict
+from loom_cli.commands.replay.verdicts import ReplayJob, Result, Verdict
 
 IMPORT_S = 120.0
 GRACE_S = 3.0  # for a process to report a hang itself, which it can't do inside a call to C
@@ -26,8 +26,8 @@ class NotImported(Exception):
         self.code = code
 
 
-class Stage:
-    """One child process, which is started when needed and replaced after a hang. It judges one trial at a time."""
+class Replayer:
+    """One child process, which is started when needed and replaced after a hang. It judges one job at a time."""
 
     def __init__(self, targets: Sequence[str], limit_s: float) -> None:
         self._targets = targets
@@ -47,13 +47,13 @@ class Stage:
             raise NotImported(code)
         return code
 
-    async def judge(self, trial: Trial) -> Verdict:
+    async def judge(self, job: ReplayJob) -> Verdict:
         """Return the verdict, also if the user's code hangs or ends the process. Raises NotImported."""
         if self._process is None:
             await self.start()
         assert self._process is not None
         assert self._process.stdin is not None
-        self._process.stdin.write(pack(trial))
+        self._process.stdin.write(pack(job))
         try:
             async with asyncio.timeout(self._limit_s + GRACE_S):
                 verdict: Verdict = await self._receive()

@@ -1,4 +1,4 @@
-"""The rehearsal of many executions: read each log, have it judged, and perhaps move the execution."""
+"""The replay check of many executions: read each log, have it judged, and perhaps move the execution."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ from loom.kernel.model.gates import REPLAY
 from loom.kernel.model.heads import Head
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay import logs
-from loom_cli.commands.replay.processes import Stage
-from loom_cli.commands.replay.verdicts import Result, Trial, Verdict
+from loom_cli.commands.replay.processes import Replayer
+from loom_cli.commands.replay.verdicts import ReplayJob, Result, Verdict
 
 READERS = 32  # logs that are read, or wait for a process, at the same time
 HANGS_MAX = 3  # of one workflow. Its other executions aren't replayed then, because each could take as long
@@ -63,20 +63,26 @@ def _order_naturally(text: str) -> list[tuple[int, str]]:
     return [(int(part), "") if part.isdecimal() else (-1, part) for part in re.split(r"(\d+)", text)]
 
 
-class Rehearsal:
-    """Checks executions against `workflows`, which the `stages` have imported. `moves`: also move those that fit."""
+class ReplayCheck:
+    """Checks executions against `workflows`, which the `replayers` have imported. `moves`: also move those that fit."""
 
     def __init__(
-        self, store: EventStore, stages: Iterable[Stage], workflows: Sequence[str], codec: Codec | None, *, moves: bool
+        self,
+        store: EventStore,
+        replayers: Iterable[Replayer],
+        workflows: Sequence[str],
+        codec: Codec | None,
+        *,
+        moves: bool,
     ) -> None:
         self._store = store
         self._workflows = workflows
         self._codec = codec
         self._moves = moves
         self._hangs: Counter[str] = Counter()
-        self._idle: asyncio.Queue[Stage] = asyncio.Queue()
-        for stage in stages:
-            self._idle.put_nowait(stage)
+        self._idle: asyncio.Queue[Replayer] = asyncio.Queue()
+        for replayer in replayers:
+            self._idle.put_nowait(replayer)
 
     async def check_all(self, heads: Sequence[Head], show: Callable[[str], None]) -> list[Finding]:
         """Return a finding for each open execution, ordered by id. Raises the store's errors."""
@@ -119,21 +125,21 @@ class Rehearsal:
                 raise
             advice = "" if self._codec or isinstance(error, NotFound) else " (--codec FILE:NAME)"
             return _skip(head, Result.UNCHECKED, f"a value can't be read: {type(error).__name__}: {error}{advice}")
-        trial = Trial(workflow=workflow, head=head, events=decoded, has_codec=self._codec is not None)
-        verdict = await self._judge(replace(trial, until=until, wants_scopes=wants_scopes))
+        job = ReplayJob(workflow=workflow, head=head, events=decoded, has_codec=self._codec is not None)
+        verdict = await self._judge(replace(job, until=until, wants_scopes=wants_scopes))
         finding = Finding(head=head, workflow=workflow, verdict=verdict)
         return await self._move(finding) if self._moves and finding.can_move else finding
 
-    async def _judge(self, trial: Trial) -> Verdict:
-        stage = await self._idle.get()
+    async def _judge(self, job: ReplayJob) -> Verdict:
+        replayer = await self._idle.get()
         try:
-            if self._hangs[trial.workflow] >= HANGS_MAX:
+            if self._hangs[job.workflow] >= HANGS_MAX:
                 return Verdict(result=Result.UNCHECKED, detail=f"{HANGS_MAX} others of this workflow hang")
-            verdict = await stage.judge(trial)
-            self._hangs[trial.workflow] += verdict.result is Result.HANGS
+            verdict = await replayer.judge(job)
+            self._hangs[job.workflow] += verdict.result is Result.HANGS
             return verdict
         finally:
-            self._idle.put_nowait(stage)
+            self._idle.put_nowait(replayer)
 
     async def _move(self, finding: Finding) -> Finding:
         head = finding.head

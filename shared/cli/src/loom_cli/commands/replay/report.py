@@ -1,4 +1,4 @@
-"""The report of a rehearsal, as text and as JSON."""
+"""The report of a replay check, as text and as JSON."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from loom_cli.commands.replay.frames import Place
+from loom_cli.commands.replay.frames import SourceLine
 from loom_cli.commands.replay.replay_check import Finding
 from loom_cli.commands.replay.verdicts import Result
 
@@ -24,12 +24,12 @@ _WORDS = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Group:
+class SimilarFindings:
     """Executions with the same result at the same line. `detail` is that of the first."""
 
     result: Result
     workflow: str
-    place: Place | None
+    place: SourceLine | None
     detail: str
     executions: tuple[str, ...]
 
@@ -97,14 +97,14 @@ class Report:
             yield f"{len(ids):,} {text}: {_name_some(ids)}"
 
 
-def _group(findings: Iterable[Finding]) -> list[Group]:
+def _group(findings: Iterable[Finding]) -> list[SimilarFindings]:
     """Return the findings that don't fit by their line, or without one by their detail. The largest group is first."""
     alike: defaultdict[object, list[Finding]] = defaultdict(list)
     for each in findings:
         if each.verdict.result is not Result.FITS:
             alike[each.verdict.result, each.workflow, each.verdict.place or each.verdict.detail].append(each)
     return [
-        Group(
+        SimilarFindings(
             result=members[0].verdict.result,
             workflow=members[0].workflow,
             place=members[0].verdict.place,
@@ -115,7 +115,7 @@ def _group(findings: Iterable[Finding]) -> list[Group]:
     ]
 
 
-def _format_group(group: Group) -> Iterator[str]:
+def _format_group(group: SimilarFindings) -> Iterator[str]:
     place = group.place
     yield f"{group.workflow}: {_count(len(group.executions), group.result)}" + (f" at {place}" if place else "")
     if place and (source := linecache.getline(place.file, place.line).strip()):

@@ -15,7 +15,7 @@ from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.commands import Emit, LoggedRequest
 from loom.worker.registry import Workflow
-from loom_cli.commands.replay.frames import Frames, Place, Scope, locate_error
+from loom_cli.commands.replay.frames import Frames, Scope, SourceLine, locate_error
 
 DETAIL_CHARS_MAX = 400
 _BRANCH = re.compile(r" (\d+(?:\.\d+)*)/")
@@ -37,7 +37,7 @@ class Result(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Trial:
+class ReplayJob:
     """A log with decoded values, to replay against `workflow`. `until`: the last event to apply."""
 
     workflow: str
@@ -54,32 +54,32 @@ class Verdict:
 
     result: Result
     detail: str = ""
-    place: Place | None = None
+    place: SourceLine | None = None
     patches: dict[str, bool] = field(default_factory=dict)
     starts: tuple[str, ...] = ()
     scopes: tuple[Scope, ...] = ()
 
 
-def judge(workflow: Workflow[..., Any], trial: Trial) -> Verdict:
+def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
     """Replay the log as a worker would, and return the verdict."""
-    instance = WorkflowInstance(workflow, trial.head, has_codec=trial.has_codec)
+    instance = WorkflowInstance(workflow, job.head, has_codec=job.has_codec)
     instance.loop.is_replaying = True
     frames = Frames(workflow.function, instance.loop)
     try:
-        verdict = _decide(workflow, trial.head, instance, frames, _replay(instance, trial))
-        scopes = frames.list_scopes() if trial.wants_scopes else ()
+        verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job))
+        scopes = frames.list_scopes() if job.wants_scopes else ()
         return replace(verdict, patches=dict(instance.context.patches.decided), scopes=scopes)
     finally:
         instance.close()
 
 
-def _replay(instance: WorkflowInstance, trial: Trial) -> BaseException | None:
+def _replay(instance: WorkflowInstance, job: ReplayJob) -> BaseException | None:
     """Return the error that stopped the replay, or None."""
     try:
-        instance.context.patches.preview(trial.events)
-        for event in filter(defaults.may_hold, trial.events):
+        instance.context.patches.preview(job.events)
+        for event in filter(defaults.may_hold, job.events):
             instance.preview(event)
-        for event in trial.events[: trial.until]:
+        for event in job.events[: job.until]:
             instance.apply(event)
     except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
         return error
