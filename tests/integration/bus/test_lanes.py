@@ -12,7 +12,7 @@ from zlib import crc32
 
 from loom.errors import ResumeContended, StoreUnavailable
 from loom.kernel.model.hints import ExecutionParked, Hint
-from loom_servicekit.bus.lanes import LANES
+from loom_servicekit.bus.key_queues import LANES
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import DEAD_LETTERS

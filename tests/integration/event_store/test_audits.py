@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from loom.client.audits import audit_one, audit_pages, repair_one
+from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.errors import Deleted, NotFound
 from loom.kernel import calls as c
 from loom.kernel.audit.queries import NEW_MS

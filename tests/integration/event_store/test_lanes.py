@@ -15,7 +15,7 @@ from loom.clock import ManualClock
 from loom.errors import NotYet
 from loom.kernel import calls as c
 from loom.kernel.explain import flow_control
-from loom.stores import lanes
+from loom.stores import flow_control as claims
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
@@ -149,7 +149,7 @@ async def lowered_limit_is_counted_although_the_lane_is_ready(scene):
 async def claim_that_stops_reading_changes_wakes_the_next_poll(scene):
     """More full groups than a claim reads have a higher priority than the only execution that may run."""
     await scene.limit(running=0)
-    await asyncio.gather(*(scene.start(group=f"g{number}", priority=1) for number in range(lanes.READS_MAX + 1)))
+    await asyncio.gather(*(scene.start(group=f"g{number}", priority=1) for number in range(claims.READS_MAX + 1)))
     plain = await scene.start()
 
     assert await scene.claim_ids() == []
@@ -290,8 +290,8 @@ async def test_gauges_of_postgres_count_limited_executions(opened):
 
 async def test_claim_that_has_read_too_many_changes_wakes_the_next_poll(monkeypatch):
     """It serves nobody meanwhile, because an unread change may be more urgent."""
-    monkeypatch.setattr(lanes, "READS_MIN", 1)
-    monkeypatch.setattr(lanes, "READS_MAX", 2)
+    monkeypatch.setattr(claims, "READS_MIN", 1)
+    monkeypatch.setattr(claims, "READS_MAX", 2)
     scene = Scene(MemoryEventStore())
     await scene.limit(running=0)
     for group in "abc":

@@ -21,8 +21,8 @@ from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value
 from loom_retention.archive.rows import PAGE
 from loom_retention.catalogue import Catalogue
-from loom_retention.schedule import SweepSchedule
 from loom_retention.sweep import Sweeper
+from loom_retention.sweeper import SweepSchedule
 from tests.fixtures.archives import make_archive, read_archived
 from tests.fixtures.executions import (
     NAMESPACE,

@@ -8,7 +8,7 @@ from collections import Counter
 
 import pytest
 
-from loom_servicekit.bus.lanes import LANES
+from loom_servicekit.bus.key_queues import LANES
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
 from tests.fixtures.bus.ground import PARKED, envelopes, open_topics, read_committed, read_group, running_bus, to_fields

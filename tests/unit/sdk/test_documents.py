@@ -116,6 +116,7 @@ def test_the_rates_of_the_page_on_flow_control_space_their_steps():
 
 def test_virtual_time_begins_when_the_page_on_testing_says():
     """Tests of schedules depend on the day and the hour."""
+
     @loom.workflow
     async def look(ctx: loom.Context) -> str:
         return f"{ctx.now():%A, %d %B %Y at %H:%M %Z}"

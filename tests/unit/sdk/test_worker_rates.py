@@ -18,7 +18,7 @@ from loom.kernel.model.gates import FEATURES, REPLAY_6
 from loom.reruns import DryReplay
 from loom.testing import explore
 from loom.testing.histories import replay_events
-from loom.worker.rate import digest_key, interval_us_of
+from loom.worker.rates import digest_key, interval_us_of
 from loom.worker.running.owned_log import in_callback
 from tests.fixtures.sdk.virtually import virtually
 

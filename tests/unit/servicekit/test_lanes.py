@@ -13,7 +13,7 @@ from loom import metrics
 from loom.errors import Busy, LeaseHeld, LoomError, NotParked, RateLimited, ResumeContended, StoreUnavailable
 from loom.ids import Instant
 from loom.kernel.model.hints import Envelope, ExecutionParked, Hint
-from loom_servicekit.bus.lanes import ATTEMPTS_MAX, ContractViolation, Lanes
+from loom_servicekit.bus.key_queues import ATTEMPTS_MAX, ContractViolation, Lanes
 from loom_servicekit.bus.topics import addressee
 from tests.unit.servicekit.test_bus import FakeHandler, make_hint
 

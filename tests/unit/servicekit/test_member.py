@@ -23,7 +23,7 @@ from loom_servicekit.bus.kafka import member as members
 from loom_servicekit.bus.kafka.assignments import Assignment
 from loom_servicekit.bus.kafka.groups import count_free
 from loom_servicekit.bus.kafka.member import Member
-from loom_servicekit.bus.lanes import Lanes
+from loom_servicekit.bus.key_queues import Lanes
 from loom_servicekit.bus.settings import KafkaSettings
 
 ONE, TWO = TopicPartition("t", 0), TopicPartition("t", 1)

@@ -12,7 +12,7 @@ import pytest
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
 from loom.kernel.model.hints import ChildDone, Envelope, Hint, NotifyResume
 from loom_servicekit.bus.kafka.records import MESSAGES, envelope_of, id_of, record_of
-from loom_servicekit.bus.lanes import ContractViolation
+from loom_servicekit.bus.key_queues import ContractViolation
 from loom_servicekit.bus.topics import TOPICS, DeadLetter
 from tests.unit.servicekit.test_bus import child_done, make_hint
 

@@ -8,7 +8,7 @@ from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.instruments import Gauge
 from loom.stores.memory import MemoryEventStore
-from loom_servicekit.replicas.surveys import LEADER_TTL_MS, Survey
+from loom_servicekit.replicas.gauges import LEADER_TTL_MS, Survey
 from tests.fixtures.store_stub import StoreStub
 
 

@@ -6,7 +6,7 @@ import asyncio
 import sys
 import time
 
-from loom.client.audits import audit_pages
+from loom.client.audit import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom_supervisor.audit import EVERY_MS
 from tools.bench.cpu_time import read_cpu_s

@@ -18,8 +18,8 @@ from loom.client.timers import READ, REDRIVE, RETIRE, SCHEDULE
 from loom.kernel.calls import Start
 from loom.retention.paths import PATHS as RETENTION
 from loom.wire.codec import body_of, headers_of, url_of
-from loom.wire.ends import ENDS
 from loom.wire.paths import PATHS, Path
+from loom.wire.results import ENDS
 from loom.wire.scopes import Scope, parse_scope
 from loom_event_store.clients.routes import OPERATIONS
 from loom_event_store.console.actions.routes import ALL as ACTIONS

@@ -13,8 +13,8 @@ from schemathesis import Case
 
 from loom.wire.batches import BATCH_PATH
 from loom.wire.codec import body_of, headers_of, url_of
-from loom.wire.ends import ENDS
 from loom.wire.paths import Path
+from loom.wire.results import ENDS
 from loom_conformance.harness import Harness
 from tools.drills.fuzz.calls import MAKERS
 from tools.drills.fuzz.clients import CLIENT_MAKERS

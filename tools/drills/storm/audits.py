@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import suppress
 
-from loom.client.audits import audit_pages
+from loom.client.audit import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom.errors import Contended
 from loom_cli.commands.audit import format_finding

@@ -11,9 +11,9 @@ from loom_retention.archive.reading import ArchiveReader
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import Policies, list_warnings
 from loom_retention.routes import describe_bodies, routes
-from loom_retention.schedule import SweepSchedule
 from loom_retention.settings import RetentionSettings
 from loom_retention.sweep import Sweeper
+from loom_retention.sweeper import SweepSchedule
 from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.service import Service
 

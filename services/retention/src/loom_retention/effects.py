@@ -10,7 +10,7 @@ from loom.kernel.model.pins import is_in_force
 from loom.kernel.text.times import show_second
 from loom.retention.policies import Keeping, PolicyEffect, ReadKeeping
 from loom.stores.event_store import EventStore
-from loom_retention.groups import read_groups, turn_page
+from loom_retention.cohorts import read_groups, turn_page
 from loom_retention.policy import Place, Policies, Rule
 
 CHECKED_MAX = 10_000  # executions whose pins a dry run reads, so that it responds within a few seconds

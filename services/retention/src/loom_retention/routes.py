@@ -17,7 +17,7 @@ from loom.stores.event_store import EventStore
 from loom_retention.catalogue import Catalogue
 from loom_retention.effects import count_effect, read_keeping
 from loom_retention.policy import Place, Policies, Times, list_warnings, read_times
-from loom_retention.schedule import SweepSchedule
+from loom_retention.sweeper import SweepSchedule
 from loom_servicekit.api.routes import Route, routes_of
 from loom_servicekit.api.schemas import schemas_of
 

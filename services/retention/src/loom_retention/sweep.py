@@ -15,7 +15,7 @@ from loom.stores.event_store import EventStore
 from loom_retention.archive import Archive, ArchiveUnavailable
 from loom_retention.archive.losses import why_unreadable
 from loom_retention.catalogue import Catalogue
-from loom_retention.groups import Group, read_groups, turn_page
+from loom_retention.cohorts import Group, read_groups, turn_page
 from loom_retention.policy import Rule
 from loom_retention.removal import Remover, check_store
 from loom_retention.reports import ReportBuilder

@@ -12,7 +12,7 @@ from loom_servicekit.database.storage import open_tables
 from loom_servicekit.process.standalone import run_service, serve_until_stopped
 from loom_servicekit.replicas.leadership import new_owner
 from loom_timers.app import build_service
-from loom_timers.levels import measure
+from loom_timers.gauges import measure
 from loom_timers.schema import SCHEMA
 from loom_timers.settings import TimersSettings
 from loom_timers.store import SqlTimerStore

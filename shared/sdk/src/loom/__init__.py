@@ -18,7 +18,7 @@ from loom.errors import (
 )
 from loom.outbox.outbox import Outbox
 from loom.worker.context import ChildHandle, Context
-from loom.worker.rate import Rate
+from loom.worker.rates import Rate
 from loom.worker.registry import workflow
 from loom.worker.retry import Retry
 from loom.worker.runner import Worker, run_worker

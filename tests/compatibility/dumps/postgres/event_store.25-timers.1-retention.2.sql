@@ -910,7 +910,7 @@ DECLARE
     plain_turn bigint;
     has_plain boolean := true;
     is_plain boolean;
-    reads integer := 0; -- READS_MIN and READS_MAX of `loom.stores.lanes` are 32 and 500
+    reads integer := 0; -- READS_MIN and READS_MAX of `loom.stores.flow_control` are 32 and 500
     read_rank integer := -1001; -- the last change read is (read_rank, read_id); pinned ones stay in the table
     read_id bigint := 0;
     change event_store.lane_changes;

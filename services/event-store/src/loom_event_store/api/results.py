@@ -18,7 +18,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.store.validation import check_wellformed
 from loom.stores.event_store import EventStore, is_enough
 from loom.wire.batches import BatchedResponse
-from loom.wire.ends import ENDS, ENDS_MAX, Awaited, ReadEnds
+from loom.wire.results import ENDS, ENDS_MAX, Awaited, ReadEnds
 from loom_event_store.polls.long_polls import HELD_S, LongPolls
 from loom_servicekit.api.batches import LINE_RESPONSES, LINES
 from loom_servicekit.api.routes import Request, Route, route_of

@@ -6,7 +6,7 @@ import secrets
 from typing import Any
 from urllib.parse import quote
 
-from loom.client.asking import check_replied
+from loom.client.requests import check_replied
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL
 from loom.kernel.store.validation import text_form

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, fields, replace
 
-from loom.client.listing import read_page
+from loom.client.lists import read_page
 from loom.errors import Invalid
 from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c

@@ -16,7 +16,7 @@ from loom.stores.event_store import EventStore
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.storage.rows import Row
 from loom_servicekit.observing.metric_export import is_read
-from loom_servicekit.replicas.surveys import Survey
+from loom_servicekit.replicas.gauges import Survey
 from loom_servicekit.service import Service
 
 log = logging.getLogger(__name__)

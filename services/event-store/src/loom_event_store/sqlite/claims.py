@@ -13,7 +13,7 @@ from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_st
 from loom.kernel.store.change import Change
 from loom.kernel.store.digests import grant_hash
 from loom.kernel.store.flow_control import Place
-from loom.stores.lanes import LanedClaim
+from loom.stores.flow_control import LanedClaim
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.snapshot import Snapshot
 from loom_event_store.sqlite.writes import apply

@@ -10,7 +10,7 @@ from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.store.flow_control import EVERY_GROUP, Lane, Place, Slot, WriteLimits, track_of
-from loom.stores.lanes import LaneChange
+from loom.stores.flow_control import LaneChange
 from loom_event_store.sqlite.statements import Statements
 from loom_event_store.storage import rows
 from loom_event_store.storage.flow_control import limit_from, name_place

@@ -23,7 +23,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import TxContext
 from loom.kernel.store.flow_control import Place, Room
 from loom.kernel.store.view import PendingItems
-from loom.stores.lanes import read_room
+from loom.stores.flow_control import read_room
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import From, Statements
 from loom_event_store.storage import rows

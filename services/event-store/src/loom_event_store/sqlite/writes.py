@@ -11,7 +11,7 @@ from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
 from loom.kernel.store.flow_control import WriteLimits, WriteQueue, is_laned
-from loom.stores.lanes import note_head
+from loom.stores.flow_control import note_head
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import Statements
 from loom_event_store.storage import rows, schedules

@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 from argparse import ArgumentParser, Namespace
 
-from loom.client.asking import await_reply
+from loom.client.requests import await_reply
 from loom.client.values import Values
 from loom.errors import LoomError, ReplyTimeout, Shredded
 from loom.ids import ANY

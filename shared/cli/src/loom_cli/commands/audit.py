@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from itertools import groupby
 
-from loom.client.audits import audit_one, audit_pages, repair_one
+from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.errors import ExecutionGone, Invalid, NotFound
 from loom.ids import ANY, ExecutionRef
 from loom.ids import Namespace as NamespaceName

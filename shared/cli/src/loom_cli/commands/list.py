@@ -9,7 +9,7 @@ from itertools import zip_longest
 from typing import Any
 
 from loom import ids
-from loom.client.listing import read_page
+from loom.client.lists import read_page
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.records import Meta

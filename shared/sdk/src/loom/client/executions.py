@@ -11,17 +11,17 @@ from datetime import datetime, timedelta
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
 from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals, pack_decision
-from loom.client.asking import await_reply
-from loom.client.audits import audit_one, audit_pages, repair_one
+from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.failures import read_failure
+from loom.client.flow_control import QueueMethods
 from loom.client.following import Follower, StepUpdate
-from loom.client.listing import list_heads, locate_moment
+from loom.client.lists import list_heads, locate_moment
 from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
-from loom.client.queues import QueueMethods
+from loom.client.requests import await_reply
 from loom.client.reruns import Code, Planner, Wish, apply_plan
 from loom.client.runs import Place, Runs
 from loom.client.schedules import ScheduleMethods, ask_about_schedules

@@ -17,8 +17,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import check_wellformed
 from loom.wire.batches import BatchedResponse
-from loom.wire.ends import ENDS, ENDS_MAX, Awaited, ReadEnds
 from loom.wire.paths import BY_CALL
+from loom.wire.results import ENDS, ENDS_MAX, Awaited, ReadEnds
 
 ENDS_ALONE = 64
 """While this many polls are under way, further polls for an end share requests."""

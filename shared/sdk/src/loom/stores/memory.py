@@ -75,12 +75,12 @@ from loom.kernel.store.change import (
 from loom.kernel.store.flow_control import Place, Waiter, WriteLimits, WriteQueue, is_laned
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge, View
-from loom.stores.lanes import LanedClaim
-from loom.stores.memory_lanes import is_free
+from loom.stores.flow_control import LanedClaim
+from loom.stores.memory_failures import TroubleRows
+from loom.stores.memory_flow_control import is_free
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
-from loom.stores.memory_troubles import TroubleRows
-from loom.stores.memory_workflows import list_known, list_polling
+from loom.stores.memory_workers import list_known, list_polling
 from loom.tracing import current, current_length
 
 A = TypeVar("A")

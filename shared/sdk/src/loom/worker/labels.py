@@ -10,7 +10,7 @@ from typing import Any
 
 from loom.client.failures import RAISED_BY_USERS
 from loom.kernel.text.events import shorten
-from loom.worker.rate import call_as_step
+from loom.worker.rates import call_as_step
 
 CHARS_MAX = 200
 

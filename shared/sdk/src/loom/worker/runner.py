@@ -24,22 +24,22 @@ from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
 from loom.stores.surfaces import why_unguarded
 from loom.worker.client_options import choose_codec, choose_namespace
-from loom.worker.declaring import declare_schedules, list_declared
+from loom.worker.descriptions import publish_workflows
+from loom.worker.flow_control import Declaration
 from loom.worker.isolation.quarantine import Quarantine
 from loom.worker.isolation.trial import Trial, open_trial
 from loom.worker.leases.names import WorkerName
 from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
-from loom.worker.limiting import Declaration
 from loom.worker.log_records import mark_log_records
-from loom.worker.publishing import publish_workflows
 from loom.worker.registry import Workflow, register
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 from loom.worker.running.gates import Gates
 from loom.worker.running.run import Run, RunResult
 from loom.worker.running.runtime import WorkerRuntime
 from loom.worker.running.warm_cache import WarmCache
+from loom.worker.schedules import declare_schedules, list_declared
 from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, Seat
 from loom.worker.step_calls.threads import StepThreads

@@ -15,7 +15,7 @@ from loom.clock import Duration, ms_of
 from loom.hooks import HOOKS
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.labels import Label, check_label
-from loom.worker.rate import Rate, read_rate
+from loom.worker.rates import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, Retry, choose_retry, read_retry
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.this_step import ThisStep, as_this_step, enter_call

@@ -13,7 +13,7 @@ from zlib import crc32
 from loom.clock import Clock, SystemClock
 from loom.kernel.model.hints import Envelope, Hint
 from loom_servicekit.background.pauses import Waiter, pause
-from loom_servicekit.bus.lanes import Lanes
+from loom_servicekit.bus.key_queues import Lanes
 from loom_servicekit.bus.port import Handler, OnGap, PublishResult, ignore_gap
 from loom_servicekit.bus.topics import DeadLetter, addressee
 

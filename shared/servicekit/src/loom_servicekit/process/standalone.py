@@ -18,7 +18,7 @@ from loom_servicekit.observing.span_export import export_spans
 from loom_servicekit.process.app import create_app
 from loom_servicekit.process.server import server
 from loom_servicekit.process.settings import ServiceSettings
-from loom_servicekit.process.slips import list_slips
+from loom_servicekit.process.typos import list_slips
 from loom_servicekit.service import Service
 from loom_servicekit.settings import exit_on_faults, list_variables, read_settings
 

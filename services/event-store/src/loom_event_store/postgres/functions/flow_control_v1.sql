@@ -1,4 +1,4 @@
--- Priorities, turns and limits of groups (ADR 20). `loom.stores.lanes` takes the same steps for the other stores.
+-- Priorities, turns and limits of groups (ADR 20). `loom.stores.flow_control` takes the same steps for the other stores.
 -- Locking: whoever grants a slot, or writes lanes or limits, holds the lock of the queue. Other writes never need it.
 -- The settings of the entry points keep plans from empty tables on the indexes that each ORDER BY names (H56).
 

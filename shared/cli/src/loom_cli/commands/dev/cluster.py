@@ -24,7 +24,7 @@ from loom_supervisor.app import build_redriver
 from loom_supervisor.app import build_service as build_supervisor
 from loom_supervisor.settings import SupervisorSettings
 from loom_timers.app import build_service as build_timers
-from loom_timers.levels import measure as measure_timers
+from loom_timers.gauges import measure as measure_timers
 from loom_timers.schema import SCHEMA as TIMERS
 from loom_timers.settings import TimersSettings
 from loom_timers.store import SqlTimerStore

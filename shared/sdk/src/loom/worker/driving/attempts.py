@@ -19,7 +19,7 @@ from loom.hooks import HOOKS
 from loom.ids import Credential, Instant
 from loom.kernel.model.raw_json import RawJson
 from loom.worker.checkpoint import Checkpoint, CheckpointStore
-from loom.worker.driving.permits import Delayed, Permits
+from loom.worker.driving.rates import Delayed, Permits
 from loom.worker.effects.bugs import outline_error
 from loom.worker.effects.commands import Command, RunStep
 from loom.worker.retry import Retry

@@ -37,7 +37,7 @@ from loom.kernel.text.events import format_block
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.deadlines import Deadlines
 from loom.worker.driving.pauses import Pauses
-from loom.worker.driving.permits import Permits
+from loom.worker.driving.rates import Permits
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (

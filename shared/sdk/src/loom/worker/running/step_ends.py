@@ -11,7 +11,7 @@ from loom.errors import Shredded, UnsupportedValue
 from loom.ids import Instant
 from loom.kernel.model.events import NewEvent
 from loom.worker.driving.attempts import RunningAttempt
-from loom.worker.driving.permits import Delayed, Unanswered
+from loom.worker.driving.rates import Delayed, Unanswered
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects import bugs
 from loom.worker.effects.bugs import outline_error

@@ -26,7 +26,7 @@ from loom_servicekit.bus.kafka.groups import count_free
 from loom_servicekit.bus.kafka.member import Member
 from loom_servicekit.bus.kafka.topics import TopicsCheck
 from loom_servicekit.bus.kafka.watchdog import REBUILDS_MAX, Rebuilds, is_long_unassigned, why_rebuild
-from loom_servicekit.bus.lanes import Lanes
+from loom_servicekit.bus.key_queues import Lanes
 from loom_servicekit.bus.port import Handler
 from loom_servicekit.bus.settings import KafkaSettings
 

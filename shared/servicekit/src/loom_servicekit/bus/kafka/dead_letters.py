@@ -22,7 +22,7 @@ from loom_servicekit.bus.kafka.producer import Producer, producer_of
 from loom_servicekit.bus.kafka.records import Record
 from loom_servicekit.bus.kafka.security import connection_of
 from loom_servicekit.bus.kafka.topics import describe_topics
-from loom_servicekit.bus.lanes import ContractViolation
+from loom_servicekit.bus.key_queues import ContractViolation
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import DEAD_LETTERS, TOPICS

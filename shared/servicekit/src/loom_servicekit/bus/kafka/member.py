@@ -28,7 +28,7 @@ from loom_servicekit.bus.kafka.leftovers import cancel_and_wait, metadata_task_o
 from loom_servicekit.bus.kafka.records import envelope_of
 from loom_servicekit.bus.kafka.security import connection_of
 from loom_servicekit.bus.kafka.watchdog import SESSIONS, ConsumerHealth
-from loom_servicekit.bus.lanes import ContractViolation, Lanes
+from loom_servicekit.bus.key_queues import ContractViolation, Lanes
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import addressee
 

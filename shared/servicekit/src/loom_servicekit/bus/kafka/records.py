@@ -11,7 +11,7 @@ from loom.ids import Instant
 from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
 from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
-from loom_servicekit.bus.lanes import ContractViolation
+from loom_servicekit.bus.key_queues import ContractViolation
 
 Headers = Sequence[tuple[str, bytes | None]]
 

@@ -21,7 +21,7 @@ from loom_servicekit.background.retries import Stopped, back_off
 from loom_servicekit.bus.kafka.member import POLL_MS, close_consumer, consumer_of
 from loom_servicekit.bus.kafka.records import envelope_of
 from loom_servicekit.bus.kafka.topics import TopicsCheck
-from loom_servicekit.bus.lanes import ContractViolation
+from loom_servicekit.bus.key_queues import ContractViolation
 from loom_servicekit.bus.port import Handler, OnGap
 from loom_servicekit.bus.settings import KafkaSettings
 

@@ -1,4 +1,4 @@
-"""Lanes in a store with one writer at a time: memory and SQLite. `flow_control_v1.sql` in Postgres takes the same steps."""
+"""Lanes in a store with one writer at a time: memory and SQLite. `flow_control_v1.sql` takes the same steps."""
 
 from __future__ import annotations
 

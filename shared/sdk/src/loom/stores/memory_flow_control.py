@@ -30,7 +30,7 @@ from loom.kernel.store.flow_control import (
     list_numbers,
     track_of,
 )
-from loom.stores.lanes import LaneChange, fits, note_head, read_room
+from loom.stores.flow_control import LaneChange, fits, note_head, read_room
 
 
 class LaneRows:

@@ -13,8 +13,8 @@ from loom.kernel.model.approvals import list_wanted
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import ChildWait, GroupWait, MessageWait
-from loom.stores.memory_audits import AuditRows
-from loom.stores.memory_lanes import LaneRows
+from loom.stores.memory_audit import AuditRows
+from loom.stores.memory_flow_control import LaneRows
 
 
 class TroubleRows(LaneRows, AuditRows):

@@ -11,7 +11,7 @@ from loom.ids import Credential, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_6
 from loom.worker.effects.commands import Command, RunStep
-from loom.worker.rate import Rate, digest_key, interval_us_of
+from loom.worker.rates import Rate, digest_key, interval_us_of
 from loom.worker.step_calls.places import Seat
 
 SEATED_S = 0.1  # a step whose permit is further away leaves its place to others meanwhile
