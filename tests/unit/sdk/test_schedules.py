@@ -108,6 +108,42 @@ def test_a_client_controls_a_schedule():
     assert run_in_loom(scenario) == [5, 4]
 
 
+def test_a_client_reads_one_schedule_with_its_next_five_times():
+    """The schedule shows what has happened since it was set. An unknown name raises NotFound."""
+
+    async def scenario(env):
+        env.work(bill)
+        await env.client.schedule("hourly", loom.Every(3600), bill, Decimal(1))
+        await env.client.schedule("daily", loom.Every(DAY_S), stamp)
+        await asyncio.sleep(3600)
+        with pytest.raises(NotFound):
+            await env.client.get_schedule("weekly")
+        return await env.client.get_schedule("hourly")
+
+    found = run_in_loom(scenario)
+
+    assert (found.name, found.workflow, found.when, found.paused) == ("hourly", "bill", "every 1h", False)
+    assert found.last_id == "hourly~20231114T230000Z"
+    assert found.upcoming == tuple(datetime(2023, 11, 15, hour, tzinfo=UTC) for hour in range(5))
+
+
+def test_a_stopped_backfill_starts_no_further_times():
+    """Its times run one after the other, so all but the first are left while there is no worker."""
+
+    async def scenario(env):
+        client = env.client
+        await client.schedule("s", loom.Cron("@monthly"), bill, Decimal(1))
+        await client.backfill("s", "2023-01-01", "2023-06-01")
+        await asyncio.sleep(60)
+        assert (await client.get_schedule("s")).is_backfilling
+        assert not (await client.stop_backfill("s")).is_backfilling
+        env.work(bill)
+        await asyncio.sleep(DAY_S)
+        return [(each.execution_id, each.status) async for each in client.firings("s")]
+
+    assert run_in_loom(scenario) == [("s~20230101T000000Z", "completed")]
+
+
 def test_a_schedule_without_a_worker_starts_one_execution_and_needs_action():
     """The need names the execution that holds it up."""
 

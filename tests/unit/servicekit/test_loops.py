@@ -6,6 +6,7 @@ from random import Random
 import pytest
 
 from loom.errors import StoreUnavailable
+from loom.testing import run_virtually
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.background.pauses import pause
 
@@ -154,12 +155,19 @@ async def test_waking_a_failing_loop_does_not_shorten_its_pause() -> None:
 
 
 @pytest.mark.parametrize("ring", [lambda event: event.set(), lambda event: None])
-async def test_pause_returns_when_its_event_is_set_or_its_time_is_over(ring: Callable[[asyncio.Event], None]) -> None:
-    """The real pause, with a limit of one millisecond."""
-    event = asyncio.Event()
-    ring(event)
+def test_pause_returns_when_its_event_is_set_or_its_time_is_over(ring: Callable[[asyncio.Event], None]) -> None:
+    """The real pause of 5 seconds, on virtual time. The event may be set after 2."""
 
-    await pause(event, 1)
+    async def scenario() -> None:
+        event, loop = asyncio.Event(), asyncio.get_running_loop()
+        began = loop.time()
+        loop.call_later(2, ring, event)
+
+        await pause(event, 5_000)
+
+        assert loop.time() - began == pytest.approx(2 if event.is_set() else 5)
+
+    run_virtually(scenario)
 
 
 async def test_a_rare_loop_retries_soon_until_its_first_success():
