@@ -1,46 +1,45 @@
-"""The generated sections of documents, by default of docs/benchmarks.md. The other text is written by hand."""
+"""The parts that the pages of results share. A page only gets the figures of a run on a quiet machine."""
 
 from __future__ import annotations
 
 import os
 import platform
-import re
-import subprocess
+import sys
 import time
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from pathlib import Path
+from collections.abc import Iterable, Iterator, Sequence
+from importlib.metadata import version
 
 from tests.fixtures.paths import ROOT
 from tools.bench.peers.machine import describe_cpu
 
-DOCUMENT = ROOT / "docs" / "benchmarks.md"
+BENCHMARKS = ROOT / "docs" / "benchmarks.md"
+SIZING = ROOT / "docs" / "sizing.md"
 QUIET_LOAD = 1.0
-_SECTION = re.compile(r"(<!-- generated: (\w+) -->\n).*?(<!-- end -->)", re.DOTALL)
+QUIET_WAIT_S = 180  # the load of the last minute needs about half of this to forget an earlier benchmark
 
 
-def write_sections(texts: Mapping[str, str], document: Path = DOCUMENT) -> None:
-    """Replace the sections that have these names, and leave the others. Raises ValueError if one is missing."""
-    text = document.read_text()
-    if missing := texts.keys() - {part[2] for part in _SECTION.finditer(text)}:
-        raise ValueError(f"{document.name} has no place for a result: add <!-- generated: {min(missing)} -->")
-    document.write_text(
-        _SECTION.sub(lambda part: f"{part[1]}\n{texts[part[2]]}\n\n{part[3]}" if part[2] in texts else part[0], text)
-    )
+def wait_until_quiet() -> bool:
+    """Wait until other programs leave the machine alone. Return False if they don't within QUIET_WAIT_S."""
+    for waited_s in range(QUIET_WAIT_S):
+        if (load := os.getloadavg()[0]) <= QUIET_LOAD:
+            return True
+        if waited_s == 0:
+            print(f"waiting for the load to fall from {load:.1f} to {QUIET_LOAD:g}", file=sys.stderr)
+        time.sleep(1)
+    print("the machine is still busy, so this run only prints its results", file=sys.stderr)
+    return False
 
 
 def describe_run() -> str:
-    """Return the date, the commit, the load and the machine of a run that begins now."""
-    commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=ROOT, capture_output=True, text=True).stdout
-    load = os.getloadavg()[0]
-    busy = "\nOther programs kept the machine busy, so the rates are too low." if load > QUIET_LOAD else ""
+    """Return the date, the version and the machine of a run."""
     return (
-        f"Measured on {time.strftime('%Y-%m-%d')} at commit {commit.strip()}. Load before the run: {load:.1f}.\n"
-        f"Python {platform.python_version()} on {describe_cpu()}.{busy}"
+        f"Measured on {time.strftime('%Y-%m-%d')} with Loom {version('loom-durable')}\n"
+        f"and Python {platform.python_version()}, on {describe_cpu()}."
     )
 
 
 def format_table(heads: Sequence[str], rows: Iterable[Iterable[str]]) -> str:
-    """Return a table. Its first column is aligned to the left, the others to the right."""
+    """Return a table that is also readable on a terminal: its first column is aligned left, the others right."""
     lines = [list(heads), *(list(row) for row in rows)]
     widths = [max(3, *map(len, column)) for column in zip(*lines, strict=True)]
     lines.insert(1, ["-" * widths[0], *("-" * (width - 1) + ":" for width in widths[1:])])

@@ -1,7 +1,7 @@
 """`make bench-fence`: the cost of fencing on memory, SQLite and Postgres, as cycles per second and median cycle.
 
 A cycle that runs an execution is start, claim, append, complete. The others are start, claim, park and an answer. All
-of them take turns, so that a noisy machine affects them alike. A full run writes its table into docs/benchmarks.md.
+of them take turns, so that a noisy machine affects them alike.
 
 No test checks a time.
 """
@@ -29,7 +29,7 @@ from loom_event_store.sqlite.store import SqliteEventStore
 from tests.fixtures.postgres import DURABLE, running_postgres
 from tools.bench import calls
 from tools.bench.callers import call_for_each
-from tools.bench.document import describe_run, format_table, write_sections
+from tools.bench.document import format_table
 from tools.bench.guards import postgres_store, without_guards
 
 
@@ -105,7 +105,6 @@ async def bench(name: str, fenced: EventStore, unfenced: EventStore, arguments: 
 
 async def main(arguments: argparse.Namespace) -> None:
     """Measure memory, SQLite, and Postgres with fsync."""
-    run = describe_run()
     columns = [await bench("memory", MemoryEventStore(), MemoryEventStore(), arguments)]
     with tempfile.TemporaryDirectory() as folder:
         file = SqliteEventStore.open(Path(folder) / "events.db")
@@ -115,10 +114,7 @@ async def main(arguments: argparse.Namespace) -> None:
         async with postgres_store(server) as fenced, postgres_store(server, fenced=False) as unfenced:
             columns.append(await bench("Postgres", fenced, unfenced, arguments))
     heads, *rows = zip(["cycle", *(variant.title for variant in VARIANTS)], *columns, strict=True)
-    table = format_table(heads, rows)
-    print(table)
-    if len(sys.argv) == 1:
-        write_sections({"fence": f"{table}\n\n{run}"})
+    print(format_table(heads, rows))
 
 
 if __name__ == "__main__":

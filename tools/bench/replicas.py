@@ -1,7 +1,7 @@
 """`make bench-replicas`: workflows of three steps with 1, 2 and 4 processes of the event store on this machine.
 
-Each event store has a worker and a client of its own. All share one Postgres and one Kafka broker. The run writes its
-tables into docs/sizing.md, with the size of a cluster that follows from them.
+Each event store has a worker and a client of its own. All share one Postgres and one Kafka broker. A quiet run writes
+its tables into docs/sizing.md, with the size of a cluster that follows from them.
 """
 
 from __future__ import annotations
@@ -22,16 +22,15 @@ from loom.ids import ExecutionId, Incarnation, Namespace
 from loom.ids import Sequence as Number
 from loom.kernel.model.hints import NotifyResume
 from loom.kernel.model.raw_json import encode
-from tests.fixtures.paths import ROOT
 from tests.fixtures.stack import running_stack
 from tools.bench.cpu_time import TICKS_PER_S, read_cpu_s
-from tools.bench.document import describe_run, write_sections
+from tools.bench.document import SIZING, wait_until_quiet
 from tools.bench.peers.programs import running_programs
 from tools.bench.peers.systems import running_event_stores
 from tools.bench.peers.turn import Turn
-from tools.bench.sizes import Messages, Row, format_rows, format_sizes
+from tools.bench.sizes import Messages, Row, format_sections
+from tools.generate.sections import write_sections
 
-DOCUMENT = ROOT / "docs" / "sizing.md"
 NUMBERS = (1, 2, 4)  # of event stores
 MESSAGES = 30_000
 WRITE_MESSAGES = """
@@ -42,14 +41,15 @@ SELECT 0, $1, 'default/' || number, $2, 0 FROM generate_series(1, $3::integer) A
 
 def main(options: argparse.Namespace) -> None:
     """Measure each number of event stores. Print the tables and write them into the document."""
-    run, rows = describe_run(), []
+    writes, rows = wait_until_quiet(), []
     for number in NUMBERS:
         print(f"event stores: {number}", file=sys.stderr)
         with running_turn(number, options.in_flight) as turn:
             rows.append(measure(turn, Row(event_stores=number), options))
-    sections = {"replicas": f"{format_rows(rows)}\n\n{run}", "sizes": format_sizes(rows[0], measure_messages())}
+    sections = format_sections(rows, measure_messages())
     print("\n\n".join(sections.values()))
-    write_sections(sections, DOCUMENT)
+    if writes:
+        write_sections(sections, SIZING)
 
 
 @contextmanager

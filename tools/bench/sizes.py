@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from math import ceil
 from statistics import median
 
-from tools.bench.document import format_table
+from tools.bench.document import describe_run, format_table
 
 GROUPS = ("services", "workers", "Postgres", "Kafka", "clients")
 RATES = (100, 1_000, 10_000)  # workflows per second
@@ -64,6 +64,11 @@ def compute_size(rate: int, row: Row, messages: Messages) -> list[int]:
     event_stores = each * row.cpu_of("services") / (PLANNED_MS - each * messages.reader_ms)
     others = (each * row.cpu_of(group) / PLANNED_MS for group in ("workers", "Postgres", "Kafka"))
     return [installations, *(installations * ceil(cores) for cores in (event_stores, *others))]
+
+
+def format_sections(rows: Sequence[Row], messages: Messages) -> dict[str, str]:
+    """Return the sections of docs/sizing.md. The first row is that of one event store."""
+    return {"replicas": f"{format_rows(rows)}\n\n{describe_run()}", "sizes": format_sizes(rows[0], messages)}
 
 
 def format_sizes(row: Row, messages: Messages) -> str:

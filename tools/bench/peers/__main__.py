@@ -4,6 +4,9 @@
 
 The systems take turns, so that a noisy machine affects all of them alike. Each step leaves a mark in a file, and the
 run fails if a mark is missing.
+
+To see where Loom's CPU time goes, sample its Python processes with `py-spy record --gil` during a run. For Postgres,
+read the shares of its functions in `pg_stat_user_functions`.
 """
 
 from __future__ import annotations
@@ -16,6 +19,7 @@ from contextlib import ExitStack
 from itertools import product
 from pathlib import Path
 
+from tools.bench.document import wait_until_quiet
 from tools.bench.peers.document import keep
 from tools.bench.peers.machine import describe_run
 from tools.bench.peers.marks import SPANS, read_latencies
@@ -30,7 +34,8 @@ ONE_S = 0.1  # long enough to start one workflow, and too short for a long one t
 
 
 def main(options: argparse.Namespace) -> None:
-    """Start the systems, measure them and print the results. The document keeps those of a complete run."""
+    """Start the systems, measure them and print the results. The page keeps those of a complete, quiet run."""
+    writes = set(options.only) == set(SYSTEMS) and set(options.shapes) == set(POINTS) and wait_until_quiet()
     with ExitStack() as opened:
         folder = Path(opened.enter_context(tempfile.TemporaryDirectory(prefix="loom-peers-")))
         results = Results(facts=describe_run(folder, sys.argv[1:]))
@@ -48,7 +53,7 @@ def main(options: argparse.Namespace) -> None:
                     measure_latencies(turn, results, name, shapes, options.seconds / 2)
                     measure_long_ones(turn, results, (name, workers), shapes)
     print(*format_shapes(results).values(), format_latencies(results), sep="\n\n")
-    if set(options.only) == set(SYSTEMS) and set(options.shapes) == set(POINTS):
+    if writes:
         keep(results)
 
 

@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 from pydantic import TypeAdapter
 
-from tools.bench.document import DOCUMENT, write_sections
+from tools.bench.document import BENCHMARKS
 from tools.bench.peers.plots import draw_costs, draw_latencies, draw_rates
 from tools.bench.peers.results import Results
-from tools.bench.peers.tables import format_facts, format_latencies, format_shapes, format_warning
+from tools.bench.peers.tables import format_facts, format_latencies, format_shapes
+from tools.generate.sections import write_sections
 
-KEPT = DOCUMENT.with_suffix(".json")
+KEPT = BENCHMARKS.with_suffix(".json")
 PLOTS = {"rates": draw_rates, "costs": draw_costs, "latencies": draw_latencies}
 _RESULTS = TypeAdapter(Results)
 
@@ -23,19 +26,13 @@ def keep(results: Results) -> None:
     update_document()
 
 
-def update_document() -> None:
+def update_document(page: Path = BENCHMARKS) -> None:
     """Write the tables and plots of the results that were kept."""
     results = _RESULTS.validate_json(KEPT.read_bytes())
-    write_sections(
-        {
-            "facts": format_facts(results),
-            "warning": format_warning(results),
-            "latencies": format_latencies(results),
-            **format_shapes(results),
-        }
-    )
+    tables = {"facts": format_facts(results), "latencies": format_latencies(results), **format_shapes(results)}
+    write_sections(tables, page)
     for name, draw in PLOTS.items():
-        (DOCUMENT.parent / "images" / f"benchmarks-{name}.svg").write_text(draw(results))
+        (page.parent / "images" / f"benchmarks-{name}.svg").write_text(draw(results))
 
 
 if __name__ == "__main__":

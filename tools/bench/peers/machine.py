@@ -9,13 +9,13 @@ import statistics
 import subprocess
 import time
 from collections.abc import Sequence
+from importlib.metadata import version
 from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import locate
 from tools.bench.peers.environment import LOCK, RESTATE
 
-LOAD = "load before the run"
 SYNCS = 200
 PAGE = b"\0" * 8192
 PEERS = ("dbos", "absurd-sdk", "restate-sdk", "pgqueuer")
@@ -27,11 +27,12 @@ def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
     return {
         "date": time.strftime("%Y-%m-%d", time.gmtime()),
         "command": f"`make bench-peers{options}`",
+        "Loom": version("loom-durable"),
         "commit": _run("git", "-C", str(ROOT), "rev-parse", "--short", "HEAD"),
         "CPU": describe_cpu(),
         "memory": f"{int(_find('/proc/meminfo', 'MemTotal').split()[0]) / 2**20:.0f} GiB",
         "fdatasync of 8 KiB": f"{measure_sync_ms(folder):.2f} ms (median)",
-        LOAD: f"{os.getloadavg()[0]:.1f}",
+        "load before the run": f"{os.getloadavg()[0]:.1f}",
         "system": platform.platform(terse=True),
         "Python": platform.python_version(),
         "Postgres": re.sub(r"^\D+| .*", "", _run(locate("postgres"), "--version")),

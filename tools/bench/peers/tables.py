@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tools.bench.document import QUIET_LOAD, format_table
-from tools.bench.peers.machine import LOAD
+from tools.bench.document import format_table
 from tools.bench.peers.marks import SPANS
 from tools.bench.peers.protocol import MANY_CHILDREN, MESSAGES, TENANT_LIMIT, TENANTS
 from tools.bench.peers.results import GROUPS, Results, Throughput
@@ -25,10 +24,6 @@ LONG_SHAPES = {
     "fanout": f"A parent with {MANY_CHILDREN} children",
 }
 """The shapes of which one workflow is timed, with their titles."""
-
-BUSY = """\
-**Other programs kept the machine busy during this run.** The rates are several times too low and the latencies too
-long. Compare the CPU times."""
 
 
 def format_throughput(results: Results, shape: str) -> str:
@@ -86,11 +81,6 @@ def format_latencies(results: Results) -> str:
     return format_table(("median / p90 in ms", *spans), rows)
 
 
-def format_warning(results: Results) -> str:
-    """Return a warning if the machine was busy, otherwise nothing."""
-    return BUSY if float(results.facts[LOAD]) > QUIET_LOAD else ""
-
-
 def format_facts(results: Results) -> str:
-    """Return a list of the machine, the versions and the command."""
-    return "\n".join(f"- {name}: {value}" for name, value in results.facts.items())
+    """Return a list of the machine, the versions and the command. The commit stays in docs/benchmarks.json."""
+    return "\n".join(f"- {name}: {value}" for name, value in results.facts.items() if name != "commit")

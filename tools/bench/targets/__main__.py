@@ -1,9 +1,11 @@
-"""`make bench`: the event store beside pgbench on the same durable Postgres, and the floors that it has to reach.
+"""`make bench`: the event store without workers, beside pgbench on the same durable Postgres.
 
-Calls go over REST to a process of the service, or to a store in this process. All of them take turns, so that a noisy
-machine affects them alike. A full run writes its tables into docs/benchmarks.md.
+Calls over REST go to one process of the service, with access control and sampled traces. The others go to a store in
+this process. Unless its name says otherwise, a measurement makes 64 calls at a time. A *shared append* shares its
+statement with those that wait at the same time, and a *single* one doesn't. Appends *in batches* travel as those of a
+busy worker do, 32 in each request. All take turns, so that a noisy machine affects them alike.
 
-`--short` takes a minute. It only measures a few ratios, and exits with code 1 if one is below half of its floor.
+The exit code is 1 if a ratio is below half of its floor. `--short` takes a minute, and only measures a few ratios.
 """
 
 from __future__ import annotations
@@ -19,10 +21,9 @@ import uvloop
 
 from loom_cli.__main__ import GC_THRESHOLDS
 from tests.fixtures.postgres import DURABLE, running_postgres
-from tools.bench.document import describe_run, write_sections
 from tools.bench.targets.appends import append_at_once, append_too_often
 from tools.bench.targets.fences import acquire_parks, resume_parks, run_executions
-from tools.bench.targets.floors import TARGETS
+from tools.bench.targets.floors import TARGETS, list_failures
 from tools.bench.targets.logs import use_long_log
 from tools.bench.targets.measurements import Bench, Experiment
 from tools.bench.targets.pgbench import insert_rows
@@ -51,8 +52,7 @@ async def measure(bench: Bench, experiments: Sequence[Experiment], rounds: int) 
 
 
 def main(options: argparse.Namespace) -> str | None:
-    """Measure, and print the tables. Return an error if a ratio is too low for the short form."""
-    run = describe_run()
+    """Measure, and print the tables. Return an error if a ratio is far below its floor."""
     gc.set_threshold(*GC_THRESHOLDS)  # the stores in this process run as in a service
     with running_postgres(SETTINGS) as server:
         seconds = options.seconds or (SHORT_S if options.short else FULL_S)
@@ -60,17 +60,14 @@ def main(options: argparse.Namespace) -> str | None:
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             runner.run(measure(bench, SHORT if options.short else FULL, options.rounds))
     targets = [target for target in TARGETS if target.in_short or not options.short]
-    calls, floors = format_calls(bench.series), format_targets(targets, bench.series)
-    print(f"{calls}\n\n{floors}")
-    if len(sys.argv) == 1:
-        write_sections({"calls": f"{calls}\n\n{run}", "floors": floors})
-    slow = [target.measured for target in targets if not target.is_reached(target.compute_ratio(bench.series), 1 / 2)]
-    return f"too slow, below half of the floor: {', '.join(slow)}" if options.short and slow else None
+    print(format_calls(bench.series), format_targets(targets, bench.series), sep="\n\n")
+    slow = list_failures(targets, bench.series)
+    return f"too slow, below half of the floor: {', '.join(slow)}" if slow else None
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Measure the event store beside pgbench.")
-    parser.add_argument("--short", action="store_true", help="measure a few ratios, and fail below half of a floor")
+    parser.add_argument("--short", action="store_true", help="measure only a few ratios")
     parser.add_argument("--rounds", type=int, default=5, help="rounds (default: 5)")
     parser.add_argument("--seconds", type=float, help=f"seconds of each measurement (default: {FULL_S})")
     sys.exit(main(parser.parse_args()))

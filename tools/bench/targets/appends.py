@@ -81,7 +81,7 @@ async def append_too_often(bench: Bench) -> AsyncIterator[Round]:
             p99_ms = sorted(took)[len(took) * 99 // 100] * 1000
             idle_ms = bench.series["shared append, 1 at a time"].p50_ms[-1]
             bench.add("overload, p99 / p50 of one caller", p99_ms / idle_ms)
-            bench.add("overload, appends waiting at the end", max(0, waiting - LANES * ITEMS_MAX))
+            bench.add("overload, share of appends left waiting", max(0, waiting - LANES * ITEMS_MAX) / len(took))
 
         yield run_round
 

@@ -1,4 +1,9 @@
-"""The part of `make bench-growth` about the audit: its rate, and what the continuous audit costs whole workflows."""
+"""The part of `make bench-growth` about the audit: its rate, and what the continuous audit costs whole workflows.
+
+Workflows of three steps run as fast as the machine can, in turn with and without the continuous audit at its default
+budget. The CPU time that the audit adds to an idle installation, while it spends its whole budget, is less noisy.
+`loom audit` then reads all executions, one call at a time.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +15,6 @@ from loom.client.audit import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom_supervisor.audit import EVERY_MS
 from tools.bench.cpu_time import read_cpu_s
-from tools.bench.document import describe_run, write_sections
 from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
 from tools.bench.targets.report import format_targets
@@ -24,20 +28,21 @@ PAUSE = """UPDATE event_store.leader_leases SET owner = 'bench', term = term + 1
 CONTINUE = "UPDATE event_store.leader_leases SET owner = NULL, until = NULL WHERE name = 'supervisor.audit'"
 AUDITS = "SELECT count(*) FROM event_store.audits"
 
+_UNNOTICED = "The continuous audit is on by default, so workflows must hardly notice it."
+_CATCHES_UP = "An audit must read executions much faster than workflows add them."
+
 TARGETS = (
-    Target(measured="finished/s with the audit", beside="finished/s without", floor=0.97),
+    Target(measured="finished/s with the audit", beside="finished/s without", floor=0.97, reason=_UNNOTICED),
     Target(
-        measured="CPU ms/s of the continuous audit", beside="CPU ms/s of the workflows", floor=0.03, is_ceiling=True
+        measured="CPU ms/s of the continuous audit",
+        beside="CPU ms/s of the workflows",
+        floor=0.03,
+        is_ceiling=True,
+        reason=_UNNOTICED,
     ),
-    Target(measured="executions/s of a full audit", beside="finished/s without", floor=3),
-    Target(measured="executions/s of a later audit", beside="finished/s without", floor=3),
+    Target(measured="executions/s of a full audit", beside="finished/s without", floor=3, reason=_CATCHES_UP),
+    Target(measured="executions/s of a later audit", beside="finished/s without", floor=3, reason=_CATCHES_UP),
 )
-
-ABOUT = """### The audit
-
-`make bench-growth ARGS="--only audit"` runs workflows of three steps as fast as the machine can, in turn with and
-without the continuous audit at its default budget. The second row is less noisy: it is the CPU time that the audit adds
-to an idle installation while it spends its whole budget. `loom audit` then reads all executions, one call at a time."""
 
 
 def measure_workflows(bench: Bench, loom: Installation, *, audits: bool) -> None:
@@ -81,9 +86,8 @@ async def measure_audit(url: str, *, full: bool) -> float:
     return sum(page.executions for page in pages) / took_s
 
 
-def main(*, rounds: int, seconds: float, writes: bool) -> None:
-    """Measure, and print the table. `seconds`: about how long workflows run each time. `writes`: into the document."""
-    run = describe_run()
+def main(*, rounds: int, seconds: float) -> None:
+    """Measure, and print the table. `seconds`: about how long workflows run each time."""
     with running_installation() as loom:
         bench = Bench(server=loom.stack.postgres, seconds=max(1, round(seconds / ROUND_S)) * ROUND_S)
         for number in range(rounds):
@@ -96,7 +100,4 @@ def main(*, rounds: int, seconds: float, writes: bool) -> None:
         bench.add("CPU ms/s of the continuous audit", added_ms)
         bench.add("executions/s of a full audit", rates[0])
         bench.add("executions/s of a later audit", rates[1])
-    table = format_targets(TARGETS, bench.series, with_values=True)
-    print(table)
-    if writes:
-        write_sections({"audit": f"{ABOUT}\n\n{table}\n\n{run}"})
+    print(format_targets(TARGETS, bench.series, with_values=True))

@@ -1,8 +1,9 @@
 """`make bench-growth`: a store with 500,000 executions and 10 million events beside one with a hundredth.
 
 Appends go to the newest 2,000 executions, to 2,000 random ones, and to all of them after a checkpoint, when Postgres
-writes whole pages. The other parts have modules of their own. A run of the default size writes its tables into
-the documents.
+writes whole pages. A list by a prefix takes longer if few of the newest executions have the prefix.
+
+The parts about retention and the audit have modules of their own.
 """
 
 from __future__ import annotations
@@ -22,17 +23,12 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
 from tests.fixtures.postgres import DURABLE, running_postgres
 from tools.bench.calls import NAMESPACE
-from tools.bench.document import describe_run, write_sections
 from tools.bench.targets import audit, retention
 from tools.bench.targets.appends import append_for
 from tools.bench.targets.filled_store import EVENTS, FIRST, FilledStore, filled_store, name_copy
 from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
 from tools.bench.targets.report import format_targets
-
-ABOUT = """### With 10 million events
-
-`make bench-growth` compares a store with 500,000 executions and one with 5,000. Each execution has 20 events."""
 
 SETTINGS = {**DURABLE, "wal_compression": "lz4", "max_wal_size": "8GB"}  # as docs/postgres.md recommends
 SHARE = 100
@@ -56,14 +52,18 @@ QUERIES: dict[str, c.Query[Any]] = {
     "count by status": c.CountExecutions(namespace=NAMESPACE),
 }
 
+_CACHED = "An append may only slow down as far as its pages are no longer cached, or are written whole."
+_INDEXED = "A query reads an index, and never all executions."
 
 TARGETS = (
     *(
-        Target(measured=f"append to {name}, large", beside=f"append to {name}, small", floor=floor)
+        Target(measured=f"append to {name}, large", beside=f"append to {name}, small", floor=floor, reason=_CACHED)
         for name, floor in APPENDS.items()
     ),
     *(
-        Target(measured=f"ms to {name}, large", beside=f"ms to {name}, small", floor=1.5, is_ceiling=True)
+        Target(
+            measured=f"ms to {name}, large", beside=f"ms to {name}, small", floor=1.5, is_ceiling=True, reason=_INDEXED
+        )
         for name in QUERIES
     ),
 )
@@ -113,26 +113,22 @@ async def measure(bench: Bench, executions: int, rounds: int) -> None:
 
 def main(options: argparse.Namespace) -> None:
     """Run the parts that were asked for."""
-    writes = all(getattr(options, name) == parser.get_default(name) for name in ("executions", "rounds", "seconds"))
     parts = options.only.split(",")
     if "events" in parts:
-        measure_events(options, writes=writes)
+        measure_events(options)
     if "retention" in parts:
-        retention.main(rounds=min(options.rounds, 3), seconds=2 * options.seconds, writes=writes)
+        is_full = all(getattr(options, name) == parser.get_default(name) for name in ("rounds", "seconds"))
+        retention.main(rounds=min(options.rounds, 3), seconds=2 * options.seconds, is_full=is_full)
     if "audit" in parts:
-        audit.main(rounds=min(options.rounds, 4), seconds=2.5 * options.seconds, writes=writes)
+        audit.main(rounds=min(options.rounds, 4), seconds=2.5 * options.seconds)
 
 
-def measure_events(options: argparse.Namespace, *, writes: bool) -> None:
+def measure_events(options: argparse.Namespace) -> None:
     """Measure, and print the table."""
-    run = describe_run()
     with running_postgres(SETTINGS) as server, Runner(loop_factory=uvloop.new_event_loop) as runner:
         bench = Bench(server=server, seconds=options.seconds)
         runner.run(measure(bench, options.executions, options.rounds))
-    table = format_targets(TARGETS, bench.series, with_values=True)
-    print(table)
-    if writes:
-        write_sections({"growth": f"{ABOUT}\n\n{table}\n\n{run}"})
+    print(format_targets(TARGETS, bench.series, with_values=True))
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import statistics
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
 from tools.bench.document import format_table
@@ -24,23 +25,29 @@ def _format_call(name: str, each: Series) -> Iterator[str]:
 
 
 def format_targets(targets: Sequence[Target], series: Mapping[str, Series], *, with_values: bool = False) -> str:
-    """Return the table of floors, and how many of them are reached. `with_values`: no other table shows them."""
-    ratios = [target.compute_ratio(series) for target in targets]
-    rows = []
-    for target, ratio in zip(targets, ratios, strict=True):
-        values = series[target.measured].values
+    """Return the table of floors and goals, and the reason of each missed one. `with_values`: no table shows them."""
+    rows, missed = [], []
+    for target in targets:
+        ratio, values = target.compute_ratio(series), series[target.measured].values
         shown = [format_number(statistics.median(values)), format_spread(values)] * with_values
-        rows.append([" / ".join(filter(None, (target.measured, target.beside))), *shown, *_judge(target, ratio)])
-    heads = ["target", *["median", "least to most"] * with_values, "ratio", "floor", "result"]
-    reached = sum(map(Target.is_reached, targets, ratios))
-    return f"{format_table(heads, rows)}\n\n{reached} of {len(targets)} floors reached."
+        rows.append([target.name, *shown, *_judge(target, ratio)])
+        missed += [] if target.is_reached(ratio) else [target]
+    heads = ["target", *["median", "least to most"] * with_values, "ratio", "wanted", "result"]
+    reasons = (f"- Missed {target.kind}, {target.name}: {target.reason}" for target in missed)
+    return "\n".join([format_table(heads, rows), "", _count_reached(targets, missed), *reasons])
 
 
 def _judge(target: Target, ratio: float) -> Iterator[str]:
     yield format_number(ratio)
-    yield f"{'at most ' * target.is_ceiling}{target.floor:g}"
+    yield f"{target.kind}: {'at most ' * target.is_ceiling}{target.floor:g}"
     missed_by = format_number(abs(target.floor - ratio))
     yield "reached" if target.is_reached(ratio) else f"{'over' if target.is_ceiling else 'short'} by {missed_by}"
+
+
+def _count_reached(targets: Sequence[Target], missed: Sequence[Target]) -> str:
+    numbers, misses = (Counter(target.kind for target in each) for each in (targets, missed))
+    counts = (f"{number - misses[kind]} of {number} {kind}s" for kind, number in numbers.items())
+    return f"{' and '.join(counts)} reached."
 
 
 def format_spread(values: Sequence[float]) -> str:

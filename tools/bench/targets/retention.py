@@ -2,6 +2,7 @@
 
 Each round runs workflows of three steps as fast as the machine can, and then deletes them in one sweep. Deleting
 includes the audit and the purge of the tombstones. Postgres' CPU time includes a vacuum, after running and deleting.
+`CPU` is the time of all processes: Postgres, Kafka and one of each service. The archive is a folder.
 """
 
 from __future__ import annotations
@@ -19,16 +20,16 @@ from pathlib import Path
 import asyncpg
 import httpx
 
-from tests.fixtures.paths import ROOT
 from tests.fixtures.stack import Stack, running_stack
 from tools.bench.cpu_time import read_cpu_s
-from tools.bench.document import describe_run, format_table, write_sections
+from tools.bench.document import SIZING, describe_run, format_table, wait_until_quiet
 from tools.bench.peers.programs import running_programs
 from tools.bench.peers.systems import PROGRAM, System
 from tools.bench.peers.turn import Turn
 from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
 from tools.bench.targets.report import format_targets
+from tools.generate.sections import write_sections
 
 IN_FLIGHT, STEADY_IN_FLIGHT = 256, 4
 ON_REQUEST = {"LOOM_KEEP_COMPLETED": "0s", "LOOM_RETENTION_EVERY_MS": "365d"}
@@ -39,21 +40,30 @@ TABLES_BYTES = "SELECT sum(pg_total_relation_size(relid)) FROM pg_stat_user_tabl
 HEADS_BYTES = "SELECT pg_total_relation_size('event_store.heads')"
 HEADS = "SELECT count(*) FROM event_store.heads"
 
+_KEEPS_UP = "Retention must delete faster than workflows finish, or the store grows whatever the policies say."
+_CHEAPER = "Deleting a workflow must cost less than running it."
+
 TARGETS = (
-    Target(measured="deleted/s", beside="finished/s", floor=3),
-    Target(measured="archived and deleted/s", beside="finished/s", floor=1),
-    Target(measured="Postgres µs to delete", beside="Postgres µs to run", floor=1, is_ceiling=True),
-    Target(measured="Postgres µs to archive and delete", beside="Postgres µs to run", floor=1, is_ceiling=True),
-    Target(measured="CPU µs to delete", beside="CPU µs to run", floor=0.33, is_ceiling=True),
-    Target(measured="CPU µs to archive and delete", beside="CPU µs to run", floor=1, is_ceiling=True),
-    Target(measured="MB at the end", beside="MB halfway", floor=1.2, is_ceiling=True),
+    Target(measured="deleted/s", beside="finished/s", floor=3, reason=_KEEPS_UP),
+    Target(measured="archived and deleted/s", beside="finished/s", floor=1, reason=_KEEPS_UP),
+    Target(measured="Postgres µs to delete", beside="Postgres µs to run", floor=1, is_ceiling=True, reason=_CHEAPER),
+    Target(
+        measured="Postgres µs to archive and delete",
+        beside="Postgres µs to run",
+        floor=1,
+        is_ceiling=True,
+        reason=_CHEAPER,
+    ),
+    Target(measured="CPU µs to delete", beside="CPU µs to run", floor=0.33, is_ceiling=True, reason=_CHEAPER),
+    Target(measured="CPU µs to archive and delete", beside="CPU µs to run", floor=1, is_ceiling=True, reason=_CHEAPER),
+    Target(
+        measured="MB at the end",
+        beside="MB halfway",
+        floor=1.2,
+        is_ceiling=True,
+        reason="A steady load reuses the space of deleted rows.",
+    ),
 )
-
-ABOUT = """### Retention
-
-`make bench-growth ARGS="--only retention"` runs workflows of three steps with Postgres, Kafka and one process of each
-service, and deletes them in one sweep. Deleting includes the audit and the purge of the tombstones. The archive is a
-folder. `CPU` is the time of all processes, and that of Postgres includes its vacuum."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,6 +181,11 @@ def measure_steady(bench: Bench, loom: Installation, seconds: float) -> str:
     )
 
 
+def format_sections(bench: Bench) -> dict[str, str]:
+    """Return the section of docs/sizing.md."""
+    return {"disks": f"{format_disks(bench)}\n\n{describe_run()}"}
+
+
 def format_disks(bench: Bench) -> str:
     """Return the sizing guide's table of disk space, and the figures from which it follows."""
     whole, tombstone = _median(bench, "bytes of an execution"), _median(bench, "bytes of a tombstone")
@@ -200,9 +215,12 @@ def _median(bench: Bench, name: str) -> float:
     return statistics.median(bench.series[name].values)
 
 
-def main(*, rounds: int, seconds: float, writes: bool) -> None:
-    """Measure, and print the tables. `seconds`: how long workflows run before a sweep. `writes`: into the documents."""
-    run = describe_run()
+def main(*, rounds: int, seconds: float, is_full: bool) -> None:
+    """Measure, and print the tables. `seconds`: how long workflows run before a sweep.
+
+    `is_full`: the run has the default size, so it writes its table of disks into docs/sizing.md.
+    """
+    writes = is_full and wait_until_quiet()
     with running_installation() as loom:
         bench = Bench(server=loom.stack.postgres, seconds=seconds)
         for number in range(rounds):
@@ -212,8 +230,7 @@ def main(*, rounds: int, seconds: float, writes: bool) -> None:
                 bench.add(name, value)
         print("retention: a steady load", file=sys.stderr)
         steady = measure_steady(bench, loom, 12 * seconds)
-    table, disks = f"{format_targets(TARGETS, bench.series, with_values=True)}\n\n{steady}", format_disks(bench)
-    print(f"{table}\n\n{disks}")
+    sections = format_sections(bench)
+    print(format_targets(TARGETS, bench.series, with_values=True), steady, *sections.values(), sep="\n\n")
     if writes:
-        write_sections({"retention": f"{ABOUT}\n\n{table}\n\n{run}"})
-        write_sections({"disks": f"{disks}\n\n{run}"}, ROOT / "docs" / "sizing.md")
+        write_sections(sections, SIZING)

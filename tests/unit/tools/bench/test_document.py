@@ -1,6 +1,11 @@
 import pytest
 
-from tools.bench.document import write_sections
+from tools.bench import document, sizes
+from tools.bench.document import BENCHMARKS, SIZING, wait_until_quiet
+from tools.bench.peers.document import update_document
+from tools.bench.targets import retention
+from tools.bench.targets.measurements import Bench
+from tools.generate.sections import replace_sections, write_sections
 
 
 def test_a_run_replaces_only_its_own_sections(tmp_path) -> None:
@@ -13,3 +18,43 @@ def test_a_run_replaces_only_its_own_sections(tmp_path) -> None:
     assert [line for line in page.read_text().splitlines() if line.isalpha()] == ["prose", "new", "kept"]
     with pytest.raises(ValueError, match="generated: c"):
         write_sections({"c": "new"}, page)
+
+
+def test_the_comparison_shows_the_results_that_were_kept(tmp_path):
+    """`python -m tools.bench.peers.document` writes the page and its plots again."""
+    page = tmp_path / "benchmarks.md"
+    page.write_text(BENCHMARKS.read_text().replace("| Loom  ", "| outdated"))
+    (tmp_path / "images").mkdir()
+
+    update_document(page)
+
+    assert page.read_text() == BENCHMARKS.read_text()
+    assert {plot.name: plot.read_text() for plot in tmp_path.glob("images/*")} == {
+        plot.name: plot.read_text() for plot in BENCHMARKS.parent.glob("images/benchmarks-*")
+    }
+
+
+def test_the_benchmarks_of_sizes_write_every_section_of_their_page():
+    """Otherwise a run would fail at its end, or leave old figures beside new ones."""
+    row = sizes.Row(event_stores=1)
+    row.add(100, dict.fromkeys(sizes.GROUPS, 1), busy=0.9)
+    bench = Bench(server=None, seconds=1)
+    for name in ("bytes of an execution", "bytes of a tombstone", "deleted/s", "archived and deleted/s"):
+        bench.add(name, 1234)
+    sections = sizes.format_sections([row], sizes.Messages(publisher_ms=0.2, reader_ms=0.1))
+    sections |= retention.format_sections(bench)
+
+    page = replace_sections(sections, SIZING)
+
+    assert page.count("<!-- generated: ") == len(sections)
+    assert "deletes 1,234 of them" in page
+
+
+@pytest.mark.parametrize(("loads", "is_quiet"), [([0.9], True), ([3, 2, 1], True), ([1.1] * 180, False)])
+def test_only_a_run_on_a_quiet_machine_may_write_a_page(monkeypatch, loads, is_quiet):
+    """The load of an earlier benchmark fades, so the next one waits for that."""
+    readings = iter(loads)
+    monkeypatch.setattr(document.os, "getloadavg", lambda: (next(readings), 0, 0))
+    monkeypatch.setattr(document.time, "sleep", lambda seconds: None)
+
+    assert wait_until_quiet() is is_quiet
