@@ -11,7 +11,6 @@ import time
 from argparse import ArgumentParser
 from pathlib import Path
 
-from loom.kernel import calls as c
 from loom.kernel.explain.ownership import list_token_records
 from loom.tracing import trace_of
 from loom_cli.commands.ownership import token_table
@@ -24,48 +23,49 @@ from tests.fixtures.postgres import NoPostgres
 from tests.fixtures.replicas import NoReplica
 from tests.fixtures.stack import NoStack
 from tools.demo.audit import list_packages
-from tools.demo.course import Course, TooLate
+from tools.demo.course import PAID, Course, TooLate
 from tools.demo.records import Record, list_acknowledged, read_records
 from tools.demo.servers import STACKS, Server, running_server
 from tools.demo.verdict import Findings, judge, late_writes
 from tools.drills.storm.history import read_histories
 
-FROZEN = "worker-2"
 
+async def run(names: list[str], server: Server, folder: Path, output: Output) -> tuple[list[Record], str]:
+    """Audit these packages while processes are killed and suspended.
 
-async def run(names: list[str], server: Server, folder: Path, output: Output) -> list[Record]:
-    """Audit these packages while processes are killed and suspended. Return the records of parent and children."""
+    Return the records of parent and children, and the name of the worker that was suspended.
+    """
     began = time.monotonic()
     course = Course(server.url, folder, "audit", lambda text: output.note(f"{time.monotonic() - began:5.1f} s  {text}"))
+    for_kill, for_freeze, for_server = (course.hold(names[len(names) // part]) for part in (8, 4, 2))
     try:
-        await course.until("the event store is ready", lambda: course.store.ask(c.ReadStore()))
         await course.start(names)
-        await course.await_completed(len(names) // 8)
-        await course.kill_worker("worker-1")
-        course.say("killed worker-1 with SIGKILL; worker-4 takes its place")
-        course.start_worker("worker-4")
-        await course.freeze_worker(FROZEN)
-        await course.await_completed(len(names) // 2)
+        await course.kill_worker(for_kill)
+        frozen, _ = await course.freeze_worker(for_freeze)
+        await course.await_step(for_server)
+        completed = await course.count_completed()
         server.process.kill()
-        course.say(f"killed {server.process.name} with SIGKILL; {server.remedy}")
+        for_server.release()
+        course.say(f"killed {server.process.name} with SIGKILL after {completed} children; {server.remedy}")
         server.process.start()
         await course.approve()
         await course.await_end()
-        return await read_records(course.store, course.parent)
+        return await course.until("the records are read", lambda: read_records(course.store, course.parent)), frozen
     finally:
         await course.close()
 
 
-def collect(names: list[str], records: list[Record], folder: Path) -> Findings:
-    """Combine the store's records with those of the steps and the clients."""
+def collect(names: list[str], records: list[Record], frozen: str, folder: Path) -> Findings:
+    """Combine the store's records with those of the steps and the clients, and with the logs."""
     return Findings(
         expected=names,
         parent=records[0],
         children=records[1:],
-        paid=(folder / "paid.txt").read_text().splitlines(),
+        paid=(folder / PAID).read_text().splitlines(),
         acknowledged=list(list_acknowledged(read_histories(folder.glob("*.jsonl")))),
-        frozen=FROZEN,
+        frozen=frozen,
         kills=2,
+        logs={log.stem: log.read_text("utf-8", "replace") for log in folder.glob("*.log")},
     )
 
 
@@ -74,7 +74,7 @@ def show(findings: Findings, output: Output) -> bool:
     claims = judge(findings)
     output.note("")
     rows = tuple(("holds" if claim.holds else "BROKEN", claim.text, claim.found) for claim in claims)
-    output.result(None, TableBlock(("", "check", "result"), rows, "Checks of the event store's records"))
+    output.result(None, TableBlock(("", "check", "result"), rows, "Checks of the records and the logs"))
     if traceparent := findings.parent.events[0].traceparent:
         output.note(f"trace {trace_of(traceparent)}")
     refused = {execution_id for execution_id, _ in late_writes(findings)}
@@ -108,14 +108,14 @@ def main() -> int:
     folder = Path(tempfile.mkdtemp(prefix="loom-demo-"))
     try:
         with running_server(stack, folder) as server:
-            records = asyncio.run(run(names, server, folder, output))
+            records, frozen = asyncio.run(run(names, server, folder, output))
     except TooLate as late:
         output.note(f"loom: {late}")
         return 1
     except (NoStack, NoKafka, NoPostgres, NoReplica) as why:
         output.note(str(why))
         return 2
-    if not show(collect(names, records, folder), output):
+    if not show(collect(names, records, frozen, folder), output):
         output.note(f"A check failed; the logs and databases are in {folder}")
         return 1
     output.note("All checks passed.")

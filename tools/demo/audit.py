@@ -1,4 +1,7 @@
-"""The demo's workflows: a parent that audits every package of an environment, with one child for each."""
+"""The demo's workflows: a parent that audits every package of an environment, with one child for each.
+
+This file imports nothing of the demo, so that `loom run` can also run it alone.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +9,7 @@ import base64
 import hashlib
 import os
 import time
+from contextlib import suppress
 from importlib import metadata
 from pathlib import Path
 from typing import Any
@@ -14,7 +18,6 @@ import loom
 from loom.worker.registry import Workflow
 
 SIDE_FILE = "LOOM_DEMO_SIDE_FILE"
-PACE_S = 0.35  # long enough to interrupt running steps
 
 
 def list_packages() -> list[str]:
@@ -29,7 +32,7 @@ def verify(name: str) -> dict[str, Any]:
     dist = metadata.distribution(name)
     hashed = [file for file in dist.files or () if file.hash]
     changed = [str(file) for file in hashed if not _is_intact(file)]
-    time.sleep(PACE_S)
+    _wait_while_held(name)
     _pay(name)
     return {
         "name": name,
@@ -53,6 +56,20 @@ def _is_intact(file: metadata.PackagePath) -> bool:
 def _size(file: metadata.PackagePath) -> int:
     path = Path(str(file.locate()))
     return path.stat().st_size if path.exists() else 0
+
+
+def locate_hold(folder: Path, name: str) -> Path:
+    """Return the folder whose existence makes the step of this package wait."""
+    return folder / f"{name}.hold"
+
+
+def _wait_while_held(name: str) -> None:
+    """Wait while the demo holds this step to kill or freeze its worker, and leave the worker's pid for it."""
+    hold = locate_hold(Path(os.environ[SIDE_FILE]).parent, name)
+    with suppress(FileNotFoundError):
+        while True:
+            (hold / str(os.getpid())).touch()
+            time.sleep(0.05)
 
 
 def _pay(name: str) -> None:

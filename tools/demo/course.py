@@ -15,17 +15,18 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import Contended, NotFound
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head, RefusalRow, Status
+from loom.kernel.model.heads import Head, RefusalRow
 from loom.kernel.model.parks import MessageWait
+from loom.kernel.store.digests import child_id
 from tests.fixtures.replicas import Process
-from tools.demo.audit import SIDE_FILE, audit
+from tools.demo.audit import SIDE_FILE, audit, locate_hold
 from tools.demo.records import NAMESPACE
+from tools.drills.holds import Hold
 from tools.drills.storm.history import Record, RecordingStore
 
 PATIENCE_S = 120
-LOOK_S = 0.02
-STEP_STARTED = 2
-"""The last sequence in the log of a child whose step runs."""
+LOOK_S = 0.05
+PAID = "paid.txt"
 
 Found = TypeVar("Found")
 
@@ -42,7 +43,7 @@ class Worker(Process):
     folder: Path
 
     def start(self) -> None:
-        environ = {**os.environ, SIDE_FILE: str(self.folder / "paid.txt")}
+        environ = {**os.environ, SIDE_FILE: str(self.folder / PAID)}
         self.run(["-m", "tools.demo.worker", self.name, self.url, str(self.folder)], environ)
 
 
@@ -58,76 +59,100 @@ class Course:
         self._folder = folder
         self._workers: dict[str, Worker] = {}
 
+    def hold(self, package: str) -> Hold:
+        """Hold the step of this package. Call this before `start`.
+
+        A held step occupies a worker. With more holds than workers, the step that you wait for may never run.
+        """
+        return Hold(locate_hold(self._folder, package))
+
     async def start(self, names: list[str]) -> None:
         """Start three workers, and the audit of these packages."""
-        for worker in ("worker-1", "worker-2", "worker-3"):
-            self.start_worker(worker)
+        for _ in range(3):
+            self._start_worker()
+        await self.until("the event store is ready", lambda: self.store.ask(c.ReadStore()))
         await self._client.start(audit.options(id=self.parent), names)
         self.say(f"started {self.parent}, with a child for each of {len(names)} packages, and three workers")
 
-    def start_worker(self, name: str) -> None:
-        worker = Worker(name=name, log=self._folder / f"{name}.log", url=self.url, folder=self._folder)
-        worker.start()
-        self._workers[name] = worker
+    def _start_worker(self) -> str:
+        name = f"worker-{len(self._workers) + 1}"
+        self._workers[name] = Worker(name=name, log=self._folder / f"{name}.log", url=self.url, folder=self._folder)
+        self._workers[name].start()
+        return name
 
-    async def await_completed(self, children: int) -> None:
-        await self.until(f"{children} children have completed", lambda: self._have_completed(children))
+    async def await_step(self, hold: Hold) -> Head:
+        """Return the head of the child as soon as its owner runs the held step."""
+        return await self.until(f"a worker verifies {hold.name}", lambda: self._locate_held(hold))
 
-    async def _have_completed(self, children: int) -> bool:
-        counts = (await self.store.ask(c.CountExecutions(namespace=NAMESPACE))).counts
-        return counts.get("completed", 0) >= children
+    async def kill_worker(self, hold: Hold) -> None:
+        """Kill the worker that runs the held step with SIGKILL, start another one, and release the step."""
+        held = await self.await_step(hold)
+        self._workers[held.owner].kill()
+        hold.release()
+        self.say(f"killed {held.owner} with SIGKILL while it verified {hold.name}; started {self._start_worker()}")
 
-    async def kill_worker(self, name: str) -> None:
-        """Kill the worker with SIGKILL while it runs a step."""
-        await self.until(f"{name} runs a step", lambda: self._step_of(name))
-        self._workers[name].kill()
+    async def freeze_worker(self, hold: Hold) -> tuple[str, list[RefusalRow]]:
+        """Suspend the worker that runs the held step until another one takes over, then wake it and release the step.
 
-    async def freeze_worker(self, name: str) -> list[RefusalRow]:
-        """Suspend the worker in a step until another one takes over, then wake it. Return its refused late writes."""
-        worker = self._workers[name]
-        held = await self.until(f"{name} is frozen in a step", lambda: self._freeze_in_step(worker))
-        self.say(f"froze {name} with SIGSTOP while it ran {held.execution_id} with token {held.token.display}")
-        await self.until("another worker took over", lambda: self._is_taken_over(held))
-        worker.thaw()
-        self.say(f"another worker took over after the lease of {name} had expired; woke {name}")
+        Return the worker's name and its refused late writes.
+        """
+        held = await self.until(f"a worker is frozen while it verifies {hold.name}", lambda: self._freeze(hold))
+        name = held.owner
+        self.say(f"froze {name} with SIGSTOP while it verified {hold.name} with token {held.token.display}")
+        taken = await self.until("another worker took over", lambda: self._locate_successor(held))
+        self._workers[name].thaw()
+        self.say(f"{taken.owner} took over after the lease of {name} had expired; woke {name}")
         refusals = await self.until(f"the late write of {name} is refused", lambda: self._read_refusals(held))
+        hold.release()
         for row in refusals:
             tokens = f"its token is {row.token.display}, the current one is {row.current_token.display}"
             self.say(f"refused a late write of {name} ({row.surface}): {tokens}")
-        return refusals
+        return name, refusals
 
-    async def _freeze_in_step(self, worker: Worker) -> Head | None:
-        """Suspend the worker and check that its step still runs. If it has ended, wake the worker and return None."""
-        if not await self._step_of(worker.name):
-            return None
-        worker.freeze()
-        held = await self._step_of(worker.name)
-        if held is None:
-            worker.thaw()
-        return held
+    async def _freeze(self, hold: Hold) -> Head | None:
+        """Suspend the worker that runs the held step, and return the child's head.
 
-    async def _step_of(self, worker: str) -> Head | None:
-        """Return the child whose step this worker runs, or None."""
-        call = c.ListExecutions(namespace=NAMESPACE, statuses=(Status.RUNNING,), workflow="demo.audit-one")
-        heads = (await self.store.ask(call)).items
-        return next((head for head in heads if head.owner == worker and head.last_seq == STEP_STARTED), None)
+        On a busy machine the worker may have lost its lease just before, and noticed it. Then wake it and return None.
+        """
+        held = await self.await_step(hold)
+        self._workers[held.owner].freeze()
+        if (await self.until("the head is read", lambda: self._read_head(held.execution_id))).token == held.token:
+            return held
+        self._workers[held.owner].thaw()
+        return None
 
-    async def _is_taken_over(self, held: Head) -> bool:
-        head = await self.store.ask(c.ReadHead(namespace=NAMESPACE, execution_id=held.execution_id))
-        return head.token > held.token  # an expired lease is freed before the next worker claims the execution
+    async def _locate_held(self, hold: Hold) -> Head | None:
+        """Return the head of the child if its owner runs the held step."""
+        parent = await self._read_head(self.parent)
+        head = await self._read_head(child_id(parent.ref, hold.name))
+        return head if head.owner and hold.holds(self._workers[head.owner].pid) else None
+
+    async def _locate_successor(self, held: Head) -> Head | None:
+        """Return the head of the child if another worker has claimed it."""
+        head = await self._read_head(held.execution_id)
+        return head if head.owner and head.token > held.token else None
+
+    async def count_completed(self) -> int:
+        """Return the number of children that have completed."""
+        counted = await self.store.ask(c.CountExecutions(namespace=NAMESPACE))
+        return counted.counts.get("completed", 0)
 
     async def _read_refusals(self, held: Head) -> list[RefusalRow]:
         call = c.ReadOwnership(namespace=NAMESPACE, execution_id=held.execution_id)
-        return list((await self.store.ask(call)).refusals)
+        return [row for row in (await self.store.ask(call)).refusals if row.token == held.token]
 
     async def approve(self, *, after_ms: int = 0) -> None:
         """Send the approval that the audit waits for, once it has waited for `after_ms`."""
         await self.until("the audit waits for approval", lambda: self._waits_for_approval(after_ms))
-        await self._client.send(self.parent, "approved", {"by": "demo"}, id=f"approval of {self.parent}")
+        await self.until("the approval is sent", self._send_approval)
         self.say("all children have completed and the durable sleep is over; sent the approval")
 
+    async def _send_approval(self) -> bool:
+        await self._client.send(self.parent, "approved", {"by": "demo"}, id=f"approval of {self.parent}")
+        return True
+
     async def _waits_for_approval(self, for_ms: int) -> bool:
-        head = await self._read_parent()
+        head = await self._read_head(self.parent)
         waits = any(isinstance(wait, MessageWait) for wait in head.waits)
         return waits and time.time() * 1000 > head.status_at + for_ms
 
@@ -136,10 +161,10 @@ class Course:
         self.say("the audit has ended")
 
     async def _has_ended(self) -> bool:
-        return (await self._read_parent()).ended
+        return (await self._read_head(self.parent)).ended
 
-    async def _read_parent(self) -> Head:
-        return await self.store.ask(c.ReadHead(namespace=NAMESPACE, execution_id=self.parent))
+    async def _read_head(self, execution_id: ExecutionId) -> Head:
+        return await self.store.ask(c.ReadHead(namespace=NAMESPACE, execution_id=execution_id))
 
     async def until(self, what: str, look: Callable[[], Awaitable[Found | None]]) -> Found:
         """Return the first result of `look()` that is true. Survives restarts of the server. Raises TooLate."""
@@ -155,7 +180,5 @@ class Course:
 
     async def close(self) -> None:
         """Stop the workers, which first export their spans."""
-        for worker in self._workers.values():
-            if worker.runs:
-                await asyncio.to_thread(worker.stop)
+        await asyncio.gather(*(asyncio.to_thread(worker.stop) for worker in self._workers.values()))
         await self.store.close()

@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import json
+import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from loom.ids import ExecutionId
 from loom.kernel.model.heads import RefusalRow
 from tools.demo.records import Record, Written
+
+UNHANDLED = re.compile(r'ERROR asyncio |"level": "error", "logger": "asyncio"|RuntimeWarning: ')
+"""A line about something that no code took care of: an open connection, a failed task, a forgotten coroutine."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,7 +28,10 @@ class Claim:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Findings:
-    """The records of one demo. `paid`: the lines of the side file. `frozen`: the owner that was suspended."""
+    """The records of one demo.
+
+    `paid`: the lines of the side file. `frozen`: the owner that was suspended. `logs`: the log of each process.
+    """
 
     expected: Sequence[str]
     parent: Record
@@ -33,6 +40,7 @@ class Findings:
     acknowledged: Sequence[Written]
     frozen: str
     kills: int
+    logs: Mapping[str, str]
 
 
 def judge(findings: Findings) -> tuple[Claim, ...]:
@@ -44,6 +52,7 @@ def judge(findings: Findings) -> tuple[Claim, ...]:
         _claim_takeovers(findings),
         _claim_late_writes_refused(findings),
         _claim_nothing_lost(findings),
+        claim_nothing_unhandled(findings.logs),
     )
 
 
@@ -114,3 +123,10 @@ def _claim_nothing_lost(findings: Findings) -> Claim:
     found = f"{len(findings.acknowledged) - len(lost)} of {len(findings.acknowledged)}"
     holds = bool(findings.acknowledged) and not lost
     return Claim("acknowledged writes present", found + (f"; lost: {lost[:3]}" if lost else ""), holds)
+
+
+def claim_nothing_unhandled(logs: Mapping[str, str]) -> Claim:
+    """Other errors are expected in the logs, because processes lose their leases and their server."""
+    lines = [f"{name}: {line}" for name, log in logs.items() for line in log.splitlines() if UNHANDLED.search(line)]
+    found = f"{len(lines)}, first in {lines[0]}" if lines else f"none in {len(logs)} logs"
+    return Claim("unhandled errors of the processes", found, bool(logs) and not lines)

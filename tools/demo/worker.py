@@ -15,14 +15,16 @@ from tools.demo.audit import WORKFLOWS
 from tools.drills.storm.history import Record, RecordingStore
 
 LEASE_MS = 2_000
+POLL_WAIT_MS = 500  # a worker that is stopped waits for the end of its poll
 
 
 async def run(name: str, url: str, folder: Path) -> None:
     """Work as the owner `name` until SIGTERM, and record each call with its response."""
-    store = RecordingStore(HttpEventStore(url), Record(folder / f"{name}.jsonl"))
-    worker = loom.Worker(store, WORKFLOWS, ttl_ms=LEASE_MS, concurrency=1)
-    worker.owner = name
-    await worker.run(owns_process=True)
+    async with HttpEventStore(url) as server:
+        store = RecordingStore(server, Record(folder / f"{name}.jsonl"))
+        worker = loom.Worker(store, WORKFLOWS, ttl_ms=LEASE_MS, concurrency=1, poll_wait_ms=POLL_WAIT_MS)
+        worker.owner = name
+        await worker.run(owns_process=True)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.model.heads import RefusalRow
+from loom.kernel.model.heads import RefusalRow, Status
 from loom.tracing import trace_of
 from tests.fixtures.stack import Stack
 from tools.demo.course import Course, TooLate
@@ -40,15 +40,22 @@ class TracedCourse(Course):
 
     async def run(self, names: list[str], *, freeze: bool) -> None:
         """Run the audit to its end, then stop the workers so that all spans are exported."""
+        hold = self.hold(names[0])
         try:
             await self.start(names)
             self.trace_id = await self._read_trace()
+            await self.until("the audit has parked", self._has_parked)  # or it may end without the supervisor
             if freeze:
-                self.refusals = await self.freeze_worker("worker-2")
+                _, self.refusals = await self.freeze_worker(hold)
+            else:
+                hold.release()
             await self.approve(after_ms=CONTINUE_MS if freeze else 0)
             await self.await_end()
         finally:
             await self.close()
+
+    async def _has_parked(self) -> bool:
+        return (await self._read_head(self.parent)).status is Status.SUSPENDED
 
     async def _read_trace(self) -> str:
         log = await self.store.ask(c.ReadEvents(namespace=NAMESPACE, execution_id=self.parent, limit=1))
