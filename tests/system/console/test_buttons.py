@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.raw_json import RawJson
 from loom_event_store.console import listing
-from loom_event_store.console.actions import bulk, press, routes, schedules, treatments
+from loom_event_store.console.actions import action, bulk, form, routes, schedules
 from loom_servicekit.access import gate
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_forms import browse, make_app, open_sheet, write_keys
@@ -521,7 +521,7 @@ def wrap(owner, name, wrong):
 def with_call(kind, **members):
     """Return the patch that changes these members of each call of a kind."""
     return wrap(
-        press.Press,
+        form.Press,
         "ask",
         lambda right, self, call: right(self, replace(call, **members) if type(call) is kind else call),
     )
@@ -529,7 +529,7 @@ def with_call(kind, **members):
 
 def with_key(make):
     """Return the patch that makes idempotency keys with this function."""
-    return patch_function("idempotency_key", property(make), press.Press)
+    return patch_function("idempotency_key", property(make), form.Press)
 
 
 MUTANTS = {
@@ -540,7 +540,7 @@ MUTANTS = {
     ),
     "questions for readers": (patch_function("admit_scope", no_op, routes), test_keys_without_the_scope_change_nothing),
     "calls without their scopes": (
-        patch_function("admit_scope", no_op, press, routes),
+        patch_function("admit_scope", no_op, form, routes),
         test_a_key_that_may_not_read_learns_nothing_from_a_form,
     ),
     "buttons for readers": (
@@ -548,11 +548,11 @@ MUTANTS = {
         test_a_key_that_may_only_read_sees_no_button,
     ),
     "no actor": (
-        patch_function("set_operator", no_op, press.acting),
+        patch_function("set_operator", no_op, form.acting),
         test_each_button_acts_once_and_names_who_pressed_it,
     ),
     "a new key for each press": (
-        with_key(lambda self: press.secrets.token_hex(16)),
+        with_key(lambda self: form.secrets.token_hex(16)),
         test_each_button_acts_once_and_names_who_pressed_it,
     ),
     "a key for each portion": (
@@ -560,7 +560,7 @@ MUTANTS = {
         test_a_portion_that_is_sent_again_sends_no_message_twice,
     ),
     "any run of a chain": (
-        wrap(press.Press, "read_head", lambda right, self, id, seen=None: right(self, id)),
+        wrap(form.Press, "read_head", lambda right, self, id, seen=None: right(self, id)),
         test_no_button_acts_on_a_later_run,
     ),
     "any run to terminate": (with_call(c.Terminate, incarnation=ANY), test_no_button_acts_on_a_later_run),
@@ -577,7 +577,7 @@ MUTANTS = {
         test_a_large_group_is_done_in_portions_as_it_was_when_asked,
     ),
     "children without a parent": (
-        patch_function("explain_served", no_op, treatments),
+        patch_function("explain_served", no_op, action),
         test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcome,
     ),
 }

@@ -14,7 +14,7 @@ from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.text.events import format_event
 from loom.wire.codec import decode_answer
-from loom_event_store.console.actions.press import SEEN, Press
+from loom_event_store.console.actions.form import SEEN, Press
 from loom_event_store.console.actions.questions import Action, Choice, Question, pin, show_tick
 from loom_event_store.console.actions.reports import Report, format_count, show_report
 from loom_event_store.console.approvals import (

@@ -18,10 +18,10 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.kernel.text.times import show_second
-from loom_event_store.console.actions.press import SEEN, Press
+from loom_event_store.console.actions.action import Prospect, Seen, Treatment
+from loom_event_store.console.actions.form import SEEN, Press
 from loom_event_store.console.actions.questions import Choice, Question, pin, show_rows, show_tick
 from loom_event_store.console.actions.reports import Report, format_count, show_left, show_report
-from loom_event_store.console.actions.treatments import Prospect, Seen, Treatment
 from loom_event_store.console.links import link_to, listing_of
 from loom_event_store.console.listing import Filter, read_listing
 

@@ -12,10 +12,10 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_event_store.console.actions import bulk
-from loom_event_store.console.actions.press import SEEN, Press
+from loom_event_store.console.actions.action import TREATMENTS, Seen, Send, Treatment
+from loom_event_store.console.actions.form import SEEN, Press
 from loom_event_store.console.actions.questions import Action, Choice, Question, pin
 from loom_event_store.console.actions.reports import Report, show_report
-from loom_event_store.console.actions.treatments import TREATMENTS, Seen, Send, Treatment
 from loom_event_store.console.forms.typed import read_value
 from loom_event_store.console.links import address_of, link_to
 from loom_servicekit.pages.parts import show_status

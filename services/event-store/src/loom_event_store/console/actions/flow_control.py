@@ -7,7 +7,7 @@ from functools import partial
 from starlette.responses import Response
 
 from loom.kernel import calls as c
-from loom_event_store.console.actions.press import Press
+from loom_event_store.console.actions.form import Press
 from loom_event_store.console.actions.questions import Action, Choice, Question
 from loom_event_store.console.buttons import PAUSE_QUEUE, RESUME_QUEUE, Verb
 from loom_event_store.console.links import queue_of

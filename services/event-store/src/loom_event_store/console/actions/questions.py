@@ -9,7 +9,7 @@ from htpy import Element, Node, a, button, div, form, input, p, td, tr
 from starlette.responses import Response
 
 from loom.errors import LoomError
-from loom_event_store.console.actions.press import NONCE, SEEN, Press
+from loom_event_store.console.actions.form import NONCE, SEEN, Press
 from loom_event_store.console.buttons import ACTIONS, Verb
 from loom_event_store.console.forms.controls import Controls
 from loom_event_store.console.forms.fields import Field

@@ -10,7 +10,7 @@ from htpy import Node, a, div
 from starlette.responses import Response
 
 from loom.errors import LoomError, StoreUnavailable
-from loom_event_store.console.actions.press import Press
+from loom_event_store.console.actions.form import Press
 from loom_event_store.console.actions.questions import show_rows, show_sheet
 from loom_servicekit.pages.parts import show_card
 

@@ -14,7 +14,7 @@ from loom.errors import LoomError
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
 from loom_event_store.console.actions import approvals, executions, flow_control, schedules, start
-from loom_event_store.console.actions.press import Press
+from loom_event_store.console.actions.form import Press
 from loom_event_store.console.actions.questions import Action, show_question
 from loom_event_store.console.buttons import ACTIONS
 from loom_servicekit.access.gate import admit_scope, needs

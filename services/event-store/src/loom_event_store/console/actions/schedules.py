@@ -10,7 +10,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.raw_json import encode
 from loom.kernel.schedules.text import format_holder
 from loom.kernel.store.digests import digest_of_text
-from loom_event_store.console.actions.press import SEEN, Press
+from loom_event_store.console.actions.form import SEEN, Press
 from loom_event_store.console.actions.questions import Action, Choice, Question, pin
 from loom_event_store.console.buttons import PAUSE_SCHEDULE, RESUME_SCHEDULE, RUN_SCHEDULE
 from loom_event_store.console.forms.fields import Field

@@ -15,7 +15,7 @@ from loom.ids import ExecutionId, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL
 from loom.kernel.store.argument_check import POSITIONAL_ONLY, REST, format_parameters
-from loom_event_store.console.actions.press import SEEN, Press
+from loom_event_store.console.actions.form import SEEN, Press
 from loom_event_store.console.actions.questions import READABLE, Action, Choice, Question, pin
 from loom_event_store.console.buttons import START
 from loom_event_store.console.forms.fields import Field, make_field

@@ -19,7 +19,7 @@ from loom.kernel.reruns import text as rerun_text
 from loom.kernel.reruns.previews import SUPERSEDED, explain_served
 from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
-from loom_event_store.console.actions.press import Press
+from loom_event_store.console.actions.form import Press
 from loom_event_store.console.actions.questions import READABLE, show_rows
 from loom_event_store.console.forms.fields import Field
 from loom_event_store.console.forms.typed import locate_value, read_value
