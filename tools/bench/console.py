@@ -51,7 +51,7 @@ async def open_store(server: Postgres, size: int) -> AsyncIterator[tuple[Postgre
             await run_sample(store)
             found = await crawl(connect(store), "console", "console/executions/shop/report-2026-03-09", each_max=8)
             await add_copies(database.owner, size)
-            while await store.tallies.count():
+            while await store.stats.count():
                 pass
             lists = {f"list?{query}": f"console/executions/shop?{query}" for query in FILTERS}
             yield store, {route: choose_richest(pages) for route, pages in found.items()} | lists

@@ -86,7 +86,7 @@ async def _live_day(path: Path, copy: Path, by_queue: ByQueue, script: Script) -
                 await clock.sleep_until(NOW - int(minutes * 60_000))
                 await call()
                 if minutes < 60:
-                    await store.tallies.count()  # which also samples the backlog
+                    await store.stats.count()  # which also samples the backlog
             await clock.sleep_until(NOW)
             await _copy_store(path, copy, tuple(quiet.polls.values()))
 
@@ -100,7 +100,7 @@ async def _copy_store(path: Path, copy: Path, polls: Iterable[c.ClaimRunnable]) 
     async with open_sample(copy) as store:
         for poll in polls:  # a store records polls only once in a second of real time
             await store.ask(replace(poll, wait_ms=0))
-        while await store.tallies.count():
+        while await store.stats.count():
             pass
 
 

@@ -96,8 +96,8 @@ async def _fill_newer_tables(harness: Harness) -> None:
     await store.overwrite(damaged.ref, {"wake_at": 1}, {})
     await store.ask(c.Repair(**damaged.seen))
     await store.ask(c.ListFailures(namespace=harness.namespace))
-    settled = await store.tallies.now() + SETTLE_MS + 1
-    await replace(store.tallies, now=partial(asyncio.sleep, 0, settled)).count()
+    settled = await store.stats.now() + SETTLE_MS + 1
+    await replace(store.stats, now=partial(asyncio.sleep, 0, settled)).count()
 
 
 async def fill_timers(timers: TimerStore) -> None:

@@ -122,7 +122,7 @@ async def test_an_audit_of_an_old_snapshot_does_not_undo_a_repair(subject, monke
     overtake(subject.store, monkeypatch, lambda: repair(execution))
 
     assert (await audit(execution)).verdict == "consistent"
-    assert (await subject.store.read_levels()).findings == 0
+    assert (await subject.store.read_gauge_values()).findings == 0
 
 
 @only_sql
@@ -134,7 +134,7 @@ async def test_an_audit_of_an_old_snapshot_does_not_pin_a_tombstone(subject, mon
 
     with pytest.raises(Deleted):
         await audit(execution)
-    assert (await subject.store.read_levels()).findings == 0
+    assert (await subject.store.read_gauge_values()).findings == 0
 
 
 @only_sql
@@ -143,7 +143,7 @@ async def test_the_gauge_counts_executions_with_findings(subject):
     await damage(await start_waiting(Harness(subject, "gauge")), status=Status.COMPLETED, token=0)
 
     assert len(await list_findings(subject.store)) == 2
-    assert (await subject.store.read_levels()).findings == 1
+    assert (await subject.store.read_gauge_values()).findings == 1
 
 
 class Metered:

@@ -72,16 +72,16 @@ async def served(postgres):
     async with migrated_database(postgres) as database:
         owner, store = await asyncpg.connect(database.owner), await PostgresEventStore.open(database.application)
         await owner.execute(COUNTER)
-        bus, overheard = InProcessBus(), NotifyingStore(store)
+        bus, notifying = InProcessBus(), NotifyingStore(store)
         services = [
             build_supervisor(
                 SupervisorSettings(dev=True),
-                store=overheard,
+                store=notifying,
                 timers=MemoryTimerStore(SystemClock()),
                 bus=bus,
                 owner="a",
             ),
-            build_service(EventStoreSettings(dev=True), store=store, bus=bus, overheard=overheard),
+            build_service(EventStoreSettings(dev=True), store=store, bus=bus, notifying=notifying),
         ]
         async with run_server(create_app(services)) as server:
             yield server.url, store, owner
@@ -98,7 +98,7 @@ async def test_workflow_needs_few_commits(served, workflow, most):
 
     async def is_idle(parked=None):
         is_parked = parked is None or await owner.fetchval("SELECT bool_or(status = 'parked') FROM event_store.heads")
-        return is_parked and "default" in store.offers
+        return is_parked and "default" in store.waiting_claims
 
     async def count_commits():
         await owner.execute("TRUNCATE public.commits")

@@ -17,7 +17,7 @@ from loom.ids import Credential, ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import Timer, TimerWait
-from loom_event_store.postgres.batches import BYTES_MAX, ITEMS_MAX, LANES, SPLIT_FROM, Batches
+from loom_event_store.postgres.batches import BYTES_MAX, ITEMS_MAX, SPLIT_FROM, WRITERS, Batches
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.tables import read_scripts
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
@@ -159,7 +159,7 @@ async def test_messages_to_locked_executions_do_not_delay_others(
     store: PostgresEventStore, database: EventStoreDatabase
 ) -> None:
     """Single messages must not wait for the lock in the lanes, of which there are only two."""
-    *busy, other = await own(store, LANES + 1)
+    *busy, other = await own(store, WRITERS + 1)
     waiting: list[asyncio.Future[c.Sent]] = []
     async with locked(database, "e0") as connection, locked(database, "e1"), asyncio.timeout(10):
         for number, owner in enumerate(busy):
@@ -198,7 +198,7 @@ async def test_without_turns_one_execution_would_take_all_connections(
     make: Any, store: PostgresEventStore, database: EventStoreDatabase, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Negative control."""
-    monkeypatch.setattr("loom_event_store.postgres.store.IN_TURN", ())
+    monkeypatch.setattr("loom_event_store.postgres.store.ONE_AT_A_TIME", ())
     (busy,) = await own(store, 1)
     async with locked(database, "e0") as connection, asyncio.timeout(10):
         waiting = asyncio.gather(*map(store.ask, repeat(make(busy), 2 * POOL)))

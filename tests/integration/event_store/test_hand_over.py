@@ -19,7 +19,7 @@ from loom_conformance import Subject
 from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret
 from loom_conformance.waits import child, message
 from loom_event_store.polls.long_polls import LongPolls
-from loom_event_store.polls.waiting_claims import Offer, Offers
+from loom_event_store.polls.waiting_claims import WaitingClaim, WaitingClaims
 from loom_event_store.postgres import hand_overs
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.statements import Statements
@@ -209,7 +209,7 @@ async def test_delayed_start_and_message_for_a_busy_owner_are_not_handed_over(sc
 async def older_execution_comes_first(scene):
     """Another replica has started it, and its hint is still under way."""
     await scene.poll(max=1)
-    with scene.store.offers.lend(scene.namespace, {None}):
+    with scene.store.waiting_claims.lend(scene.namespace, {None}):
         older = await scene.start()
 
     newer = await scene.start()
@@ -236,7 +236,7 @@ async def poll_outlasts_its_deadline_while_a_write_claims_for_it(scene):
 
     async def make_after_the_deadline(make):
         scene.time_is_up.set()
-        while scene.namespace in scene.store.offers:  # noqa: ASYNC110 - only turns of the loop
+        while scene.namespace in scene.store.waiting_claims:  # noqa: ASYNC110 - only turns of the loop
             await asyncio.sleep(0)
         return await make()
 
@@ -252,7 +252,7 @@ async def poll_is_lent_to_one_write_at_a_time(scene):
     """Otherwise it would return after the first, while the second claims for it."""
     await scene.poll()
 
-    with scene.store.offers.lend(scene.namespace, {None}) as lent:
+    with scene.store.waiting_claims.lend(scene.namespace, {None}) as lent:
         execution = await scene.start()
 
     assert len(lent) == 1
@@ -349,14 +349,14 @@ def in_python(target, name, value):
 
 @asynccontextmanager
 async def open_without_waiting(self, call, waiter):
-    """Offer a poll, and let it return although a write has it."""
-    self._waiting[call.namespace] = {Offer(call, waiter): None}
+    """Let a poll wait, and return although a write has it."""
+    self._waiting[call.namespace] = {WaitingClaim(call, waiter): None}
     yield None
     del self._waiting[call.namespace]
 
 
-def init_never_lent(self, call, waiter, init=Offer.__init__):
-    """Make an offer that looks free although a write has it."""
+def init_never_lent(self, call, waiter, init=WaitingClaim.__init__):
+    """Make a waiting claim that looks free although a write has it."""
     init(self, call, waiter)
     self.is_back.clear = lambda: None
 
@@ -364,9 +364,11 @@ def init_never_lent(self, call, waiter, init=Offer.__init__):
 MUTANTS = {
     older_execution_comes_first: in_sql("WHERE head = claimed.head AND", "WHERE"),
     last_owner_is_preferred: in_sql("poll.owner IS DISTINCT FROM", "poll.owner IS NOT DISTINCT FROM"),
-    poll_outlasts_its_deadline_while_a_write_claims_for_it: in_python(Offers, "open", open_without_waiting),
-    poll_is_lent_to_one_write_at_a_time: in_python(Offer, "__init__", init_never_lent),
-    poll_gets_its_claim_although_the_response_of_the_database_is_lost: in_python(Offer, "doubt", lambda self: None),
+    poll_outlasts_its_deadline_while_a_write_claims_for_it: in_python(WaitingClaims, "open", open_without_waiting),
+    poll_is_lent_to_one_write_at_a_time: in_python(WaitingClaim, "__init__", init_never_lent),
+    poll_gets_its_claim_although_the_response_of_the_database_is_lost: in_python(
+        WaitingClaim, "doubt", lambda self: None
+    ),
     write_succeeds_although_its_claim_fails: in_python(hand_overs, "is_lost", lambda error: True),
     write_succeeds_although_its_claim_cannot_be_read: in_python(hand_overs, "_serve_or_doubt", hand_overs._serve),
     write_that_waits_for_a_lock_gives_its_polls_back: in_sql("'100ms'", "'60s'"),

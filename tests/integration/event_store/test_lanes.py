@@ -268,9 +268,9 @@ async def test_gauges_leave_out_limited_executions_until_a_slot_stays_free(tmp_p
     await poll(scene)
     await running.end()
 
-    just_freed = (await store.read_levels()).runnable_since, await store.count_live()
+    just_freed = (await store.read_gauge_values()).runnable_since, await store.count_live()
     clock.advance(5_000)
-    unnoticed = (await store.read_levels()).runnable_since, await store.count_live()
+    unnoticed = (await store.read_gauge_values()).runnable_since, await store.count_live()
     store.close()
 
     assert just_freed == (None, {"limited": 1})
@@ -285,7 +285,7 @@ async def test_gauges_of_postgres_count_limited_executions(opened):
     await scene.store.ask(c.PauseQueue(**place(scene)))
 
     assert (await scene.store.count_live())["limited"] == before + 1
-    assert (await scene.store.read_levels()).now
+    assert (await scene.store.read_gauge_values()).now
 
 
 async def test_claim_that_has_read_too_many_changes_wakes_the_next_poll(monkeypatch):

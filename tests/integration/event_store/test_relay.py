@@ -431,18 +431,18 @@ async def test_relay_wakes_when_another_service_in_its_process_writes(monkeypatc
     """In `loom dev` the resume of a timer or a parent is published at once, not at the relay's next regular read."""
     monkeypatch.setattr("loom_event_store.polls.relay.EVERY_MS", 3_600_000)
     store, published = MemoryEventStore(), asyncio.Event()
-    bus, overheard = InProcessBus(), NotifyingStore(store)
+    bus, notifying = InProcessBus(), NotifyingStore(store)
 
     async def on_hint(hint: Hint) -> None:
         published.set()
 
-    service = build_service(EventStoreSettings(dev=True), store=store, bus=bus, overheard=overheard)
+    service = build_service(EventStoreSettings(dev=True), store=store, bus=bus, notifying=notifying)
     bus.subscribe((NotifyResume,), on_hint, group=None)
     (relaying,) = [background for background in service.background if isinstance(background, Relay)]
     await relaying.start()
     await relaying._loop.wait_for_rounds(1)
 
-    await start(overheard, "a")
+    await start(notifying, "a")
 
     async with asyncio.timeout(10):
         await published.wait()

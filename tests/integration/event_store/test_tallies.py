@@ -10,7 +10,7 @@ from loom.kernel.failures import queries as failure_queries
 from loom_conformance.failures import failure
 from loom_conformance.harness import WORKFLOW, Harness
 from loom_conformance.waits import operator
-from loom_event_store.monitoring.stats_loop import Counting
+from loom_event_store.monitoring.stats_loop import StatsLoop
 from loom_event_store.storage import stats
 from loom_event_store.storage import store as sql_store
 from loom_event_store.storage.stats import DAY, HOUR, MINUTE_MS, SETTLE_MS, WAITING, WAITING_NOW
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.parametrize("subject", ["sqlite", "postgres"], indirect
 async def read(harness, span=HOUR, *place):
     """Return the totals by measure."""
     totals = Counter()
-    for tally in await harness.store.tallies.read(span, await harness.store.tallies.now(), *place):
+    for tally in await harness.store.stats.read(span, await harness.store.stats.now(), *place):
         totals[tally.measure] += tally.number
     return totals
 
@@ -29,7 +29,7 @@ async def read(harness, span=HOUR, *place):
 async def count(harness):
     """Let the writes settle, and run rounds until nothing is left."""
     await harness.pass_time(SETTLE_MS + 1)
-    while await harness.store.tallies.count():
+    while await harness.store.stats.count():
         pass
 
 
@@ -63,13 +63,13 @@ async def test_a_round_that_another_replica_has_overtaken_adds_nothing(subject):
     harness = Harness(subject, "rivals")
     await harness.start()
     await harness.pass_time(SETTLE_MS + 1)
-    own, rival = harness.store.tallies, await subject.reopen()
+    own, rival = harness.store.stats, await subject.reopen()
 
     class Overtaken:
         read = own.tables.read
 
         async def write(self, *requests):
-            await rival.tallies.count()
+            await rival.stats.count()
             return await own.tables.write(*requests)
 
     assert await replace(own, tables=Overtaken()).count()
@@ -81,17 +81,17 @@ async def test_a_backlog_stays_in_the_chart_while_nothing_is_written(subject):
     harness = Harness(subject, "backlog")
     waiting = await harness.start()
     await count(harness)
-    cursor = await harness.store.tallies.tables.read("tally_cursor")
+    cursor = await harness.store.stats.tables.read("tally_cursor")
 
     await harness.pass_time(5 * MINUTE_MS)
     await count(harness)
-    assert await harness.store.tallies.tables.read("tally_cursor") == cursor
+    assert await harness.store.stats.tables.read("tally_cursor") == cursor
     assert await read(harness) == {"started": 1, WAITING: 6, WAITING_NOW: 1}
 
     await waiting.end()
     await count(harness)
     assert await read(harness) == {"started": 1, "completed": 1, WAITING: 6, WAITING_NOW: 0}
-    totals = await harness.store.tallies.read_totals(DAY, await harness.store.tallies.now(), harness.namespace)
+    totals = await harness.store.stats.read_totals(DAY, await harness.store.stats.now(), harness.namespace)
     (done,) = (tally for tally in totals if tally.measure == "completed")
     assert (done.workflow, done.least_ms, done.total_ms) == (WORKFLOW, 300_000, 5 * MINUTE_MS + 2 * (SETTLE_MS + 1))
 
@@ -101,13 +101,13 @@ async def test_old_tallies_are_deleted(subject):
     harness = Harness(subject, "old")
     await harness.start_ended()
     await count(harness)
-    then = await harness.store.tallies.now()
+    then = await harness.store.stats.now()
 
     await harness.pass_days(2)
     await harness.start_ended()
     await count(harness)
 
-    assert sum(tally.number for tally in await harness.store.tallies.read(DAY, then) if tally.measure == "started") == 1
+    assert sum(tally.number for tally in await harness.store.stats.read(DAY, then) if tally.measure == "started") == 1
 
 
 async def test_many_failures_are_sorted_in_the_background(subject, monkeypatch):
@@ -117,20 +117,20 @@ async def test_many_failures_are_sorted_in_the_background(subject, monkeypatch):
     harness = Harness(subject, "many")
     for _ in range(sql_store.SORTING_ROUNDS + 2):
         await (await harness.start()).end("EXECUTION_FAILED", failure())
-    call, counting = c.ListFailures(namespace=harness.namespace), Counting(harness.store)
+    call, stats_loop = c.ListFailures(namespace=harness.namespace), StatsLoop(harness.store)
 
     first = await harness.store.ask(call)
-    while await counting.step():
+    while await stats_loop.step():
         pass
     monkeypatch.setattr(sql_store, "SORTING_ROUNDS", 0)
     second = await harness.store.ask(call)
 
     assert [(each.items[0].count, each.is_partial) for each in (first, second)] == [(3, True), (5, False)]
     await harness.pass_time(SETTLE_MS + 1)
-    await counting.step()
+    await stats_loop.step()
     assert (await read(harness))["failed"] == 0
-    counting.note_write()
-    await counting.step()
+    stats_loop.note_write()
+    await stats_loop.step()
     assert (await read(harness))["failed"] == 5
 
 

@@ -1,4 +1,4 @@
-"""Calls of one execution take turns. A caller that gives up never keeps the turn from the others."""
+"""Calls of one execution share a lock. A caller that gives up never keeps it from the others."""
 
 from __future__ import annotations
 
@@ -7,18 +7,18 @@ import asyncio
 import pytest
 
 from loom.errors import Busy
-from loom_event_store.postgres.keyed_lock import Turns
+from loom_event_store.postgres.keyed_lock import KeyedLock
 
 
-async def queue_up(turns: Turns, names: str, served: list[str]) -> list[asyncio.Task[None]]:
-    """Take the turn, and let a caller for each letter wait for it."""
+async def queue_up(lock: KeyedLock, names: str, served: list[str]) -> list[asyncio.Task[None]]:
+    """Acquire the lock, and let a caller for each letter wait for it."""
 
     async def call(name: str) -> None:
-        await turns.take("key")
+        await lock.acquire("key")
         served.append(name)
-        turns.end("key")
+        lock.release("key")
 
-    await turns.take("key")
+    await lock.acquire("key")
     tasks = [asyncio.create_task(call(name)) for name in names]
     await asyncio.sleep(0)
     return tasks
@@ -26,40 +26,40 @@ async def queue_up(turns: Turns, names: str, served: list[str]) -> list[asyncio.
 
 async def test_callers_of_a_key_are_served_in_order_and_delay_no_other_key() -> None:
     """Afterwards nothing is left of the key."""
-    turns, served = Turns(5), list[str]()
-    tasks = await queue_up(turns, "abc", served)
-    await turns.take("other")
+    lock, served = KeyedLock(5), list[str]()
+    tasks = await queue_up(lock, "abc", served)
+    await lock.acquire("other")
     assert served == []
 
-    turns.end("key")
+    lock.release("key")
 
     await asyncio.gather(*tasks)
-    assert (served, [*turns._queues]) == (["a", "b", "c"], ["other"])
+    assert (served, [*lock._queues]) == (["a", "b", "c"], ["other"])
 
 
 @pytest.mark.parametrize("has_the_turn", [False, True])
 async def test_cancelled_caller_is_skipped(has_the_turn: bool) -> None:
-    """Also if it has got the turn, but hasn't run yet."""
-    turns, served = Turns(5), list[str]()
-    first, second = await queue_up(turns, "ab", served)
+    """Also if it has got the lock, but hasn't run yet."""
+    lock, served = KeyedLock(5), list[str]()
+    first, second = await queue_up(lock, "ab", served)
 
     if has_the_turn:
-        turns.end("key")
+        lock.release("key")
     first.cancel()
     if not has_the_turn:
-        turns.end("key")
+        lock.release("key")
 
     await second
-    assert (served, turns._queues) == (["b"], {})
+    assert (served, lock._queues) == (["b"], {})
 
 
 async def test_caller_that_waits_too_long_is_busy() -> None:
     """It may try again."""
-    turns = Turns(0)
-    await turns.take("key")
+    lock = KeyedLock(0)
+    await lock.acquire("key")
 
     with pytest.raises(Busy, match="earlier calls"):
-        await turns.take("key")
+        await lock.acquire("key")
 
-    turns.end("key")
-    await turns.take("key")
+    lock.release("key")
+    await lock.acquire("key")

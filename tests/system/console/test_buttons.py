@@ -521,7 +521,7 @@ def wrap(owner, name, wrong):
 def with_call(kind, **members):
     """Return the patch that changes these members of each call of a kind."""
     return wrap(
-        form.Press,
+        form.Form,
         "ask",
         lambda right, self, call: right(self, replace(call, **members) if type(call) is kind else call),
     )
@@ -529,7 +529,7 @@ def with_call(kind, **members):
 
 def with_key(make):
     """Return the patch that makes idempotency keys with this function."""
-    return patch_function("idempotency_key", property(make), form.Press)
+    return patch_function("idempotency_key", property(make), form.Form)
 
 
 MUTANTS = {
@@ -556,11 +556,11 @@ MUTANTS = {
         test_each_button_acts_once_and_names_who_pressed_it,
     ),
     "a key for each portion": (
-        with_key(lambda self: f"at-{self.form.get(bulk.CURSOR)}-{self.form.get(bulk.EXTENT)}"),
+        with_key(lambda self: f"at-{self.data.get(bulk.CURSOR)}-{self.data.get(bulk.EXTENT)}"),
         test_a_portion_that_is_sent_again_sends_no_message_twice,
     ),
     "any run of a chain": (
-        wrap(form.Press, "read_head", lambda right, self, id, seen=None: right(self, id)),
+        wrap(form.Form, "read_head", lambda right, self, id, seen=None: right(self, id)),
         test_no_button_acts_on_a_later_run,
     ),
     "any run to terminate": (with_call(c.Terminate, incarnation=ANY), test_no_button_acts_on_a_later_run),

@@ -45,7 +45,7 @@ async def fail(shop, form):
     """Fail an execution, and count it."""
     await (await shop.start()).end("EXECUTION_FAILED", form)
     await shop.pass_time(SETTLE_MS + 1)
-    await shop.store.tallies.count()
+    await shop.store.stats.count()
 
 
 async def test_home_lists_the_failed_and_not_the_healthy(shop):
@@ -98,7 +98,7 @@ async def test_the_list_of_workflows_links_only_to_what_is_unresolved(shop):
     failed = await shop.start_ended("EXECUTION_FAILED")
     await shop.store.ask(c.Rerun(**failed.seen, batch_id="again"))
     await shop.pass_time(SETTLE_MS + 1)
-    await shop.store.tallies.count()
+    await shop.store.stats.count()
 
     page = await read(browse(shop), f"/console/workflows/{shop.namespace}")
 

@@ -13,7 +13,7 @@ from unittest.mock import patch
 
 from loom.ids import Credential
 from loom.stores.event_store import EventStore
-from loom_event_store.postgres.batches import ITEMS_MAX, LANES, Batches
+from loom_event_store.postgres.batches import ITEMS_MAX, WRITERS, Batches
 from tools.bench import calls
 from tools.bench.callers import call_for_each
 from tools.bench.guards import postgres_store
@@ -81,7 +81,7 @@ async def append_too_often(bench: Bench) -> AsyncIterator[Round]:
             p99_ms = sorted(took)[len(took) * 99 // 100] * 1000
             idle_ms = bench.series["shared append, 1 at a time"].p50_ms[-1]
             bench.add("overload, p99 / p50 of one caller", p99_ms / idle_ms)
-            bench.add("overload, share of appends left waiting", max(0, waiting - LANES * ITEMS_MAX) / len(took))
+            bench.add("overload, share of appends left waiting", max(0, waiting - WRITERS * ITEMS_MAX) / len(took))
 
         yield run_round
 

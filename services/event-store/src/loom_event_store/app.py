@@ -7,7 +7,7 @@ from typing import Protocol
 from loom.retention.paths import PATHS as FORWARDED
 from loom.stores.event_store import EventStore, Outbox
 from loom.wire.paths import PATHS
-from loom_event_store.api.retention_proxy import Forwarder
+from loom_event_store.api.retention_proxy import RetentionProxy
 from loom_event_store.api.routes import routes
 from loom_event_store.clients import routes as clients
 from loom_event_store.clients.backend import Backend
@@ -15,7 +15,7 @@ from loom_event_store.console import routes as console
 from loom_event_store.console.actions import routes as actions
 from loom_event_store.console.links import PAGES
 from loom_event_store.monitoring.backlogs import BacklogWatch
-from loom_event_store.monitoring.stats_loop import Counting
+from loom_event_store.monitoring.stats_loop import StatsLoop
 from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.notifying_store import NotifyingStore
@@ -39,41 +39,41 @@ def build_service(
     store: OwnStore,
     bus: MessageBus,
     owner: str | None = None,
-    overheard: NotifyingStore | None = None,
+    notifying: NotifyingStore | None = None,
     forwards: bool = True,
 ) -> Service:
     """Build the service over `store`. The caller closes the store after the service has stopped.
 
     `owner` names this process in leader leases and in the fleet, at random by default. If all services run in this
-    process, pass the `overheard` store that they write to. Their writes then wake the relay and long polls, as those of
+    process, pass the `notifying` store that they write to. Their writes then wake the relay and long polls, as those of
     the routes do, and the relay doesn't poll for the writes of other processes. Turn `forwards` off if this process
     serves retention's routes itself.
     """
     owner = owner or new_owner()
-    relay = Relay(store, store, bus, owner, is_alone=overheard is not None)
+    relay = Relay(store, store, bus, owner, is_alone=notifying is not None)
     polls, ends = LongPolls(store, bus), EndHints(bus)
-    forwarder = Forwarder(settings.retention_url)
-    counting = Counting(store)
+    proxy = RetentionProxy(settings.retention_url)
+    stats_loop = StatsLoop(store)
 
-    on_write = Wakeups(polls, ends, relay, counting.note_write).on_write
-    if overheard is not None:
-        overheard.on_write = on_write
+    on_write = Wakeups(polls, ends, relay, stats_loop.note_write).on_write
+    if notifying is not None:
+        notifying.on_write = on_write
     backend = Backend(store, settings.limits, polls, on_write)
     return Service(
         name="event-store",
         routes=(
             *clients.add_routes(backend, routes(store, settings.limits, polls, on_write)),
-            *(forwarder.routes if forwards else ()),
+            *(proxy.routes if forwards else ()),
         ),
         routers=(console.router(store, settings.trace_url), actions.router(backend)),
         background=(
             polls,
             ends,
             relay,
-            forwarder,
+            proxy,
             Heartbeats(store, "event-store", owner, requires_store=False),
             BacklogWatch(store, owner),
-            counting,
+            stats_loop,
         ),
         schemas=schemas_of(FORWARDED if forwards else ()) | clients.add_schemas(schemas_of(PATHS, settings.limits)),
         pages=PAGES,

@@ -21,7 +21,7 @@ _OWN_HEADERS = {"Content-Type": "application/json", "Connection": "close"}  # a 
 _RESPONSE_HEADERS = ("Content-Type", "Content-Disposition", "X-Content-Type-Options", "Retry-After", "WWW-Authenticate")
 
 
-class Forwarder:
+class RetentionProxy:
     """A background that passes calls to the retention service at `url`, and its responses back.
 
     A call travels with its caller's key, so retention checks the caller's access and logs the caller's name.

@@ -11,7 +11,7 @@ from loom.stores.event_store import EventStore
 from loom_servicekit.http.memory_budget import Room
 
 STREAMS_MAX = 20_000
-READS_MAX = 8  # at a time; streams that have to wait for their turn get more with each read
+READS_MAX = 8  # at a time; streams that have to wait get more with each read
 ROOM_BYTES = 128 << 20  # for pages and large values on their way to readers
 SMALL_BYTES = 32 << 10  # these need no room, so that slow readers of large values don't delay the words of a chat
 
@@ -19,27 +19,27 @@ A = TypeVar("A")
 
 
 class Capacity:
-    """The streams that are open, the memory that they hold, and their turns to read the store."""
+    """The streams that are open, the memory that they hold, and their reads of the store."""
 
     def __init__(self) -> None:
         self.streams = Room(STREAMS_MAX)
         self.memory = Room(ROOM_BYTES)
-        self._turns = asyncio.Semaphore(READS_MAX)
+        self._reads = asyncio.Semaphore(READS_MAX)
         self._queued: dict[c.Call[Any], asyncio.Task[Any]] = {}
 
     async def read(self, store: EventStore, call: c.Call[A]) -> A:
-        """Make a query when it has its turn. Streams that queue the same one share it, as the readers of one step do.
+        """Make a query within READS_MAX. Streams that queue the same one share it, as the readers of one step do.
 
         A query that has begun is never shared, because it may have missed the change that woke a later stream.
         """
         if call not in self._queued:
-            task = self._queued[call] = asyncio.create_task(self._read_in_turn(store, call))
+            task = self._queued[call] = asyncio.create_task(self._read_when_free(store, call))
             task.add_done_callback(lambda _: task.cancelled() or task.exception())  # all readers may have hung up
         answer: A = await asyncio.shield(self._queued[call])
         return answer
 
-    async def _read_in_turn(self, store: EventStore, call: c.Call[A]) -> A:
-        async with self._turns:
+    async def _read_when_free(self, store: EventStore, call: c.Call[A]) -> A:
+        async with self._reads:
             del self._queued[call]
             return await store.ask(call)
 

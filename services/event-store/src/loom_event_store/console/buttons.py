@@ -53,12 +53,12 @@ PAUSE_SCHEDULE = Verb("pause-schedule", "Pause", c.PauseSchedule)
 RESUME_SCHEDULE = Verb("resume-schedule", "Resume", c.ResumeSchedule, "primary")
 RUN_SCHEDULE = Verb("run-schedule", "Run now", c.RunSchedule)
 
-_FOR_OPEN_GROUPS = (SEND, CANCEL, TERMINATE)
-_FOR_GROUPS = {
+_FOR_OPEN = (SEND, CANCEL, TERMINATE)
+_FOR_LISTS = {
     "failed": (RERUN,),
     "cancelled": (RERUN,),
     "blocked": (RESUME, RERUN, CANCEL, TERMINATE),
-    **dict.fromkeys(("pending", "runnable", "running", "parked"), _FOR_OPEN_GROUPS),
+    **dict.fromkeys(("pending", "runnable", "running", "parked"), _FOR_OPEN),
 }
 """By the status of their executions."""
 
@@ -75,10 +75,10 @@ class Buttons:
         """Return the buttons that fit the execution's status, after those that answer its `reasons`."""
         return show_row(*self._list_answers(head, reasons), *self._list_changes(head))
 
-    def for_group(self, namespace: str, query: Mapping[str, str | None]) -> Node:
+    def for_list(self, namespace: str, query: Mapping[str, str | None]) -> Node:
         """Return the buttons for the executions that the list shows with these filters. They must include a status."""
         group = urlencode({name: value for name, value in query.items() if value and name != "cursor"})
-        verbs = _FOR_GROUPS.get(query.get("status") or "", ())
+        verbs = _FOR_LISTS.get(query.get("status") or "", ())
         return show_row(*(self.link(verb, namespace, _label_for_all(verb), group=group) for verb in verbs))
 
     def to_start(self, namespace: str, workflow: str, queue: str | None = None, version: str | None = None) -> Node:
@@ -107,7 +107,7 @@ class Buttons:
         fitting = {
             RESUME: head.display_status == "blocked",
             RERUN: why_not_rerunnable(head) is None,
-            **dict.fromkeys(_FOR_OPEN_GROUPS, not head.ended),
+            **dict.fromkeys(_FOR_OPEN, not head.ended),
         }
         verbs = (replace(verb, look="") if head.status == "completed" else verb for verb in fitting if fitting[verb])
         return (self.link(verb, head.namespace, id=head.execution_id) for verb in verbs)

@@ -1,4 +1,4 @@
-"""Charts of the tallies, as SVG. Each has its total as text, and its peak in a description for screen readers."""
+"""Charts of the stats, as SVG. Each has its total as text, and its peak in a description for screen readers."""
 
 from __future__ import annotations
 

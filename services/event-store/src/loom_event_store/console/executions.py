@@ -83,7 +83,7 @@ def _buttons(visit: Visit, listing: Listing) -> Node:
         return None
     if listing.asked.cause:
         query.setdefault("status", listing.found[0][0].display_status)
-    return Buttons(visit.request).for_group(visit.namespace, query)
+    return Buttons(visit.request).for_list(visit.namespace, query)
 
 
 def _format_command(visit: Visit, asked: Filter) -> str:

@@ -115,7 +115,7 @@ class Reading:
 
 
 @dataclass(slots=True)
-class _Place:
+class _Entry:
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     log: FoldedLog | None = None
     mark: tuple[int, int, int] | None = None  # of the head that the log was last compared with
@@ -130,46 +130,46 @@ class FoldedLogs:
 
     def __init__(self, events_max: int = EVENTS_KEPT) -> None:
         self._events_max = events_max
-        self._places: OrderedDict[tuple[Namespace, ExecutionId], _Place] = OrderedDict()
+        self._entries: OrderedDict[tuple[Namespace, ExecutionId], _Entry] = OrderedDict()
 
     async def read(self, store: EventStore, namespace: Namespace, execution_id: ExecutionId) -> Reading:
         """Return the execution as it is now. Raises NotFound."""
-        place = self._places.setdefault((namespace, execution_id), _Place())
-        self._places.move_to_end((namespace, execution_id))
+        entry = self._entries.setdefault((namespace, execution_id), _Entry())
+        self._entries.move_to_end((namespace, execution_id))
         call = c.ReadStory(namespace=namespace, execution_id=execution_id, brief=True)
         try:
-            async with place.lock:  # so that the log is never ahead of the head
+            async with entry.lock:  # so that the log is never ahead of the head
                 for _ in range(TRIES - 1):
                     with suppress(Gone):
-                        return await _read(store, await store.ask(call), place)
-                return await _read(store, await store.ask(call), place)
+                        return await _read(store, await store.ask(call), entry)
+                return await _read(store, await store.ask(call), entry)
         finally:
             self._evict()
 
     def _evict(self) -> None:
-        cost = sum(place.cost for place in self._places.values())
-        while cost > self._events_max and len(self._places) > 1:
-            cost -= self._places.popitem(last=False)[1].cost
+        cost = sum(entry.cost for entry in self._entries.values())
+        while cost > self._events_max and len(self._entries) > 1:
+            cost -= self._entries.popitem(last=False)[1].cost
 
 
-async def _read(store: EventStore, story: c.Story, place: _Place) -> Reading:
+async def _read(store: EventStore, story: c.Story, entry: _Entry) -> Reading:
     head = story.why.head
     if head.status is Status.DELETED:
-        place.log = place.mark = None
+        entry.log = entry.mark = None
         return Reading(story=story, log=FoldedLog(head.incarnation), rows=[])
-    log = await _catch_up(store, head, place)
+    log = await _catch_up(store, head, entry)
     edges = await _read_edges(store, head, log)
     rows = list_rows(log.timeline, head, story.why.now, edges, story.records)
     return Reading(story=story, log=log, rows=apply_children(rows, await _read_children(store, head, log, rows)))
 
 
-async def _catch_up(store: EventStore, head: Head, place: _Place) -> FoldedLog:
-    log, mark = place.log, (head.last_seq, head.log_bytes, head.token.epoch)
-    if log is None or log.incarnation != head.incarnation or (mark != place.mark and await _is_lost(store, head, log)):
-        log = place.log = FoldedLog(head.incarnation)
+async def _catch_up(store: EventStore, head: Head, entry: _Entry) -> FoldedLog:
+    log, mark = entry.log, (head.last_seq, head.log_bytes, head.token.epoch)
+    if log is None or log.incarnation != head.incarnation or (mark != entry.mark and await _is_lost(store, head, log)):
+        log = entry.log = FoldedLog(head.incarnation)
     async for events in read_pages(store, head, log.last_seq + 1):
         log.add_page(events)
-    place.mark = mark
+    entry.mark = mark
     return log
 
 

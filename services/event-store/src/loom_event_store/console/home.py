@@ -16,8 +16,8 @@ from loom_event_store.console.attention import show_failures, show_needs
 from loom_event_store.console.links import HOME
 from loom_event_store.console.navigation import NEAR_MAX, read_namespaces
 from loom_event_store.console.visit import Visit
-from loom_event_store.monitoring.stats_loop import locate_tallies
 from loom_event_store.storage.stats import ALL
+from loom_event_store.storage.store import locate_stats
 from loom_servicekit.access.judge import EVERYWHERE
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import show_card, show_empty, show_header
@@ -93,9 +93,9 @@ def _show_other_failures(visit: Visit, groups: Sequence[c.FailureGroup], needs: 
 
 
 async def _show_charts(visit: Visit, namespaces: Sequence[str], now: Instant) -> Node:
-    if (tallies := locate_tallies(visit.store)) is None:
+    if (stats := locate_stats(visit.store)) is None:
         return None
     span = charts.choose_span(visit)
-    found = [tally for each in namespaces for tally in await tallies.read(span, now, each)]
+    found = [tally for each in namespaces for tally in await stats.read(span, now, each)]
     kinds = (charts.STARTS, charts.ENDS, charts.FAILURES, charts.BACKLOG)
     return charts.show_activity(visit, *(charts.show_chart(kind, found, span, now) for kind in kinds))

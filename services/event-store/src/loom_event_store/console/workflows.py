@@ -21,8 +21,8 @@ from loom_event_store.console.attention import show_failures
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
 from loom_event_store.console.visit import Visit
-from loom_event_store.monitoring.stats_loop import locate_tallies
 from loom_event_store.storage.stats import DAY, Tally
+from loom_event_store.storage.store import locate_stats
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import (
     show_card,
@@ -44,11 +44,11 @@ _ALL_VERSIONS = ("There are more than this page shows. ", code["loom workflows"]
 
 async def make_workflows(visit: Visit) -> Page:
     """Return the list of the workflows that workers know, or that have started or ended in the last day."""
-    known, tallies = await _read_versions(visit, None), locate_tallies(visit.store)
+    known, stats = await _read_versions(visit, None), locate_stats(visit.store)
     versions, totals = defaultdict[str, list[c.KnownWorkflow]](list), defaultdict[str, list[Tally]](list)
     for item in known.items:
         versions[item.workflow].append(item)
-    for tally in await tallies.read_totals(DAY, known.now, visit.namespace) if tallies else ():
+    for tally in await stats.read_totals(DAY, known.now, visit.namespace) if stats else ():
         totals[tally.workflow].append(tally)
     failures = await visit.store.ask(c.ListFailures(namespace=visit.namespace, limit=CAUSES_MAX))
     names = sorted({*versions, *totals, *(group.workflow for group in failures.items)})
@@ -138,10 +138,10 @@ def _show_workers(versions: Sequence[c.KnownWorkflow], now: Instant) -> Element:
 
 
 async def _show_charts(visit: Visit, name: str, now: Instant) -> Node:
-    if (tallies := locate_tallies(visit.store)) is None:
+    if (stats := locate_stats(visit.store)) is None:
         return None
     over = charts.choose_span(visit)
-    found = await tallies.read(over, now, visit.namespace, name)
+    found = await stats.read(over, now, visit.namespace, name)
     cards = (charts.show_chart(kind, found, over, now) for kind in (charts.STARTS, charts.ENDS, charts.FAILURES))
     return charts.show_activity(visit, *cards, charts.show_durations(found))
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 import time
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
 from typing import Protocol
 
 from loom import metrics
@@ -14,7 +13,7 @@ from loom.ids import Incarnation, Instant, Sequence
 from loom.kernel.calls import ListDue, ListDueSchedules
 from loom.stores.event_store import EventStore
 from loom_event_store.settings import EventStoreSettings
-from loom_event_store.storage.rows import Row
+from loom_event_store.storage.gauges import GaugeValues
 from loom_servicekit.observing.metric_export import is_read
 from loom_servicekit.replicas.gauges import Survey
 from loom_servicekit.service import Service
@@ -38,37 +37,10 @@ GAUGES = (
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Levels:
-    """The state of the queues at `now`, by the store's clock. `.._since`: when the longest wait began, if any."""
-
-    now: Instant
-    outbox_pending: int
-    outbox_since: Instant | None
-    runnable_since: Instant | None
-    findings: int  # executions with an open one
-
-
-def levels_from(row: Row, now: Instant) -> Levels:
-    """Read the row of the statement `levels`."""
-    return Levels(
-        now=now,
-        outbox_pending=row["outbox_pending"],
-        outbox_since=row["outbox_since"],
-        runnable_since=row["runnable_since"],
-        findings=row["findings"],
-    )
-
-
-def count_from(row: Row) -> tuple[str, int]:
-    """Read a row of the statement `live_counts`."""
-    return row["shown"], row["count"]
-
-
 class MeasuredStore(EventStore, Protocol):
     """An event store in a database, with statistics over whole tables."""
 
-    async def read_levels(self) -> Levels: ...
+    async def read_gauge_values(self) -> GaugeValues: ...
 
     async def count_live(self) -> dict[str, int]:
         """Count the executions that have not ended, by the status that is displayed."""
@@ -97,7 +69,7 @@ class Pace:
 
 
 class Gauges:
-    """Reads the levels of a store and sets their gauges."""
+    """Reads a store and sets its gauges."""
 
     def __init__(self, store: MeasuredStore, *, monotonic: Callable[[], float] = time.monotonic) -> None:
         self._store = store
@@ -106,11 +78,11 @@ class Gauges:
         self._slow = (Pace(self._read_satisfied, monotonic), Pace(self._count, monotonic))
 
     async def read(self) -> None:
-        levels = await self._store.read_levels()
-        metrics.OUTBOX_PENDING.set(levels.outbox_pending)
-        metrics.OUTBOX_OLDEST.set(_age_s(levels.now, levels.outbox_since))
-        metrics.RUNNABLE_OLDEST.set(_age_s(levels.now, levels.runnable_since))
-        metrics.AUDIT_FINDINGS.set(levels.findings)
+        values = await self._store.read_gauge_values()
+        metrics.OUTBOX_PENDING.set(values.outbox_pending)
+        metrics.OUTBOX_OLDEST.set(_age_s(values.now, values.outbox_since))
+        metrics.RUNNABLE_OLDEST.set(_age_s(values.now, values.runnable_since))
+        metrics.AUDIT_FINDINGS.set(values.findings)
         schedules = await self._store.ask(ListDueSchedules(limit=1))
         metrics.SCHEDULE_OLDEST_DUE.set(_age_s(schedules.now, schedules.items[0].look_at if schedules.items else None))
         holds = await self._store.does_fence_hold()

@@ -1,9 +1,8 @@
-"""The background that keeps the tallies up to date while executions change, and sorts new troubles."""
+"""The background that keeps the stats up to date while executions change, and sorts new troubles."""
 
 from __future__ import annotations
 
 from loom.stores.event_store import EventStore
-from loom_event_store.storage.stats import Tallies
 from loom_event_store.storage.store import SqlEventStore
 from loom_servicekit.background.loops import Loop
 
@@ -11,12 +10,7 @@ EVERY_MS = 10_000  # more than SETTLE_MS, so that the second round after a write
 CATCHING_UP_MS = 200  # between rounds that leave work, so that calls get their share of the database
 
 
-def locate_tallies(store: EventStore) -> Tallies | None:
-    """Return the store's tallies. A store in memory has none."""
-    return store.tallies if isinstance(store, SqlEventStore) else None
-
-
-class Counting:
+class StatsLoop:
     """Runs two rounds after each write of this replica, and none while it is idle. Any number of replicas may count."""
 
     def __init__(self, store: EventStore) -> None:
@@ -45,7 +39,7 @@ class Counting:
         self._rounds_due -= 1
         is_left = True  # also after an error
         try:
-            is_left = await self._store.tallies.count() | await self._store.sort_troubles()
+            is_left = await self._store.stats.count() | await self._store.sort_troubles()
         finally:
             self._rounds_due = max(self._rounds_due, is_left)
         return CATCHING_UP_MS if is_left else None

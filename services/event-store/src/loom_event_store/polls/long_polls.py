@@ -15,14 +15,14 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS
 from loom.kernel.model.hints import REPLIED, ChildDone, Hint, NotifyResume
 from loom.stores.event_store import EventStore, is_enough
-from loom_event_store.polls.waiting_claims import HandsOver, Offers
+from loom_event_store.polls.waiting_claims import HandsOver, WaitingClaims
 from loom_servicekit.bus.port import MessageBus, Subscription
 
 HELD_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
 LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
 GROUPED_MAX = 10_000  # if more executions with a group run at once, hints announce the slots of the oldest
 
-_Place = tuple[str, str, str]  # `claims`, `events`, `end`, `news` or `replies`; the namespace; the queue or execution
+_Subject = tuple[str, str, str]  # `claims`, `events`, `end`, `news` or `replies`; the namespace; the queue or execution
 _Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews | c.ReadReply
 _Found = c.Claims | c.Log | c.News | c.Reply
 _Watcher = Callable[[str], None]  # gets the id of the execution
@@ -72,13 +72,13 @@ class LongPolls:
     def __init__(self, store: EventStore, bus: MessageBus, *, look_again_s: float = LOOK_AGAIN_S) -> None:
         self._store = store
         self._bus = bus
-        self._offers = store.offers if isinstance(store, HandsOver) else Offers()
+        self._waiting_claims = store.waiting_claims if isinstance(store, HandsOver) else WaitingClaims()
         self._look_again_s = look_again_s
-        self._queues: defaultdict[_Place, defaultdict[Hashable, _PollQueue]] = defaultdict(
+        self._queues: defaultdict[_Subject, defaultdict[Hashable, _PollQueue]] = defaultdict(
             lambda: defaultdict(_PollQueue)
         )
         self._polled: dict[str, set[str]] = {}  # by namespace: the queues that polls for claims wait for
-        self._watchers: dict[_Place, set[Callable[[str], None]]] = {}  # see `watch_ends`
+        self._watchers: dict[_Subject, set[Callable[[str], None]]] = {}  # see `watch_ends`
         self._grouped: dict[tuple[str, str], str] = {}  # the queues of executions with a group that polls got here
         self.stopping = False
         self._subscription: Subscription | None = None
@@ -94,7 +94,8 @@ class LongPolls:
         for queue in [queue for queues in self._queues.values() for queue in queues.values()]:
             for waiter in queue.waiters:
                 waiter.set()
-        for on_end, execution_id in {each: place[2] for place, some in self._watchers.items() for each in some}.items():
+        watched = {each: subject[2] for subject, some in self._watchers.items() for each in some}
+        for on_end, execution_id in watched.items():
             on_end(execution_id)  # once for each watcher, which then sees `stopping`
         if self._subscription is not None:
             await self._subscription.stop()
@@ -130,16 +131,16 @@ class LongPolls:
         return self._watch({("events", namespace, execution_id)}, on_change)
 
     @contextmanager
-    def _watch(self, places: set[_Place], watcher: _Watcher) -> Iterator[None]:
-        for place in places:
-            self._watchers.setdefault(place, set()).add(watcher)
+    def _watch(self, subjects: set[_Subject], watcher: _Watcher) -> Iterator[None]:
+        for subject in subjects:
+            self._watchers.setdefault(subject, set()).add(watcher)
         try:
             yield
         finally:
-            for place in places:
-                self._watchers[place].remove(watcher)
-                if not self._watchers[place]:
-                    del self._watchers[place]
+            for subject in subjects:
+                self._watchers[subject].remove(watcher)
+                if not self._watchers[subject]:
+                    del self._watchers[subject]
 
     def notify_written(self, call: Any) -> None:
         """Wake the polls for the executions that `call` has written to. An owner's own writes are no work for it."""
@@ -171,8 +172,8 @@ class LongPolls:
     def was_handed_over(self, call: Any) -> bool:
         """Return whether polls have got all the work of a call that was just committed. Ask once for each call."""
         name = (getattr(call, "namespace", ""), getattr(call, "execution_id", ""))
-        is_settled = name in self._offers.settled
-        self._offers.settled.discard(name)
+        is_settled = name in self._waiting_claims.settled
+        self._waiting_claims.settled.discard(name)
         return is_settled
 
     def is_awaited(self, call: c.Append) -> bool:
@@ -202,21 +203,21 @@ class LongPolls:
 
     def _notify_all(self) -> None:
         """Let one poll of every queue ask the store, because hints may have been lost."""
-        for place in {*self._queues, *self._watchers}:
-            self._notify(place)
+        for subject in {*self._queues, *self._watchers}:
+            self._notify(subject)
 
-    def _notify(self, place: _Place) -> None:
-        for queue in self._queues[place].values() if place in self._queues else ():
+    def _notify(self, subject: _Subject) -> None:
+        for queue in self._queues[subject].values() if subject in self._queues else ():
             queue.notify_next()
-        for on_end in self._watchers.get(place, ()):
-            on_end(place[2])
+        for on_end in self._watchers.get(subject, ()):
+            on_end(subject[2])
 
     async def _hold(self, call: _Poll, receive: Receive) -> _Found:
         clock = asyncio.get_running_loop()
         deadline = clock.time() + min(call.wait_ms / 1000, HELD_S)
         waiter = asyncio.Event()
-        places, kind = _places_of(call), _kind_of(call, waiter)
-        queues = [self._open_queue(place, kind) for place in places]
+        subjects, kind = _subjects_of(call), _kind_of(call, waiter)
+        queues = [self._open_queue(subject, kind) for subject in subjects]
         for queue in queues:
             queue.waiters[waiter] = getattr(call, "grant_secret", "")  # before asking the store, to miss no hint
         own_queue = None if isinstance(call, c.ReadNews) else queues[0]
@@ -225,19 +226,19 @@ class LongPolls:
         try:
             found: _Found = await self._store.ask(call)
             while not is_enough(found) and not self.stopping:
-                async with self._offers.open(call, waiter) as offer:
+                async with self._waiting_claims.open(call, waiter) as waiting:
                     is_turn = await self._wait_for_turn(own_queue, waiter, deadline)
                 if not (is_turn or waiter.is_set()) or hung_up.done():
                     break
                 waiter.clear()
-                found = offer.claims if offer and offer.claims else await self._store.ask(call)
+                found = waiting.claims if waiting and waiting.claims else await self._store.ask(call)
             served = is_enough(found)
             return found
         finally:
             hung_up.cancel()
-            for place, queue in zip(places, queues, strict=True):
+            for subject, queue in zip(subjects, queues, strict=True):
                 queue.leave(waiter, served=served)
-                self._drop_if_empty(place, kind)
+                self._drop_if_empty(subject, kind)
 
     async def _wait_for_turn(self, queue: _PollQueue | None, waiter: asyncio.Event, deadline: float) -> bool:
         """Wait until this poll should ask the store: when notified, or regularly if it is the first in `queue`.
@@ -253,23 +254,23 @@ class LongPolls:
                 await waiter.wait()
         return waiter.is_set() or (queue is not None and queue.is_first(waiter))
 
-    def _open_queue(self, place: _Place, kind: Hashable) -> _PollQueue:
-        what, namespace, name = place
+    def _open_queue(self, subject: _Subject, kind: Hashable) -> _PollQueue:
+        what, namespace, name = subject
         if what == "claims":
             self._polled.setdefault(namespace, set()).add(name)
-        return self._queues[place][kind]
+        return self._queues[subject][kind]
 
-    def _drop_if_empty(self, place: _Place, kind: Hashable) -> None:
+    def _drop_if_empty(self, subject: _Subject, kind: Hashable) -> None:
         """Remove the queue if no poll waits in it."""
-        queues = self._queues[place]
+        queues = self._queues[subject]
         if not queues[kind].waiters:
             del queues[kind]
         if not queues:
-            self._forget(place)
+            self._forget(subject)
 
-    def _forget(self, place: _Place) -> None:
-        del self._queues[place]
-        what, namespace, name = place
+    def _forget(self, subject: _Subject) -> None:
+        del self._queues[subject]
+        what, namespace, name = subject
         if what == "claims":
             self._polled[namespace].remove(name)
             if not self._polled[namespace]:
@@ -282,8 +283,8 @@ async def _wait_for_hang_up(receive: Receive, waiter: asyncio.Event) -> None:
     waiter.set()
 
 
-def _places_of(call: _Poll) -> list[_Place]:
-    """Return what the poll waits for, at least one place."""
+def _subjects_of(call: _Poll) -> list[_Subject]:
+    """Return what the poll waits for, at least one subject."""
     if isinstance(call, c.ClaimRunnable):
         return [("claims", call.namespace, call.queue)]
     if isinstance(call, c.ReadReply):

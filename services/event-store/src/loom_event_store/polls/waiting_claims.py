@@ -14,7 +14,7 @@ LENT_MAX = 16
 """The limit of polls that one write claims for. Each makes its statement longer, and waits until that has ended."""
 
 
-class Offer:
+class WaitingClaim:
     """A waiting poll. It wakes when `waiter` is set, and then returns its `claims`, or asks the store."""
 
     def __init__(self, call: c.ClaimRunnable, waiter: asyncio.Event) -> None:
@@ -34,7 +34,7 @@ class Offer:
         self.waiter.set()
 
 
-class Offers:
+class WaitingClaims:
     """The waiting polls of each namespace, in order of arrival.
 
     `settled`: the calls of the newest hand-over that have left no work to announce, by namespace and execution.
@@ -42,10 +42,10 @@ class Offers:
 
     def __init__(self) -> None:
         self.settled: set[tuple[str, str]] = set()
-        self._waiting: dict[str, dict[Offer, None]] = {}
+        self._waiting: dict[str, dict[WaitingClaim, None]] = {}
 
     @asynccontextmanager
-    async def open(self, call: object, waiter: asyncio.Event) -> AsyncIterator[Offer | None]:
+    async def open(self, call: object, waiter: asyncio.Event) -> AsyncIterator[WaitingClaim | None]:
         """Let writes claim for the poll while the block runs. Then wait until no write does.
 
         If the poll returned earlier, nobody would get what the write claims, and it would wait for a whole lease.
@@ -54,35 +54,35 @@ class Offers:
         if not isinstance(call, c.ClaimRunnable) or call.quarantined:
             yield None
             return
-        offer = Offer(call, waiter)
-        self._waiting.setdefault(call.namespace, {})[offer] = None
+        poll = WaitingClaim(call, waiter)
+        self._waiting.setdefault(call.namespace, {})[poll] = None
         try:
-            yield offer
+            yield poll
         finally:
-            del self._waiting[call.namespace][offer]
+            del self._waiting[call.namespace][poll]
             if not self._waiting[call.namespace]:
                 del self._waiting[call.namespace]
-        await offer.is_back.wait()
+        await poll.is_back.wait()
 
     def __contains__(self, namespace: str) -> bool:
         return namespace in self._waiting
 
     @contextmanager
-    def lend(self, namespace: str, queues: Collection[str | None]) -> Iterator[Sequence[Offer]]:
+    def lend(self, namespace: str, queues: Collection[str | None]) -> Iterator[Sequence[WaitingClaim]]:
         """Lend polls for these queues that no other write has, and that aren't about to wake. None means any queue."""
         free = (each for each in self._waiting.get(namespace, ()) if each.is_back.is_set() and not each.waiter.is_set())
         lent = list(islice((each for each in free if None in queues or each.call.queue in queues), LENT_MAX))
-        for offer in lent:
-            offer.is_back.clear()
+        for poll in lent:
+            poll.is_back.clear()
         try:
             yield lent
         finally:
-            for offer in lent:
-                offer.is_back.set()
+            for poll in lent:
+                poll.is_back.set()
 
 
 @runtime_checkable
 class HandsOver(Protocol):
-    """A store whose writes claim for the polls in `offers`."""
+    """A store whose writes claim for the polls in `waiting_claims`."""
 
-    offers: Offers
+    waiting_claims: WaitingClaims

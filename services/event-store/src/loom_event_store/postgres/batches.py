@@ -11,7 +11,7 @@ from typing import Generic, TypeVar
 
 from loom.errors import Busy
 
-LANES = 2
+WRITERS = 2
 """The greatest number of batches in progress. New items wait for one of them to end."""
 PATIENCE_S = 0.02
 """A second batch begins only if the first takes longer than this, or if a full one is waiting. Otherwise both would end
@@ -21,7 +21,7 @@ SPLIT_FROM = 32
 ITEMS_MAX = 64
 BYTES_MAX = 256 * 1024
 QUEUED_S = 4.0
-"""The longest wait for a batch, and for the turn of an execution. Together they are shorter than a client's timeout."""
+"""The longest wait for a batch, and for the lock of an execution. Together they are shorter than a client's timeout."""
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -46,7 +46,7 @@ class Batches(Generic[T, R]):
         self._wait_s = wait_s
         self._loop = asyncio.get_running_loop()
         self._waiting: dict[Hashable, _Entry[T, R]] = {}
-        self._lanes: dict[asyncio.Task[None] | None, float] = {}  # each with the time when its batch began
+        self._writers: dict[asyncio.Task[None] | None, float] = {}  # each with the time when its batch began
         self._patience: asyncio.TimerHandle | None = None
 
     async def add(self, key: Hashable, item: T, size: int) -> R | None:
@@ -59,36 +59,36 @@ class Batches(Generic[T, R]):
             return None
         entry: _Entry[T, R] = _Entry(item, size, time.monotonic(), self._loop.create_future())
         self._waiting[key] = entry
-        if not self._lanes or len(self._waiting) > ITEMS_MAX:
-            self._open_lane()
+        if not self._writers or len(self._waiting) > ITEMS_MAX:
+            self._start_writer()
         elif self._patience is None:
             self._renew_patience()
         return await entry.result
 
-    def _open_lane(self) -> None:
-        if len(self._lanes) < LANES:
-            self._lanes[asyncio.create_task(self._run_lane())] = time.monotonic()
+    def _start_writer(self) -> None:
+        if len(self._writers) < WRITERS:
+            self._writers[asyncio.create_task(self._run_writer())] = time.monotonic()
 
     def _renew_patience(self) -> None:
-        """If items wait, open another lane when the oldest batch has taken PATIENCE_S."""
+        """If items wait, start another writer when the oldest batch has taken PATIENCE_S."""
         if self._patience is not None:
             self._patience.cancel()
             self._patience = None
-        if self._waiting and self._lanes:
-            left_s = min(self._lanes.values()) + PATIENCE_S - time.monotonic()
-            self._patience = self._loop.call_later(max(0, left_s), self._open_lane)
+        if self._waiting and self._writers:
+            left_s = min(self._writers.values()) + PATIENCE_S - time.monotonic()
+            self._patience = self._loop.call_later(max(0, left_s), self._start_writer)
 
-    async def _run_lane(self) -> None:
-        lane = asyncio.current_task()
+    async def _run_writer(self) -> None:
+        writer = asyncio.current_task()
         try:
             while self._waiting:
-                self._lanes[lane] = time.monotonic()
+                self._writers[writer] = time.monotonic()
                 await self._write_next()
                 self._refuse_overdue()
-                if len(self._lanes) > 1 and len(self._waiting) <= ITEMS_MAX:
-                    break  # the other lane goes on
-        finally:  # not in a callback of the task: until that runs, new items would wait for a lane that has ended
-            del self._lanes[lane]
+                if len(self._writers) > 1 and len(self._waiting) <= ITEMS_MAX:
+                    break  # the other writer goes on
+        finally:  # not in a callback of the task: until that runs, new items would wait for a writer that has ended
+            del self._writers[writer]
             self._renew_patience()
 
     async def _write_next(self) -> None:

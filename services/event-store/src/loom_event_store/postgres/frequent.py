@@ -14,7 +14,7 @@ from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.start import VERSION_SEEN_MS
-from loom_event_store.polls.waiting_claims import Offers
+from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.calls import FunctionCall, prepare, prepare_start
@@ -28,11 +28,13 @@ from loom_servicekit.database.postgres import Connection, Database
 class FrequentCalls:
     """Makes the calls that have an SQL function."""
 
-    def __init__(self, database: Database, limits: Limits, incarnations: Incarnations, offers: Offers) -> None:
+    def __init__(
+        self, database: Database, limits: Limits, incarnations: Incarnations, waiting_claims: WaitingClaims
+    ) -> None:
         self._database = database
         self._limits = limits
         self._incarnations = incarnations
-        self._offers = offers
+        self._waiting_claims = waiting_claims
         self._batches_of = cache(lambda statement: Batches(partial(self._make_all, statement)))
 
     async def make(self, call: Any) -> Any:
@@ -52,7 +54,7 @@ class FrequentCalls:
         if getattr(call, "sender", None) is None:  # otherwise it locks a second execution
             batches = self._batches_of(prepared.statement)
             row = await batches.add((call.namespace, call.execution_id), prepared, prepared.size)
-        if row is None and isinstance(call, c.Send):  # it waits for its locks outside the lanes, and delays nobody
+        if row is None and isinstance(call, c.Send):  # it waits for its locks outside the batches, and delays nobody
             prepared.parameters["waits"] = True
             (row,) = await self._make_all(prepared.statement, [prepared])
         return None if row is None else prepared.read(row)
@@ -74,7 +76,7 @@ class FrequentCalls:
         async def work(connection: Connection) -> list[Row | None]:
             nonlocal runs
             runs += 1
-            return await make_and_hand_over(Statements(connection), statement, calls, self._offers)
+            return await make_and_hand_over(Statements(connection), statement, calls, self._waiting_claims)
 
         try:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))

@@ -13,7 +13,7 @@ from loom.kernel import calls as c
 from loom.kernel.rules.polls import LOGS_BYTES, LOGS_EVENTS, add_logs
 from loom.kernel.rules.tails import TAIL_EVENTS
 from loom.kernel.store.digests import grant_hash
-from loom_event_store.polls.waiting_claims import Offer, Offers
+from loom_event_store.polls.waiting_claims import WaitingClaim, WaitingClaims
 from loom_event_store.postgres.calls import FunctionCall
 from loom_event_store.postgres.claims import claimed_from
 from loom_event_store.postgres.statements import Parameters, Statements
@@ -24,12 +24,14 @@ from loom_servicekit.database.postgres import is_lost
 _Calls = Sequence[FunctionCall[Any]]
 
 
-async def make_and_hand_over(at: Statements, statement: str, calls: _Calls, offers: Offers) -> list[Row | None]:
+async def make_and_hand_over(
+    at: Statements, statement: str, calls: _Calls, waiting_claims: WaitingClaims
+) -> list[Row | None]:
     """Return the row of each call, as `Statements.make` does. If that fails with polls, make the calls without them."""
     given = [call.parameters for call in calls]
-    namespace, awaited = _choose_awaited(calls, offers)
+    namespace, awaited = _choose_awaited(calls, waiting_claims)
     work = {id: queue for call in awaited for id, queue in call.work}
-    with offers.lend(namespace, set(work.values())) as lent:
+    with waiting_claims.lend(namespace, set(work.values())) as lent:
         if lent:
             try:
                 made = await at.make(statement, given, offer=_describe(namespace, list(work), lent))
@@ -40,20 +42,20 @@ async def make_and_hand_over(at: Statements, statement: str, calls: _Calls, offe
             else:
                 claimed = _serve_or_doubt(lent, made)
                 done = (call for call in awaited if all(id in claimed for id, _ in call.work))
-                offers.settled = {(namespace, call.parameters["execution_id"]) for call in done}
+                waiting_claims.settled = {(namespace, call.parameters["execution_id"]) for call in done}
                 return made
     return await at.make(statement, given, offer=None)
 
 
-def _choose_awaited(calls: _Calls, offers: Offers) -> tuple[str, _Calls]:
+def _choose_awaited(calls: _Calls, waiting_claims: WaitingClaims) -> tuple[str, _Calls]:
     """Return the first namespace in which polls wait for the work of these calls, and its calls that may make some."""
-    awaited = [call for call in calls if call.work and call.parameters["namespace"] in offers]
+    awaited = [call for call in calls if call.work and call.parameters["namespace"] in waiting_claims]
     namespace = awaited[0].parameters["namespace"] if awaited else ""
     return namespace, [call for call in awaited if call.parameters["namespace"] == namespace]
 
 
-def _describe(namespace: str, ids: list[str], lent: Sequence[Offer]) -> Parameters:
-    polls = [_describe_poll(offer.call) for offer in lent]
+def _describe(namespace: str, ids: list[str], lent: Sequence[WaitingClaim]) -> Parameters:
+    polls = [_describe_poll(poll.call) for poll in lent]
     limits = {"log_events": LOGS_EVENTS, "tail_events": TAIL_EVENTS, "bytes": LOGS_BYTES}
     return {"namespace": namespace, "ids": ids, "polls": polls, **limits}
 
@@ -63,12 +65,12 @@ def _describe_poll(call: c.ClaimRunnable) -> Parameters:
     return {name: getattr(call, name) for name in names} | {"grant_hash": grant_hash(call.grant_secret)}
 
 
-def _doubt(lent: Sequence[Offer]) -> None:
-    for offer in lent:
-        offer.doubt()
+def _doubt(lent: Sequence[WaitingClaim]) -> None:
+    for poll in lent:
+        poll.doubt()
 
 
-def _serve_or_doubt(lent: Sequence[Offer], made: list[Row | None]) -> set[str]:
+def _serve_or_doubt(lent: Sequence[WaitingClaim], made: list[Row | None]) -> set[str]:
     try:
         return _serve(lent, made)
     except Exception:  # the write is committed. If a claimed row is damaged, its poll gets the error when it asks
@@ -76,13 +78,13 @@ def _serve_or_doubt(lent: Sequence[Offer], made: list[Row | None]) -> set[str]:
         return set()
 
 
-def _serve(lent: Sequence[Offer], made: list[Row | None]) -> set[str]:
+def _serve(lent: Sequence[WaitingClaim], made: list[Row | None]) -> set[str]:
     """Give each poll what was claimed for it, which one of the rows has. Return the ids of those executions."""
     handed = json.loads(next((row["handed"] for row in made if row is not None and row["handed"]), "[]"))
-    by_offer: defaultdict[Offer, list[Any]] = defaultdict(list)
+    by_poll: defaultdict[WaitingClaim, list[Any]] = defaultdict(list)
     for each in handed:
-        by_offer[lent[each["poll"] - 1]].append(each)
-    for offer, own in by_offer.items():
-        claimed = [claimed_from(offer.call, each["head"] | each["pending"]) for each in own]
-        offer.serve(add_logs(claimed, {each["head"]["head"]: map(rows.event_from, each["log"] or ()) for each in own}))
+        by_poll[lent[each["poll"] - 1]].append(each)
+    for poll, own in by_poll.items():
+        claimed = [claimed_from(poll.call, each["head"] | each["pending"]) for each in own]
+        poll.serve(add_logs(claimed, {each["head"]["head"]: map(rows.event_from, each["log"] or ()) for each in own}))
     return {each["head"]["execution_id"] for each in handed}

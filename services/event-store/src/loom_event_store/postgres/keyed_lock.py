@@ -1,4 +1,4 @@
-"""A queue for each execution. Its calls wait here, where they don't hold a connection that other executions need."""
+"""A lock for each execution. Its calls wait here, where they don't hold a connection that other executions need."""
 
 from __future__ import annotations
 
@@ -9,39 +9,39 @@ from collections.abc import Hashable
 from loom.errors import Busy
 
 
-class Turns:
+class KeyedLock:
     """Lets one caller at a time use each key, in the order of their arrival. A free key takes no memory."""
 
     def __init__(self, wait_s: float) -> None:
         self._wait_s = wait_s
         self._queues: dict[Hashable, deque[asyncio.Future[None]] | None] = {}  # None: in use, and nobody waits
 
-    async def take(self, key: Hashable) -> None:
-        """Wait for the turn, which you must `end`. Raises Busy after `wait_s`."""
+    async def acquire(self, key: Hashable) -> None:
+        """Wait for the key's lock, which you must `release`. Raises Busy after `wait_s`."""
         if key not in self._queues:
             self._queues[key] = None
             return
-        turn = asyncio.get_running_loop().create_future()
+        waiter = asyncio.get_running_loop().create_future()
         queue = self._queues[key] = self._queues[key] or deque()
-        queue.append(turn)
+        queue.append(waiter)
         try:
             async with asyncio.timeout(self._wait_s):
-                await self._wait_for(key, turn)
+                await self._wait_for(key, waiter)
         except TimeoutError:
             raise Busy(f"earlier calls for this execution took more than {self._wait_s:g} s: try again") from None
 
-    async def _wait_for(self, key: Hashable, turn: asyncio.Future[None]) -> None:
+    async def _wait_for(self, key: Hashable, waiter: asyncio.Future[None]) -> None:
         try:
-            await turn
+            await waiter
         except asyncio.CancelledError:
-            if not turn.cancelled():  # the turn came at the same moment
-                self.end(key)
+            if not waiter.cancelled():  # it got the lock at the same moment
+                self.release(key)
             raise
 
-    def end(self, key: Hashable) -> None:
-        """Give the turn to the next caller that still waits."""
+    def release(self, key: Hashable) -> None:
+        """Give the lock to the next caller that still waits."""
         queue = self._queues[key]
         while queue:
-            if not (turn := queue.popleft()).cancelled():
-                return turn.set_result(None)
+            if not (waiter := queue.popleft()).cancelled():
+                return waiter.set_result(None)
         del self._queues[key]

@@ -23,8 +23,7 @@ from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
 from loom.kernel.store.view import View
-from loom_event_store.monitoring.gauges import Levels, count_from, levels_from
-from loom_event_store.polls.waiting_claims import Offers
+from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
@@ -32,7 +31,7 @@ from loom_event_store.postgres.claims import claim_runnable, free_expired
 from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
-from loom_event_store.postgres.keyed_lock import Turns
+from loom_event_store.postgres.keyed_lock import KeyedLock
 from loom_event_store.postgres.shared_reads import SharedReads
 from loom_event_store.postgres.statements import STATEMENTS, Statements
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
@@ -41,7 +40,8 @@ from loom_event_store.storage import rows
 from loom_event_store.storage.audit import audit_row
 from loom_event_store.storage.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
 from loom_event_store.storage.failures import trouble_row
-from loom_event_store.storage.stats import Tallies
+from loom_event_store.storage.gauges import GaugeValues, count_from, gauge_values_from
+from loom_event_store.storage.stats import Stats
 from loom_event_store.storage.store import SqlEventStore
 from loom_servicekit.database.postgres import Connection, Database, PostgresTables, open_pool
 from loom_servicekit.database.tables import CannotWrite
@@ -53,7 +53,7 @@ POLL_BYTES = 2_600
 ONE_STATEMENT = frozenset({c.ReadHead, c.ListExecutions, c.CountExecutions, c.ListNamespaces, c.ReadLeaderLease})
 """Queries whose rows come from one statement. It sees one snapshot, so they save the round trips of a transaction."""
 
-IN_TURN = (c.Append, c.Send)
+ONE_AT_A_TIME = (c.Append, c.Send)
 """Calls of which one execution may get many at once. At its lock, they would take all connections of the pool."""
 
 A = TypeVar("A")
@@ -70,12 +70,12 @@ class PostgresEventStore(SqlEventStore):
         super().__init__(limits)
         self._database = database
         self._incarnations = Incarnations(rng or SystemRandom())
-        self.offers = Offers()
-        self._frequent = FrequentCalls(database, self._limits, self._incarnations, self.offers)
-        self._turns = Turns(QUEUED_S)
+        self.waiting_claims = WaitingClaims()
+        self._frequent = FrequentCalls(database, self._limits, self._incarnations, self.waiting_claims)
+        self._lock = KeyedLock(QUEUED_S)
         self._reads = SharedReads(database, self._limits)
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue
-        self.tallies = Tallies(PostgresTables(database, STATEMENTS), self._read_clock)
+        self.stats = Stats(PostgresTables(database, STATEMENTS), self._read_clock)
 
     @classmethod
     async def open(
@@ -109,16 +109,16 @@ class PostgresEventStore(SqlEventStore):
 
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
         """Decide a call. If the connection is lost, make it again, provided that the store recognises the retry."""
-        turn = (type(call), call.namespace, call.execution_id) if isinstance(call, IN_TURN) else None
-        if turn:
-            await self._turns.take(turn)
+        key = (type(call), call.namespace, call.execution_id) if isinstance(call, ONE_AT_A_TIME) else None
+        if key:
+            await self._lock.acquire(key)
         try:
             if (answer := await self._frequent.make(call)) is not None:
                 return Change((), answer)
             return await self._database.run(partial(self._decide_on, call=call), again=is_recognised(call))
         finally:
-            if turn:
-                self._turns.end(turn)
+            if key:
+                self._lock.release(key)
 
     async def _decide_on(self, connection: Connection, call: c.Call[Any]) -> Change | Refusal:
         if isinstance(call, c.ClaimRunnable):
@@ -213,11 +213,11 @@ class PostgresEventStore(SqlEventStore):
     async def refuse_outbox(self, ids: tuple[int, ...], *, attempts_max: int) -> tuple[int, ...]:
         return await self._ask(lambda at: at.all("refuse_outbox", rows.id_from, ids=ids, attempts_max=attempts_max))
 
-    async def read_levels(self) -> Levels:
-        async def ask(at: Statements) -> Levels:
+    async def read_gauge_values(self) -> GaugeValues:
+        async def ask(at: Statements) -> GaugeValues:
             now = Instant(await at.number("instant"))
-            (levels,) = await at.all("levels", lambda row: levels_from(row, now), now=now)
-            return levels
+            (values,) = await at.all("levels", lambda row: gauge_values_from(row, now), now=now)
+            return values
 
         return await self._ask(ask)
 

@@ -26,7 +26,6 @@ from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
 from loom.kernel.store.view import View
 from loom.tracing import current, current_length
-from loom_event_store.monitoring.gauges import Levels, count_from, levels_from
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
 from loom_event_store.sqlite.statements import STATEMENTS
@@ -34,7 +33,8 @@ from loom_event_store.sqlite.writes import apply, write_audit
 from loom_event_store.storage import rows
 from loom_event_store.storage.best_effort import POLLS_KEPT_MS, PollKey, RefusalKey
 from loom_event_store.storage.failures import trouble_row
-from loom_event_store.storage.stats import Tallies
+from loom_event_store.storage.gauges import GaugeValues, count_from, gauge_values_from
+from loom_event_store.storage.stats import Stats
 from loom_event_store.storage.store import SqlEventStore
 from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.sqlite import BUSY_MS, SqliteFile, SqliteTables, open_file, read_features, read_migrations
@@ -56,7 +56,7 @@ class SqliteEventStore(SqlEventStore):
         super().__init__(limits)
         self._file = file
         self._rng = rng or SystemRandom()
-        self.tallies = Tallies(SqliteTables(file, STATEMENTS, flush=False), partial(self._read, lambda at: at.tx.now))
+        self.stats = Stats(SqliteTables(file, STATEMENTS, flush=False), partial(self._read, lambda at: at.tx.now))
 
     @classmethod
     def open(
@@ -171,11 +171,11 @@ class SqliteEventStore(SqlEventStore):
 
         return await self._write(work)
 
-    async def read_levels(self) -> Levels:
-        def work(at: Snapshot) -> Levels:
+    async def read_gauge_values(self) -> GaugeValues:
+        def work(at: Snapshot) -> GaugeValues:
             now = at.tx.now
-            (levels,) = at.statements.all("levels", lambda row: levels_from(row, now), now=now)
-            return levels
+            (values,) = at.statements.all("levels", lambda row: gauge_values_from(row, now), now=now)
+            return values
 
         return await self._read(work)
 

@@ -18,7 +18,7 @@ from loom_event_store.storage.rows import Parameters, Row
 FIRST_NAME, LAST_NAME = "", "\x7f"  # all namespaces lie between them
 
 
-class SqlTroubleView(SqlAuditView):
+class SqlFailureView(SqlAuditView):
     """The part of `SqlView` that answers what needs action. Lists are passed as JSON."""
 
     def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:

@@ -20,7 +20,7 @@ T = TypeVar("T")
 _REST_OF_WAITER = itemgetter(*Waiter._fields[3:])
 
 
-class SqlFlowView:
+class SqlFlowControlView:
     """The part of `SqlView` that flow control reads."""
 
     @abstractmethod

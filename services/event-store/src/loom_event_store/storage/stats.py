@@ -1,4 +1,4 @@
-"""Tallies: the numbers of starts and ends, and the backlog, by minute and half hour. The console's charts read them.
+"""Stats: the numbers of starts and ends, and the backlog, by minute and half hour. The console's charts read them.
 
 No call counts anything. A round adds up the heads that were created or have ended since the last round, so each counts
 once, whichever call and whichever replica wrote it. The same transaction moves the cursor, and only if no other round
@@ -60,8 +60,8 @@ class Tally(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Tallies:
-    """The tallies in one database. `now` reads its clock."""
+class Stats:
+    """The stats of one database, as rows of its table `tallies`. `now` reads its clock."""
 
     tables: Tables
     now: Callable[[], Awaitable[Instant]]

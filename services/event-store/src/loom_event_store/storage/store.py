@@ -19,8 +19,9 @@ from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.store.change import Change, Refusal, RemoveRows, Write, WriteTombstones
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import View
+from loom.stores.event_store import EventStore
 from loom_event_store.storage.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
-from loom_event_store.storage.stats import Tallies
+from loom_event_store.storage.stats import Stats
 
 RECORD_WAIT_S = 0.2
 AUDIT_ATTEMPTS = 5
@@ -36,7 +37,7 @@ class SqlEventStore:
     so that no caller waits for them.
     """
 
-    tallies: Tallies
+    stats: Stats
 
     def __init__(self, limits: Limits | None) -> None:
         self._limits = limits or Limits()
@@ -178,3 +179,8 @@ def translate_busy(call: c.Call[Any], error: Busy) -> Busy | ResumeContended:
     if isinstance(call, c.Resume):
         return ResumeContended(error.detail, execution_id=call.execution_id, attempts=1)
     return error
+
+
+def locate_stats(store: EventStore) -> Stats | None:
+    """Return the store's stats. A store in memory has none."""
+    return store.stats if isinstance(store, SqlEventStore) else None

@@ -22,8 +22,8 @@ from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.rates import RateRow
 from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge, View
 from loom_event_store.storage import rows
-from loom_event_store.storage.failures import SqlTroubleView, range_of
-from loom_event_store.storage.flow_control import SqlFlowView
+from loom_event_store.storage.failures import SqlFailureView, range_of
+from loom_event_store.storage.flow_control import SqlFlowControlView
 from loom_event_store.storage.rows import GREATEST, Row
 from loom_event_store.storage.schedules import SqlScheduleView
 
@@ -33,7 +33,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView(SqlFlowView, SqlTroubleView, SqlScheduleView):
+class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod

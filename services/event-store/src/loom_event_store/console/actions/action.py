@@ -1,4 +1,4 @@
-"""The actions that apply to one execution and to a group alike: send, cancel, terminate, resume and rerun."""
+"""The actions that apply to one execution and to a list of them alike: send, cancel, terminate, resume and rerun."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from loom.kernel.reruns import text as rerun_text
 from loom.kernel.reruns.previews import SUPERSEDED, explain_served
 from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
-from loom_event_store.console.actions.form import Press
+from loom_event_store.console.actions.form import Form
 from loom_event_store.console.actions.questions import READABLE, show_rows
 from loom_event_store.console.forms.fields import Field
 from loom_event_store.console.forms.typed import locate_value, read_value
@@ -43,10 +43,10 @@ class Seen:
 
 
 @dataclass(frozen=True, slots=True)
-class Prospect:
-    """The consequences for one run: in `cells` for a group, and in `details` for itself.
+class Preview:
+    """The consequences for one run: in `cells` for a list, and in `details` for itself.
 
-    `doubt`: why it shouldn't be treated as one of many.
+    `doubt`: why it shouldn't be included as one of many.
     """
 
     seen: Seen
@@ -55,8 +55,8 @@ class Prospect:
     doubt: str | None = None
 
 
-class Treatment(ABC):
-    """An action on a run. `title` and `done` have a place for its subject. `columns` name the cells of a prospect."""
+class Action(ABC):
+    """An action on a run. `title` and `done` have a place for its subject. `columns` name the cells of a preview."""
 
     verb: ClassVar[buttons.Verb]
     title: ClassVar[str]
@@ -67,124 +67,122 @@ class Treatment(ABC):
     fields: ClassVar[tuple[Field, ...]] = ()
     columns: ClassVar[tuple[str, ...]] = ()
 
-    async def foresee(self, press: Press, head: Head) -> Prospect:
+    async def preview(self, form: Form, head: Head) -> Preview:
         """Return the consequences, and change nothing. Raises a LoomError if the action doesn't apply to this run."""
         if head.ended:
             raise IllegalTransition(f"{head.execution_id} has already ended with status {head.status}")
-        return Prospect(Seen(execution_id=head.execution_id, incarnation=head.incarnation))
+        return Preview(Seen(execution_id=head.execution_id, incarnation=head.incarnation))
 
-    def format_other_command(self, press: Press, execution_id: str) -> str | None:
+    def format_other_command(self, form: Form, execution_id: str) -> str | None:
         """Return the command for a run that needs an option which the form doesn't have."""
         return None
 
     @abstractmethod
-    async def apply(self, press: Press, seen: Seen) -> None:
+    async def apply(self, form: Form, seen: Seen) -> None:
         """Make the call. It fails if the id has another run by now, and a repeat has no second effect."""
 
     @abstractmethod
-    def format_command(self, press: Press, execution_id: str) -> str:
+    def format_command(self, form: Form, execution_id: str) -> str:
         """Return the `loom` command, with the values that were typed so far."""
 
 
-class Send(Treatment):
+class Send(Action):
     verb, title, done = buttons.SEND, "Send a message to {}", "Sent the message to {}"
     text = "The message waits in the inbox until the workflow receives it. After that you can't take it back."
     fields, note = (NAME, KEY, PAYLOAD), READABLE
 
-    async def apply(self, press: Press, seen: Seen) -> None:
-        head = await press.read_head(seen.execution_id, seen.incarnation)
+    async def apply(self, form: Form, seen: Seen) -> None:
+        head = await form.read_head(seen.execution_id, seen.incarnation)
         call = c.Send(
-            **_address(press, seen),
+            **_address(form, seen),
             chain=head.chain,
-            message_id=f"{press.idempotency_key} by {press.actor}"[:_ID_CHARS],  # the inbox has no actor
-            name=_read_text(press, NAME) or "",
-            key=_read_text(press, KEY),
-            payload=await Values(press.ask, press.namespace).write(read_value(PAYLOAD, press.form) or NULL),
+            message_id=f"{form.idempotency_key} by {form.actor}"[:_ID_CHARS],  # the inbox has no actor
+            name=_read_text(form, NAME) or "",
+            key=_read_text(form, KEY),
+            payload=await Values(form.ask, form.namespace).write(read_value(PAYLOAD, form.data) or NULL),
         )
-        await press.ask(call)
+        await form.ask(call)
 
-    def format_command(self, press: Press, execution_id: str) -> str:
-        words = _read_text(press, NAME) or "NAME", *filter(None, [locate_value(PAYLOAD, press.form)])
-        return press.commands.format("send", execution_id, *words, key=_read_text(press, KEY))
+    def format_command(self, form: Form, execution_id: str) -> str:
+        words = _read_text(form, NAME) or "NAME", *filter(None, [locate_value(PAYLOAD, form.data)])
+        return form.commands.format("send", execution_id, *words, key=_read_text(form, KEY))
 
 
-class Cancel(Treatment):
+class Cancel(Action):
     verb, title, done, look = buttons.CANCEL, "Cancel {}", "Requested the cancellation of {}", "primary danger"
     text = "The workflow can clean up, and then ends. If that takes too long, Loom terminates it. You can't undo this."
     fields = (REASON,)
 
-    async def apply(self, press: Press, seen: Seen) -> None:
-        head = await press.read_head(seen.execution_id, seen.incarnation)
-        reason = _read_text(press, REASON)
-        await press.ask(
-            c.Cancel(**_address(press, seen), chain=head.chain, reason=reason, batch_id=press.idempotency_key)
-        )
+    async def apply(self, form: Form, seen: Seen) -> None:
+        head = await form.read_head(seen.execution_id, seen.incarnation)
+        reason = _read_text(form, REASON)
+        await form.ask(c.Cancel(**_address(form, seen), chain=head.chain, reason=reason, batch_id=form.idempotency_key))
 
-    def format_command(self, press: Press, execution_id: str) -> str:
-        return press.commands.format("cancel", execution_id, reason=_read_text(press, REASON))
+    def format_command(self, form: Form, execution_id: str) -> str:
+        return form.commands.format("cancel", execution_id, reason=_read_text(form, REASON))
 
 
-class Terminate(Treatment):
+class Terminate(Action):
     verb, title, done, look = buttons.TERMINATE, "Terminate {}", "Terminated {}", "primary danger"
     text = "The execution ends at once, and its workflow can't clean up. You can't undo this."
     fields = (REASON,)
 
-    async def apply(self, press: Press, seen: Seen) -> None:
-        await press.ask(c.Terminate(**_address_run(press, seen), reason=_read_text(press, REASON)))
+    async def apply(self, form: Form, seen: Seen) -> None:
+        await form.ask(c.Terminate(**_address_run(form, seen), reason=_read_text(form, REASON)))
 
-    def format_command(self, press: Press, execution_id: str) -> str:
-        return press.commands.format("terminate", execution_id, reason=_read_text(press, REASON))
+    def format_command(self, form: Form, execution_id: str) -> str:
+        return form.commands.format("terminate", execution_id, reason=_read_text(form, REASON))
 
 
-class Resume(Treatment):
+class Resume(Action):
     verb, title, done = buttons.RESUME, "Resume {}", "Resumed {}"
     text = "A worker tries again. Deploy your fix first, or the execution will be blocked again."
     columns = ("blocked because",)
 
-    async def foresee(self, press: Press, head: Head) -> Prospect:
+    async def preview(self, form: Form, head: Head) -> Preview:
         wait = next((each.id for each in head.waits if isinstance(each, OperatorWait)), None)
         if wait is None:
             raise IllegalTransition(f"{head.execution_id} is {head.display_status}, not blocked")
         seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation, seq=head.park_seq, wait=wait)
-        return Prospect(seen, (why_blocked(head.waits),), p(".notice.tone-wanted")[why_blocked(head.waits)])
+        return Preview(seen, (why_blocked(head.waits),), p(".notice.tone-wanted")[why_blocked(head.waits)])
 
-    async def apply(self, press: Press, seen: Seen) -> None:
-        await press.ask(c.Resume(**_address_run(press, seen), park_seq=seen.seq or Sequence(0), wait=seen.wait))
+    async def apply(self, form: Form, seen: Seen) -> None:
+        await form.ask(c.Resume(**_address_run(form, seen), park_seq=seen.seq or Sequence(0), wait=seen.wait))
 
-    def format_command(self, press: Press, execution_id: str) -> str:
-        return press.commands.format("resume", execution_id)
+    def format_command(self, form: Form, execution_id: str) -> str:
+        return form.commands.format("resume", execution_id)
 
 
-class Rerun(Treatment):
+class Rerun(Action):
     verb, title, done = buttons.RERUN, "Rerun {}", "Reran {}"
     text = "A new run keeps the results before the cut, and goes on from there. Loom undoes nothing behind the cut."
     note = "To start at another step, or to keep results behind the cut, use the command with --from or --code."
     columns = rerun_text.SUMMARY_COLUMNS
 
-    async def foresee(self, press: Press, head: Head) -> Prospect:
+    async def preview(self, form: Form, head: Head) -> Preview:
         seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation)
-        result = await press.ask(c.Rerun(**_address(press, seen), incarnation=seen.incarnation, dry_run=True))
+        result = await form.ask(c.Rerun(**_address(form, seen), incarnation=seen.incarnation, dry_run=True))
         preview = result.preview
         assert preview is not None, "a dry run has a preview"
         parentless = (SUPERSEDED, explain_served(head.execution_id.rpartition("~c")[0]))
-        return Prospect(
+        return Preview(
             replace(seen, seq=result.last_seq, cut=result.cut),
             rerun_text.summarize_rerun(result, preview),
             _show_preview(result, preview),
             next((note for note in preview.notes if note in parentless), None),
         )
 
-    async def apply(self, press: Press, seen: Seen) -> None:
-        await press.ask(c.Rerun(**_address_run(press, seen), last_seq=seen.seq, cut=seen.cut))
+    async def apply(self, form: Form, seen: Seen) -> None:
+        await form.ask(c.Rerun(**_address_run(form, seen), last_seq=seen.seq, cut=seen.cut))
 
-    def format_command(self, press: Press, execution_id: str) -> str:
-        return press.commands.format("rerun", execution_id, yes=True)
+    def format_command(self, form: Form, execution_id: str) -> str:
+        return form.commands.format("rerun", execution_id, yes=True)
 
-    def format_other_command(self, press: Press, execution_id: str) -> str:
-        return press.commands.format("rerun", execution_id, **{"from": "STEP"})
+    def format_other_command(self, form: Form, execution_id: str) -> str:
+        return form.commands.format("rerun", execution_id, **{"from": "STEP"})
 
 
-TREATMENTS = (Send(), Cancel(), Terminate(), Resume(), Rerun())
+ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun())
 
 _ID_CHARS = 200
 _TONES = {"kept": "good", "again": "again", "behind": "wanted"}
@@ -201,14 +199,14 @@ def _show_preview(result: c.RerunResult, preview: c.RerunPreview) -> Node:
     )
 
 
-def _address(press: Press, seen: Seen) -> dict[str, Any]:
-    return {"namespace": press.namespace, "execution_id": seen.execution_id}
+def _address(form: Form, seen: Seen) -> dict[str, Any]:
+    return {"namespace": form.namespace, "execution_id": seen.execution_id}
 
 
-def _address_run(press: Press, seen: Seen) -> dict[str, Any]:
-    return {**_address(press, seen), "incarnation": seen.incarnation, "batch_id": press.idempotency_key}
+def _address_run(form: Form, seen: Seen) -> dict[str, Any]:
+    return {**_address(form, seen), "incarnation": seen.incarnation, "batch_id": form.idempotency_key}
 
 
-def _read_text(press: Press, field: Field) -> str | None:
+def _read_text(form: Form, field: Field) -> str | None:
     """The address may have filled the field in."""
-    return (press.form or press.query).get(field.name) or None
+    return (form.data or form.query).get(field.name) or None

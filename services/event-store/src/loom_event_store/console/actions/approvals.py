@@ -14,8 +14,8 @@ from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.text.events import format_event
 from loom.wire.codec import decode_answer
-from loom_event_store.console.actions.form import SEEN, Press
-from loom_event_store.console.actions.questions import Action, Choice, Question, pin, show_tick
+from loom_event_store.console.actions.form import SEEN, Form
+from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin, show_tick
 from loom_event_store.console.actions.reports import Report, format_count, show_report
 from loom_event_store.console.approvals import (
     ANSWERS,
@@ -44,39 +44,39 @@ class SeenApproval:
     key: str
 
 
-async def _ask(press: Press) -> Question:
-    execution_id, key = ExecutionId(press.require("id")), press.require("key")
-    subject, back = f"{key} of {execution_id}", section_of(APPROVALS, press.namespace)
-    if (first := await _locate_open(press, execution_id, key)) is None:
-        late = "late" in press.query and p(".notice.tone-wanted")["Your decision came too late, and doesn't count."]
-        shown = late, await _show_closed(press, execution_id, key)
+async def _ask(form: Form) -> Question:
+    execution_id, key = ExecutionId(form.require("id")), form.require("key")
+    subject, back = f"{key} of {execution_id}", section_of(APPROVALS, form.namespace)
+    if (first := await _locate_open(form, execution_id, key)) is None:
+        late = "late" in form.query and p(".notice.tone-wanted")["Your decision came too late, and doesn't count."]
+        shown = late, await _show_closed(form, execution_id, key)
         return Question(title=subject, text=None, back=back, shown=shown)
-    now = (await press.ask(c.ReadStore())).now or first.requested_at
-    if not may_decide(press.visit.request, first):
-        text = f"Only {' or '.join(first.by)} may decide this, and you are {press.actor}."
+    now = (await form.ask(c.ReadStore())).now or first.requested_at
+    if not may_decide(form.visit.request, first):
+        text = f"Only {' or '.join(first.by)} may decide this, and you are {form.actor}."
         return Question(title=subject, text=text, back=back, shown=show_approval(first, now))
-    approvals = await _list_alike(press, first) if "alike" in press.query else [first]
-    decision, answers = _make_decision(first.schema), _list_answers(press, first)
-    words = answers or [locate_value(decision, press.form) or "DECISION"]
+    approvals = await _list_alike(form, first) if "alike" in form.query else [first]
+    decision, answers = _make_decision(first.schema), _list_answers(form, first)
+    words = answers or [locate_value(decision, form.data) or "DECISION"]
     return Question(
         title=f"Decide {subject if approvals == [first] else format_count(len(approvals), 'approval')}",
         text="The first decision counts, and you can't change it.",
         back=back,
-        shown=([_show_one(press, approval, now) for approval in approvals], pin(first.schema, SCHEMA)),
-        fields=[*([] if answers else [decision]), *([NAME] if press.caller is None else [])],
+        shown=([_show_one(form, approval, now) for approval in approvals], pin(first.schema, SCHEMA)),
+        fields=[*([] if answers else [decision]), *([NAME] if form.caller is None else [])],
         choices=[Choice(*ANSWERS[each], DECISION, each) for each in answers] or [Choice("Decide")],
-        commands=[_format_command(press, each, word) for word in words for each in approvals],
+        commands=[_format_command(form, each, word) for word in words for each in approvals],
     )
 
 
-def _format_command(press: Press, approval: Approval, decision: str) -> str:
-    name = {"as": press.form.get(NAME.name, "").strip() or None}
-    return press.commands.format("decide", approval.execution_id, approval.key, decision, **name)
+def _format_command(form: Form, approval: Approval, decision: str) -> str:
+    name = {"as": form.data.get(NAME.name, "").strip() or None}
+    return form.commands.format("decide", approval.execution_id, approval.key, decision, **name)
 
 
-def _list_answers(press: Press, approval: Approval) -> list[str]:
+def _list_answers(form: Form, approval: Approval) -> list[str]:
     """Return the decisions that get a button: the one in the address, or else both."""
-    chosen = press.query.get(DECISION, "")
+    chosen = form.query.get(DECISION, "")
     return [] if not is_yes_or_no(approval) else [chosen] if chosen in ANSWERS else [*ANSWERS]
 
 
@@ -87,75 +87,75 @@ def _make_decision(schema: RawJson) -> Field:
         raise Invalid("the form doesn't have the schema that you saw") from None
 
 
-def _show_one(press: Press, approval: Approval, now: Instant) -> Node:
+def _show_one(form: Form, approval: Approval, now: Instant) -> Node:
     seen = encode(SeenApproval(execution_id=approval.execution_id, incarnation=approval.incarnation, key=approval.key))
-    if "alike" not in press.query:
+    if "alike" not in form.query:
         return show_approval(approval, now), pin(seen)
-    return div(".ticked")[show_tick(press, seen, approval.execution_id), show_approval(approval, now)]
+    return div(".ticked")[show_tick(form, seen, approval.execution_id), show_approval(approval, now)]
 
 
-async def _act(press: Press) -> Response:
-    ticked = [decode_answer(SeenApproval, text.encode()) for text in press.form.getlist(SEEN)]
+async def _act(form: Form) -> Response:
+    ticked = [decode_answer(SeenApproval, text.encode()) for text in form.data.getlist(SEEN)]
     if not ticked:
         raise Invalid("no approval is ticked")
-    decision = read_value(_make_decision(RawJson(press.form.get(SCHEMA, ""))), press.form) or NULL
-    if press.caller is None:
-        press.actor = press.form.get(NAME.name, "").strip() or press.actor
-    if "alike" not in press.query:
+    decision = read_value(_make_decision(RawJson(form.data.get(SCHEMA, ""))), form.data) or NULL
+    if form.caller is None:
+        form.actor = form.data.get(NAME.name, "").strip() or form.actor
+    if "alike" not in form.query:
         place = {"id": ticked[0].execution_id, "key": ticked[0].key}
         try:
-            await _decide(press, ticked[0], decision)
+            await _decide(form, ticked[0], decision)
         except AlreadyDecided:  # the next page names who was first
             place["late"] = "yes"
-        return press.go_to(DECIDE.address_in(press.namespace, **place))
+        return form.go_to(DECIDE.address_in(form.namespace, **place))
     report = Report()
     for seen in ticked:
         with report.count(seen.execution_id):
-            await _decide(press, seen, decision)
+            await _decide(form, seen, decision)
     title = f"Decided {format_count(report.done, 'approval')}"
-    return await show_report(press, title, report, section_of(APPROVALS, press.namespace))
+    return await show_report(form, title, report, section_of(APPROVALS, form.namespace))
 
 
-async def _decide(press: Press, seen: SeenApproval, decision: RawJson) -> None:
-    head = await press.read_head(seen.execution_id, seen.incarnation)  # a rerun asks again under the same key
+async def _decide(form: Form, seen: SeenApproval, decision: RawJson) -> None:
+    head = await form.read_head(seen.execution_id, seen.incarnation)  # a rerun asks again under the same key
     call = c.Decide(
-        namespace=press.namespace,
+        namespace=form.namespace,
         execution_id=seen.execution_id,
         key=seen.key,
         chain=head.chain,
         decision=escape_look_alikes(decision),
-        decided_by=press.actor,
-        batch_id=press.idempotency_key,
+        decided_by=form.actor,
+        batch_id=form.idempotency_key,
     )
-    await press.ask(call)
+    await form.ask(call)
 
 
-async def _locate_open(press: Press, execution_id: ExecutionId, key: str) -> Approval | None:
+async def _locate_open(form: Form, execution_id: ExecutionId, key: str) -> Approval | None:
     cursor = None
     for _ in range(PAGES_MAX):
-        page = await press.ask(c.ListApprovals(namespace=press.namespace, execution_id=execution_id, cursor=cursor))
+        page = await form.ask(c.ListApprovals(namespace=form.namespace, execution_id=execution_id, cursor=cursor))
         found = next((each for each in page.items if each.key == key), None)
         if found or (cursor := page.cursor) is None:
             return found
     raise Invalid(f"{execution_id} has too many approvals to find {key}: use loom decide")
 
 
-async def _list_alike(press: Press, first: Approval) -> list[Approval]:
+async def _list_alike(form: Form, first: Approval) -> list[Approval]:
     """Return those on the page of approvals from which the reader comes."""
-    page = await press.ask(c.ListApprovals(namespace=press.namespace, cursor=press.query["alike"] or None))
+    page = await form.ask(c.ListApprovals(namespace=form.namespace, cursor=form.query["alike"] or None))
     return [each for each in page.items if identify_question(each) == identify_question(first)] or [first]
 
 
-async def _show_closed(press: Press, execution_id: ExecutionId, key: str) -> Node:
-    story = await press.ask(c.ReadStory(namespace=press.namespace, execution_id=execution_id, limit=EVENTS_READ))
+async def _show_closed(form: Form, execution_id: ExecutionId, key: str) -> Node:
+    story = await form.ask(c.ReadStory(namespace=form.namespace, execution_id=execution_id, limit=EVENTS_READ))
     for event in reversed(story.events):
-        if event.kind == EventKind.EXECUTION_APPROVAL_CLOSED and (form := event.payload.parse())["key"] == key:
-            status = _OUTCOMES.get(encode(form["decision"]), form["status"])
-            by = f"by {form['decided_by']} " if form["decided_by"] else ""
+        if event.kind == EventKind.EXECUTION_APPROVAL_CLOSED and (closed := event.payload.parse())["key"] == key:
+            status = _OUTCOMES.get(encode(closed["decision"]), closed["status"])
+            by = f"by {closed['decided_by']} " if closed["decided_by"] else ""
             when = span[by, show_time(event.recorded_at, story.why.now)]
             badge = show_status(status, "good" if status == "decided" else None)
             return div(".subject")[link_to(story.why.head), badge, when], p(".quiet")[format_event(event)]
     return p[link_to(story.why.head), " doesn't wait for this approval any more."]
 
 
-ACTION = Action(DECIDE, _ask, _act)
+DIALOG = Dialog(DECIDE, _ask, _act)

@@ -1,6 +1,6 @@
-"""A treatment of the executions that a list shows. Each request treats one portion, which is a page of that list.
+"""An action on the executions that a list shows. Each request acts on one portion, which is a page of that list.
 
-The reader confirms the first portion run by run. They may also confirm the older ones unseen, as the group was at
+The reader confirms the first portion run by run. They may also confirm the older ones unseen, as the list was at
 that time. Executions that have changed their status since then are left alone.
 """
 
@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from urllib.parse import parse_qsl, urlencode
 
-from htpy import Node, a, button, form
+from htpy import Node, a, button
+from htpy import form as form_element
 from starlette.responses import Response
 
 from loom.errors import IllegalTransition, Invalid
@@ -18,8 +19,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.kernel.text.times import show_second
-from loom_event_store.console.actions.action import Prospect, Seen, Treatment
-from loom_event_store.console.actions.form import SEEN, Press
+from loom_event_store.console.actions.action import Action, Preview, Seen
+from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import Choice, Question, pin, show_rows, show_tick
 from loom_event_store.console.actions.reports import Report, format_count, show_left, show_report
 from loom_event_store.console.links import link_to, listing_of
@@ -30,48 +31,48 @@ AT, CURSOR, EXTENT, DONE = (f"{SEEN}-{name}" for name in ("at", "cursor", "exten
 ALL, REST = "all", "rest"  # the extents beyond the ticked runs: those and the older ones, or only the older ones
 
 
-async def ask(treatment: Treatment, press: Press) -> Question:
+async def ask(action: Action, form: Form) -> Question:
     """Show the first portion."""
-    now = (await press.ask(c.ReadStore())).now or Instant(0)
-    heads, cursor = await _read_portion(press, press.query.get("cursor"))
-    report, found = Report(), list[tuple[Head, Prospect]]()
+    now = (await form.ask(c.ReadStore())).now or Instant(0)
+    heads, cursor = await _read_portion(form, form.query.get("cursor"))
+    report, found = Report(), list[tuple[Head, Preview]]()
     for head in heads:
         with report.count(head.execution_id):
-            found.append((head, await _foresee(treatment, press, head)))
+            found.append((head, await _preview(action, form, head)))
     filters = ", ".join(
-        "same cause" if name == "cause" else f"{name} {value}" for name, value in _read_filters(press).items()
+        "same cause" if name == "cause" else f"{name} {value}" for name, value in _read_filters(form).items()
     )
     return Question(
-        title=treatment.title.format(format_count(len(found)) + " or more" * bool(cursor)),
-        text=f"{treatment.text} This group has the {filters}." if heads else f"No execution has the {filters}.",
-        back=_address_list(press),
-        shown=(_show_portion(treatment, press, found), show_left(press, report), pin(str(now), AT), _pin_next(cursor)),
-        fields=treatment.fields if found or cursor else (),
-        note=cursor and _explain_rest(press, now),
-        choices=_list_choices(treatment, press, has_some=bool(found), has_more=cursor is not None),
-        commands=[treatment.format_command(press, head.execution_id) for head, _ in found],
+        title=action.title.format(format_count(len(found)) + " or more" * bool(cursor)),
+        text=f"{action.text} This group has the {filters}." if heads else f"No execution has the {filters}.",
+        back=_address_list(form),
+        shown=(_show_portion(action, form, found), show_left(form, report), pin(str(now), AT), _pin_next(cursor)),
+        fields=action.fields if found or cursor else (),
+        note=cursor and _explain_rest(form, now),
+        choices=_list_choices(action, form, has_some=bool(found), has_more=cursor is not None),
+        commands=[action.format_command(form, head.execution_id) for head, _ in found],
     )
 
 
-def _show_portion(treatment: Treatment, press: Press, found: Sequence[tuple[Head, Prospect]]) -> Node:
-    columns = ("Include", "Execution", "Workflow", *treatment.columns)
+def _show_portion(action: Action, form: Form, found: Sequence[tuple[Head, Preview]]) -> Node:
+    columns = ("Include", "Execution", "Workflow", *action.columns)
     rows = [
-        (show_tick(press, encode(each.seen), head.execution_id), link_to(head), head.workflow_key, *each.cells)
+        (show_tick(form, encode(each.seen), head.execution_id), link_to(head), head.workflow_key, *each.cells)
         for head, each in found
     ]
     return rows and show_rows("Executions", columns, rows)
 
 
-def _list_choices(treatment: Treatment, press: Press, *, has_some: bool, has_more: bool) -> list[Choice]:
-    verb = treatment.verb.name.capitalize() + " to" * (treatment.verb.call is c.Send)
-    choices = [Choice(f"{verb} the ticked ones", treatment.look)] if has_some or has_more else []
-    if has_more and _is_datable(press):
+def _list_choices(action: Action, form: Form, *, has_some: bool, has_more: bool) -> list[Choice]:
+    verb = action.verb.name.capitalize() + " to" * (action.verb.call is c.Send)
+    choices = [Choice(f"{verb} the ticked ones", action.look)] if has_some or has_more else []
+    if has_more and _is_datable(form):
         choices.append(Choice(f"{verb} these and all older ones", "danger", EXTENT, ALL))
     return choices
 
 
-def _explain_rest(press: Press, now: Instant) -> str:
-    if not _is_datable(press):
+def _explain_rest(form: Form, now: Instant) -> str:
+    if not _is_datable(form):
         return "The group may have older executions. You can confirm them on the next page."
     return (
         "The group may have older executions. You can confirm them on the next page, or all at once and unseen. "
@@ -79,28 +80,26 @@ def _explain_rest(press: Press, now: Instant) -> str:
     )
 
 
-def _is_datable(press: Press) -> bool:
+def _is_datable(form: Form) -> bool:
     """A running execution can get a tag at any time, and the store doesn't record when."""
-    filters = _read_filters(press)
+    filters = _read_filters(form)
     return "tag" not in filters or filters.get("status") in ("failed", "cancelled")
 
 
-async def act(treatment: Treatment, press: Press, ticked: Sequence[Seen]) -> Response:
-    """Treat the ticked runs or the next portion, and lead to the portion after that."""
-    report, cursor = Report(done=_read_number(press, DONE)), press.form.get(CURSOR)
-    if press.form.get(EXTENT) == REST:
-        heads, cursor = await _read_portion(press, cursor)
+async def act(action: Action, form: Form, ticked: Sequence[Seen]) -> Response:
+    """Act on the ticked runs or the next portion, and lead to the portion after that."""
+    report, cursor = Report(done=_read_number(form, DONE)), form.data.get(CURSOR)
+    if form.data.get(EXTENT) == REST:
+        heads, cursor = await _read_portion(form, cursor)
         for head in heads:
             with report.count(head.execution_id):
-                _check_unchanged(head, _read_number(press, AT))
-                await treatment.apply(press, (await _foresee(treatment, press, head)).seen)
+                _check_unchanged(head, _read_number(form, AT))
+                await action.apply(form, (await _preview(action, form, head)).seen)
     for seen in ticked:
         with report.count(seen.execution_id):
-            await treatment.apply(press, seen)
-    rest = cursor and _show_rest(treatment, press, cursor, report.done)
-    return await show_report(
-        press, treatment.done.format(format_count(report.done)), report, _address_list(press), rest
-    )
+            await action.apply(form, seen)
+    rest = cursor and _show_rest(action, form, cursor, report.done)
+    return await show_report(form, action.done.format(format_count(report.done)), report, _address_list(form), rest)
 
 
 def _check_unchanged(head: Head, asked_at: int) -> None:
@@ -108,43 +107,43 @@ def _check_unchanged(head: Head, asked_at: int) -> None:
         raise IllegalTransition(f"it became {head.display_status} after you were asked")
 
 
-def _show_rest(treatment: Treatment, press: Press, cursor: str, done: int) -> Node:
+def _show_rest(action: Action, form: Form, cursor: str, done: int) -> Node:
     """Return the form of the next portion, which the script sends by itself, or else the link to its question."""
-    if EXTENT not in press.form:
-        address = treatment.verb.address_in(press.namespace, group=press.query["group"], cursor=cursor)
+    if EXTENT not in form.data:
+        address = action.verb.address_in(form.namespace, group=form.query["group"], cursor=cursor)
         return a(".button.primary", href=address)["Review the older ones"]
-    carried = {**press.form, EXTENT: REST, CURSOR: cursor, DONE: str(done)}
+    carried = {**form.data, EXTENT: REST, CURSOR: cursor, DONE: str(done)}
     hidden = [pin(value, name) for name, value in carried.items() if name != SEEN]
-    return form("#portion", method="post")[hidden, button(".primary")["Continue with the older ones"]]
+    return form_element("#portion", method="post")[hidden, button(".primary")["Continue with the older ones"]]
 
 
-async def _foresee(treatment: Treatment, press: Press, head: Head) -> Prospect:
-    prospect = await treatment.foresee(press, head)
-    if prospect.doubt:
-        raise IllegalTransition(prospect.doubt)
-    return prospect
+async def _preview(action: Action, form: Form, head: Head) -> Preview:
+    preview = await action.preview(form, head)
+    if preview.doubt:
+        raise IllegalTransition(preview.doubt)
+    return preview
 
 
-async def _read_portion(press: Press, cursor: str | None) -> tuple[list[Head], str | None]:
-    asked = Filter.of({**_read_filters(press), "cursor": cursor or ""})
+async def _read_portion(form: Form, cursor: str | None) -> tuple[list[Head], str | None]:
+    asked = Filter.of({**_read_filters(form), "cursor": cursor or ""})
     if not asked.status:
         raise Invalid("a group needs a status: choose one in the list of executions")
-    listing = await read_listing(press, press.namespace, asked)
+    listing = await read_listing(form, form.namespace, asked)
     return [head for head, _ in listing.found], listing.cursor
 
 
-def _read_filters(press: Press) -> dict[str, str]:
-    return dict(parse_qsl(press.query["group"]))
+def _read_filters(form: Form) -> dict[str, str]:
+    return dict(parse_qsl(form.query["group"]))
 
 
-def _address_list(press: Press) -> str:
-    return f"{listing_of(press.namespace)}?{urlencode(_read_filters(press))}"
+def _address_list(form: Form) -> str:
+    return f"{listing_of(form.namespace)}?{urlencode(_read_filters(form))}"
 
 
 def _pin_next(cursor: str | None) -> Node:
     return cursor and pin(cursor, CURSOR)
 
 
-def _read_number(press: Press, name: str) -> int:
-    text = press.form.get(name, "")
+def _read_number(form: Form, name: str) -> int:
+    text = form.data.get(name, "")
     return int(text) if text.isascii() and text.isdigit() and len(text) < 20 else 0

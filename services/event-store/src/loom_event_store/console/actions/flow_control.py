@@ -7,8 +7,8 @@ from functools import partial
 from starlette.responses import Response
 
 from loom.kernel import calls as c
-from loom_event_store.console.actions.form import Press
-from loom_event_store.console.actions.questions import Action, Choice, Question
+from loom_event_store.console.actions.form import Form
+from loom_event_store.console.actions.questions import Choice, Dialog, Question
 from loom_event_store.console.buttons import PAUSE_QUEUE, RESUME_QUEUE, Verb
 from loom_event_store.console.links import queue_of
 
@@ -18,21 +18,21 @@ _TEXTS = {
 }
 
 
-async def _ask(verb: Verb, press: Press) -> Question:
-    name = press.require("name")
+async def _ask(verb: Verb, form: Form) -> Question:
+    name = form.require("name")
     return Question(
         title=f"{verb.label} the queue {name}",
         text=_TEXTS[verb],
-        back=queue_of(press.namespace, name),
+        back=queue_of(form.namespace, name),
         choices=(Choice(f"{verb.label} it"),),
-        commands=(press.commands.format(f"queues {verb.label.lower()}", name),),
+        commands=(form.commands.format(f"queues {verb.label.lower()}", name),),
     )
 
 
-async def _act(verb: Verb, press: Press) -> Response:
-    name, call = press.require("name"), c.PauseQueue if verb is PAUSE_QUEUE else c.ResumeQueue
-    await press.ask(call(namespace=press.namespace, queue=name))
-    return press.go_to(queue_of(press.namespace, name))
+async def _act(verb: Verb, form: Form) -> Response:
+    name, call = form.require("name"), c.PauseQueue if verb is PAUSE_QUEUE else c.ResumeQueue
+    await form.ask(call(namespace=form.namespace, queue=name))
+    return form.go_to(queue_of(form.namespace, name))
 
 
-ACTIONS = tuple(Action(verb, partial(_ask, verb), partial(_act, verb)) for verb in _TEXTS)
+DIALOGS = tuple(Dialog(verb, partial(_ask, verb), partial(_act, verb)) for verb in _TEXTS)

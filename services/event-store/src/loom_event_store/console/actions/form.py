@@ -35,8 +35,8 @@ NOBODY = "console"  # the actor on a server without keys
 FIELDS_MAX = 1_000
 
 
-class Press:
-    """The request, with its `query` and the `form` in its body. The constructor raises Invalid or TooLarge.
+class Form:
+    """The request, with its `query` and the `data` of the form in its body. The constructor raises Invalid or TooLarge.
 
     `actor` is the name that the store records with each change.
     """
@@ -45,10 +45,10 @@ class Press:
         self._backend = backend
         self.visit = Visit(backend.store, request)
         self.namespace, self.query, self.commands = self.visit.namespace, self.visit.query, self.visit.commands
-        self.form = _parse_form(body, backend.limits.json_bytes)
+        self.data = _parse_form(body, backend.limits.json_bytes)
         self.caller = locate_caller(request)
         self.actor = NOBODY if self.caller is None else self.caller.name
-        self.nonce: str = self.form.get(NONCE) or secrets.token_hex(16)
+        self.nonce: str = self.data.get(NONCE) or secrets.token_hex(16)
 
     async def ask(self, call: c.Call[A], /) -> A:
         """Make a call, after the checks of its REST route."""
@@ -69,7 +69,7 @@ class Press:
     @property
     def idempotency_key(self) -> str:
         """The same for a double click or a reload, and another for a new page or other values in its form."""
-        typed = [self.nonce, *(item for item in self.form.multi_items() if not item[0].startswith(SEEN))]
+        typed = [self.nonce, *(item for item in self.data.multi_items() if not item[0].startswith(SEEN))]
         return hashlib.sha256(encode(typed).encode()).hexdigest()[:32]
 
     def require(self, name: str) -> str:

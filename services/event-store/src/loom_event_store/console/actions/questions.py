@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass
 
-from htpy import Element, Node, a, button, div, form, input, p, td, tr
+from htpy import Element, Node, a, button, div, input, p, td, tr
+from htpy import form as form_element
 from starlette.responses import Response
 
 from loom.errors import LoomError
-from loom_event_store.console.actions.form import NONCE, SEEN, Press
+from loom_event_store.console.actions.form import NONCE, SEEN, Form
 from loom_event_store.console.buttons import ACTIONS, Verb
 from loom_event_store.console.forms.controls import Controls
 from loom_event_store.console.forms.fields import Field
@@ -49,20 +50,20 @@ class Question:
 
 
 @dataclass(frozen=True, slots=True)
-class Action:
-    """The two halves of a button. `ask` only reads. If `act` raises a LoomError, the reader is asked again."""
+class Dialog:
+    """The page of a button, in two halves. `ask` only reads. If `act` raises a LoomError, the reader is asked again."""
 
     verb: Verb
-    ask: Callable[[Press], Awaitable[Question]]
-    act: Callable[[Press], Awaitable[Response]]
+    ask: Callable[[Form], Awaitable[Question]]
+    act: Callable[[Form], Awaitable[Response]]
 
 
-async def show_question(press: Press, verb: Verb, question: Question, error: LoomError | None = None) -> Response:
+async def show_question(form: Form, verb: Verb, question: Question, error: LoomError | None = None) -> Response:
     """Return the page, with the error of the last try and everything that was typed."""
-    controls = Controls({**press.query, **press.form}, error.faults if isinstance(error, Mistyped) else {})
-    commands_at = f"{ACTIONS}/{press.namespace}/{verb.name}/commands?{press.visit.request.url.query}"
-    asking = form(method="post", autocomplete="off", data_commands=commands_at if question.fields else None)[
-        input(type="hidden", name=NONCE, value=press.nonce),
+    controls = Controls({**form.query, **form.data}, error.faults if isinstance(error, Mistyped) else {})
+    commands_at = f"{ACTIONS}/{form.namespace}/{verb.name}/commands?{form.visit.request.url.query}"
+    asking = form_element(method="post", autocomplete="off", data_commands=commands_at if question.fields else None)[
+        input(type="hidden", name=NONCE, value=form.nonce),
         None if error is None else _show_problem(error),
         question.shown,
         [controls.show(field) for field in question.fields],
@@ -71,7 +72,7 @@ async def show_question(press: Press, verb: Verb, question: Question, error: Loo
     ]
     commands = div("#commands", tabindex="0", role="group", aria_label="Commands")[map(show_command, question.commands)]
     content = show_card(None, asking), bool(question.commands) and show_card("In a terminal", commands)
-    return await show_sheet(press, question.title, question.text, content, error.status if error else 200)
+    return await show_sheet(form, question.title, question.text, content, error.status if error else 200)
 
 
 def _show_problem(error: LoomError) -> Element:
@@ -88,10 +89,10 @@ def _show_choices(choices: Sequence[Choice], back: str) -> Element:
     ]
 
 
-async def show_sheet(press: Press, title: str, about: Node, content: Node, status: int = 200) -> Response:
+async def show_sheet(form: Form, title: str, about: Node, content: Node, status: int = 200) -> Response:
     """Return a page of an action. It isn't live, because it must keep showing what the reader confirms."""
     page = Page(title=title, main=[div(".sheet")[show_header(title, about=about), content]])
-    return await show_framed(page, press.visit, status)
+    return await show_framed(page, form.visit, status)
 
 
 def pin(seen: str, name: str = SEEN) -> Node:
@@ -99,9 +100,9 @@ def pin(seen: str, name: str = SEEN) -> Node:
     return input(type="hidden", name=name, value=seen)
 
 
-def show_tick(press: Press, seen: str, label: str) -> Node:
+def show_tick(form: Form, seen: str, label: str) -> Node:
     """Return the checkbox of one of several subjects. After an error, only those stay ticked that were."""
-    is_ticked = not press.form or seen in press.form.getlist(SEEN)
+    is_ticked = not form.data or seen in form.data.getlist(SEEN)
     return input(type="checkbox", name=SEEN, value=seen, checked=is_ticked, aria_label=f"Include {label}")
 
 

@@ -10,7 +10,7 @@ from htpy import Node, a, div
 from starlette.responses import Response
 
 from loom.errors import LoomError, StoreUnavailable
-from loom_event_store.console.actions.form import Press
+from loom_event_store.console.actions.form import Form
 from loom_event_store.console.actions.questions import show_rows, show_sheet
 from loom_servicekit.pages.parts import show_card
 
@@ -35,15 +35,15 @@ class Report:
             self.done += 1
 
 
-async def show_report(press: Press, title: str, report: Report, back: str, rest: Node = None) -> Response:
+async def show_report(form: Form, title: str, report: Report, back: str, rest: Node = None) -> Response:
     """Return the page. `rest` leads to the executions that are still to do."""
     onward = div("#rest.actions")[rest, a(".button", href=back)["Go back"]]
-    return await show_sheet(press, title, None, (onward, show_left(press, report)))
+    return await show_sheet(form, title, None, (onward, show_left(form, report)))
 
 
-def show_left(press: Press, report: Report) -> Node:
+def show_left(form: Form, report: Report) -> Node:
     """Return the executions that were left alone. The script adds those of further portions."""
-    rows = ((a(href=press.address_of(id))[id], reason) for id, reason in report.left)
+    rows = ((a(href=form.address_of(id))[id], reason) for id, reason in report.left)
     return div("#left", hidden=not report.left)[
         show_card("Left alone", show_rows("Left alone", ("Execution", "Why"), rows))
     ]

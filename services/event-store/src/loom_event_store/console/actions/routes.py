@@ -14,48 +14,48 @@ from loom.errors import LoomError
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
 from loom_event_store.console.actions import approvals, executions, flow_control, schedules, start
-from loom_event_store.console.actions.form import Press
-from loom_event_store.console.actions.questions import Action, show_question
+from loom_event_store.console.actions.form import Form
+from loom_event_store.console.actions.questions import Dialog, show_question
 from loom_event_store.console.buttons import ACTIONS
 from loom_servicekit.access.gate import admit_scope, needs
 from loom_servicekit.pages.errors import show_error
 from loom_servicekit.pages.frame import HEADERS
 from loom_servicekit.pages.parts import show_command
 
-ALL = (start.ACTION, approvals.ACTION, *executions.ACTIONS, *flow_control.ACTIONS, *schedules.ACTIONS)
+ALL = (start.DIALOG, approvals.DIALOG, *executions.DIALOGS, *flow_control.DIALOGS, *schedules.DIALOGS)
 
 
 def router(backend: Backend) -> APIRouter:
-    """Return three routes for each action. Those that only read declare `read`, so the audit log leaves them out."""
+    """Return three routes for each dialog. Those that only read declare `read`, so the audit log leaves them out."""
     routes = APIRouter(include_in_schema=False)
 
-    def add(method: str, path: str, scope: Scope, respond: Callable[[Press], Awaitable[Response]]) -> None:
+    def add(method: str, path: str, scope: Scope, respond: Callable[[Form], Awaitable[Response]]) -> None:
         @routes.api_route(path, methods=[method])
         @needs(scope, on_error=show_error)
         async def serve(request: Request) -> Response:
-            return await respond(Press(backend, request, await request.body()))
+            return await respond(Form(backend, request, await request.body()))
 
-    for action in ALL:
-        path = f"/{ACTIONS}/{{namespace}}/{action.verb.name}"
-        add("GET", path, Scope.READ, partial(_ask, action))
-        add("POST", path, action.verb.scope, partial(_act, action))
-        add("POST", f"{path}/commands", Scope.READ, partial(_write_commands, action))
+    for dialog in ALL:
+        path = f"/{ACTIONS}/{{namespace}}/{dialog.verb.name}"
+        add("GET", path, Scope.READ, partial(_ask, dialog))
+        add("POST", path, dialog.verb.scope, partial(_act, dialog))
+        add("POST", f"{path}/commands", Scope.READ, partial(_write_commands, dialog))
     return routes
 
 
-async def _ask(action: Action, press: Press, error: LoomError | None = None) -> Response:
-    admit_scope(press.caller, action.verb.scope, press.namespace)
-    return await show_question(press, action.verb, await action.ask(press), error)
+async def _ask(dialog: Dialog, form: Form, error: LoomError | None = None) -> Response:
+    admit_scope(form.caller, dialog.verb.scope, form.namespace)
+    return await show_question(form, dialog.verb, await dialog.ask(form), error)
 
 
-async def _act(action: Action, press: Press) -> Response:
+async def _act(dialog: Dialog, form: Form) -> Response:
     try:
-        return await action.act(press)
+        return await dialog.act(form)
     except LoomError as error:
-        return await _ask(action, press, error)
+        return await _ask(dialog, form, error)
 
 
-async def _write_commands(action: Action, press: Press) -> Response:
+async def _write_commands(dialog: Dialog, form: Form) -> Response:
     """Return the commands for what was typed so far, with which the script replaces those on the page."""
-    commands = (await action.ask(press)).commands
+    commands = (await dialog.ask(form)).commands
     return HTMLResponse(str(fragment[map(show_command, commands)]), headers=HEADERS)

@@ -15,8 +15,8 @@ from loom.ids import ExecutionId, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL
 from loom.kernel.store.argument_check import POSITIONAL_ONLY, REST, format_parameters
-from loom_event_store.console.actions.form import SEEN, Press
-from loom_event_store.console.actions.questions import READABLE, Action, Choice, Question, pin
+from loom_event_store.console.actions.form import SEEN, Form
+from loom_event_store.console.actions.questions import READABLE, Choice, Dialog, Question, pin
 from loom_event_store.console.buttons import START
 from loom_event_store.console.forms.fields import Field, make_field
 from loom_event_store.console.forms.typed import locate_value, read_value
@@ -26,65 +26,63 @@ ID = Field(name="id", label="Execution ID", kind="line", hint="By default the wo
 _JSON = Field(name="input", label="Arguments", kind="json", hint="A list, or an object that has them by name.")
 
 
-async def _ask(press: Press) -> Question:
-    known = await _read_workflow(press, press.query.get("version"))
-    arguments, key = _make_arguments(press, known), str(WorkflowKey(known.workflow, known.code_version))
-    given = locate_value(arguments, press.form) or ("ARGUMENTS" if arguments.is_required else None)
+async def _ask(form: Form) -> Question:
+    known = await _read_workflow(form, form.query.get("version"))
+    arguments, key = _make_arguments(form, known), str(WorkflowKey(known.workflow, known.code_version))
+    given = locate_value(arguments, form.data) or ("ARGUMENTS" if arguments.is_required else None)
     queue = known.queue != "default" and known.queue
     return Question(
         title=f"Start {known.workflow}",
         text=(known.description or "").partition("\n\n")[0],
-        back=listing_of(press.namespace, workflow=known.workflow),
+        back=listing_of(form.namespace, workflow=known.workflow),
         shown=(div(".subject")[span[key], span(".quiet")[f"on the queue {known.queue}"]], pin(known.code_version)),
         fields=(arguments, ID),
-        note=(READABLE, " An empty optional field gets its default.", _offer_json(press, arguments)),
+        note=(READABLE, " An empty optional field gets its default.", _offer_json(form, arguments)),
         choices=(Choice("Start it"),),
-        commands=(press.commands.format("start", key, input=given, id=press.form.get(ID.name) or None, queue=queue),),
+        commands=(form.commands.format("start", key, input=given, id=form.data.get(ID.name) or None, queue=queue),),
     )
 
 
-def _offer_json(press: Press, arguments: Field) -> Node:
+def _offer_json(form: Form, arguments: Field) -> Node:
     """JSON can say what fields can't, such as an empty text in place of a default."""
-    address = START.address_in(press.namespace, **{**press.query, "as": "json"})
+    address = START.address_in(form.namespace, **{**form.query, "as": "json"})
     return arguments.kind == "object" and (" You can also ", a(href=address)["write the arguments as JSON"], ".")
 
 
-async def _act(press: Press) -> Response:
-    known = await _read_workflow(press, press.form.get(SEEN))
+async def _act(form: Form) -> Response:
+    known = await _read_workflow(form, form.data.get(SEEN))
     call = c.Start(
-        namespace=press.namespace,
-        execution_id=ExecutionId(
-            press.form.get(ID.name, "").strip() or derive_id(known.workflow, press.idempotency_key)
-        ),
-        batch_id=press.idempotency_key,
+        namespace=form.namespace,
+        execution_id=ExecutionId(form.data.get(ID.name, "").strip() or derive_id(known.workflow, form.idempotency_key)),
+        batch_id=form.idempotency_key,
         workflow=known.workflow,
         code_version=known.code_version,
         queue=known.queue,
-        input=read_value(_make_arguments(press, known), press.form) or NULL,
+        input=read_value(_make_arguments(form, known), form.data) or NULL,
     )
-    if (doubt := await locate_doubt(press.ask, call)) and doubt.refusal:
+    if (doubt := await locate_doubt(form.ask, call)) and doubt.refusal:
         raise doubt.refusal(doubt.text)
-    await press.ask(replace(call, input=await Values(press.ask, press.namespace).write(call.input)))
-    return press.go_to(press.address_of(call.execution_id))
+    await form.ask(replace(call, input=await Values(form.ask, form.namespace).write(call.input)))
+    return form.go_to(form.address_of(call.execution_id))
 
 
-async def _read_workflow(press: Press, version: str | None) -> c.KnownWorkflow:
-    name, queue = press.require("workflow"), press.query.get("queue")
-    call = c.ListWorkflows(namespace=press.namespace, workflow=name, code_version=version, queue=queue, limit=1)
-    if not (found := (await press.ask(call)).items):
+async def _read_workflow(form: Form, version: str | None) -> c.KnownWorkflow:
+    name, queue = form.require("workflow"), form.query.get("queue")
+    call = c.ListWorkflows(namespace=form.namespace, workflow=name, code_version=version, queue=queue, limit=1)
+    if not (found := (await form.ask(call)).items):
         raise NotFound(f"no worker has polled for the workflow {name}: start one first")
     return found[0]
 
 
-def _make_arguments(press: Press, known: c.KnownWorkflow) -> Field:
+def _make_arguments(form: Form, known: c.KnownWorkflow) -> Field:
     """Return a field for each argument, or else one for all of them as JSON."""
     schema = None if known.input_schema is None else known.input_schema.parse()
     if not isinstance(schema, dict):
         return _JSON
     made = make_field("arguments", "Arguments", schema)
-    if made.kind == "object" and not {POSITIONAL_ONLY, REST} & schema.keys() and press.query.get("as") != "json":
+    if made.kind == "object" and not {POSITIONAL_ONLY, REST} & schema.keys() and form.query.get("as") != "json":
         return made
     return replace(_JSON, hint=f"{_JSON.hint} {known.workflow} takes ({format_parameters(schema)}).")
 
 
-ACTION = Action(START, _ask, _act)
+DIALOG = Dialog(START, _ask, _act)

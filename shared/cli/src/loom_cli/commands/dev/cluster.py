@@ -60,14 +60,14 @@ async def open_cluster(
         open_tables(timers, TIMERS) as (timer_tables, timer_checks),
         open_tables(retention, RETENTION) as (retention_tables, retention_checks),
     ):
-        bus, rows, overheard = InProcessBus(), SqlTimerStore(timer_tables), NotifyingStore(store)
-        redrivers = [build_redriver(overheard)]
+        bus, rows, notifying = InProcessBus(), SqlTimerStore(timer_tables), NotifyingStore(store)
+        redrivers = [build_redriver(notifying)]
         services = (
-            build_supervisor(supervisor, store=overheard, timers=rows, bus=bus, owner=OWNER),
-            build_timers(timers, store=overheard, timers=rows, bus=bus, redrivers=redrivers, owner=OWNER),
-            build_retention(retention, store=overheard, catalogue=SqlCatalogue(retention_tables), owner=OWNER),
+            build_supervisor(supervisor, store=notifying, timers=rows, bus=bus, owner=OWNER),
+            build_timers(timers, store=notifying, timers=rows, bus=bus, redrivers=redrivers, owner=OWNER),
+            build_retention(retention, store=notifying, catalogue=SqlCatalogue(retention_tables), owner=OWNER),
             build_event_store(
-                event_store, store=store, bus=bus, owner=OWNER, overheard=overheard, forwards="retention" not in only
+                event_store, store=store, bus=bus, owner=OWNER, notifying=notifying, forwards="retention" not in only
             ),
         )
         checks = (*store_checks, *timer_checks, *retention_checks)
