@@ -9,7 +9,7 @@ import loom
 from loom.clock import SystemClock
 from loom.stores.timer_store import MemoryTimerStore
 from loom_event_store.app import build_service
-from loom_event_store.polls.notifying_store import NotifyingStore
+from loom_event_store.polls.wakeups import NotifyingStore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.background.retries import poll

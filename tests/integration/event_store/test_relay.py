@@ -12,7 +12,6 @@ from loom.kernel.calls import ReadLeaderLease, Start
 from loom.kernel.model.hints import Envelope, Hint, NotifyResume
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
-from loom_event_store.polls.notifying_store import NotifyingStore
 from loom_event_store.polls.relay import (
     ATTEMPTS_MAX,
     BATCH,
@@ -23,6 +22,7 @@ from loom_event_store.polls.relay import (
     STAND_BY_MS,
     Relay,
 )
+from loom_event_store.polls.wakeups import NotifyingStore
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import PublishResult

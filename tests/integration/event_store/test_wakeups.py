@@ -12,9 +12,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.parks import Message, MessageWait
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.polls.end_hints import EndHints
-from loom_event_store.polls.notifying_store import NotifyingStore
 from loom_event_store.polls.relay import Relay
-from loom_event_store.polls.wakeups import Wakeups
+from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
 from tests.fixtures.buses import FaultyBus
 from tests.integration.event_store.test_longpolls import ORDER, QUEUE, SHOP, Caller, claims, run_polls
 

@@ -18,9 +18,8 @@ from loom_event_store.monitoring.backlogs import BacklogWatch
 from loom_event_store.monitoring.stats_loop import StatsLoop
 from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.long_polls import LongPolls
-from loom_event_store.polls.notifying_store import NotifyingStore
 from loom_event_store.polls.relay import Relay
-from loom_event_store.polls.wakeups import Wakeups
+from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.port import MessageBus

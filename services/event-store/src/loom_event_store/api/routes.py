@@ -18,7 +18,7 @@ from loom.wire.scopes import Scope
 from loom_event_store.api.results import ends_route
 from loom_event_store.api.streams import open_stream, wants_stream
 from loom_event_store.polls.long_polls import LongPolls
-from loom_event_store.polls.notifying_store import OnWrite
+from loom_event_store.polls.wakeups import OnWrite
 from loom_servicekit.access.gate import Need
 from loom_servicekit.api.routes import Act, Request, Route, route_of
 from loom_servicekit.api.schemas import responses_of, schema_of

@@ -10,7 +10,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
 from loom_event_store.clients.capacity import Capacity
 from loom_event_store.polls.long_polls import LongPolls
-from loom_event_store.polls.notifying_store import OnWrite
+from loom_event_store.polls.wakeups import OnWrite
 
 A = TypeVar("A")
 

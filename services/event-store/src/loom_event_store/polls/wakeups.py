@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, TypeVar
 
 from loom.kernel import calls as c
 from loom.kernel.model.parks import TimerWait
+from loom.stores.event_store import EventStore
 from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.long_polls import LongPolls, list_replied, may_end
 from loom_event_store.polls.relay import Relay
+
+A = TypeVar("A")
+
+OnWrite = Callable[[Any, Any], None]
+"""Gets a call that has been committed, and its response."""
 
 _OF_SERVICES = frozenset({c.Heartbeat, c.AcquireLeadership, c.ResignLeadership, c.AuditNext, c.Purge})
 """Frequent calls that change no execution. Even an idle service makes them, so they don't wake anything."""
@@ -67,6 +73,20 @@ class Wakeups:
             case c.Send() if answer.resumed:
                 return self._polls.notify_runnable(call.namespace, None)
         return False
+
+
+class NotifyingStore:
+    """The event store for other services in this process. Like the REST routes, it calls `on_write` after a write."""
+
+    def __init__(self, store: EventStore) -> None:
+        self._store = store
+        self.on_write: OnWrite = lambda call, answer: None
+
+    async def ask(self, call: c.Call[A]) -> A:
+        answer = await self._store.ask(call)
+        if not isinstance(call, c.Query):
+            self.on_write(call, answer)
+        return answer
 
 
 def _can_wait(call: Any, answer: Any) -> bool:

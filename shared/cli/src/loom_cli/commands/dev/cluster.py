@@ -9,7 +9,7 @@ from pathlib import Path
 
 from loom_event_store.app import build_service as build_event_store
 from loom_event_store.monitoring.gauges import measure as measure_store
-from loom_event_store.polls.notifying_store import NotifyingStore
+from loom_event_store.polls.wakeups import NotifyingStore
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.store import open_store
 from loom_retention.app import build_service as build_retention
