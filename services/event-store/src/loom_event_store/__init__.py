@@ -1,1 +1,12 @@
-"""The service that keeps every execution and decides every write."""
+"""The service that keeps every execution and decides every write.
+
+`app.py` connects the parts, and `store.py` opens the database. Each folder only imports those below it:
+
+- `console/` has the web console, and `monitoring/` the backgrounds that measure the store.
+- `clients/` has the short routes for applications and browsers.
+- `api/` has the routes of the protocol.
+- `postgres/` and `sqlite/` are the two event stores.
+- `polls/` holds long polls and wakes them. `storage/` has what both stores share.
+
+`sql/` has the statements of both databases, a file for each noun. `openapi.py` and `protocol.py` generate documents.
+"""

@@ -1,1 +1,9 @@
-"""The backgrounds that measure the store: gauges, stats and warnings about backlogs."""
+"""The backgrounds that measure the store. Nothing is decided from their numbers.
+
+- `gauges.py` sets the metrics that come from tables.
+- `backlogs.py` logs a warning if work or a hint has waited too long.
+- `stats_loop.py` keeps the stats up to date.
+
+**A chart is drawn.** `console/charts.py` draws rows of the table `tallies`. No call writes them. After writes,
+`stats_loop.py` runs the rounds of `storage/stats.py`, which add up the heads that have started or ended since a cursor.
+"""

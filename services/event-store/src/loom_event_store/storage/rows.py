@@ -1,4 +1,4 @@
-"""Conversion between rows and Loom's classes. No other module knows which column holds which field."""
+"""Conversion between the core's rows and Loom's classes. The module of a feature converts that feature's rows."""
 
 from __future__ import annotations
 
