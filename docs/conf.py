@@ -9,16 +9,13 @@ from importlib.metadata import version as read_version
 from pathlib import Path
 
 from docutils import nodes
-from docutils.utils import new_document
-from myst_parser.parsers.sphinx_ import MystParser
 from sphinx.addnodes import pending_xref
 from sphinx.application import Sphinx
 from sphinx.util import logging
-from sphinx.util.docutils import SphinxDirective
 
 project = "Loom"
 release = read_version("loom-durable")
-extensions = ["myst_parser", "sphinx.ext.autodoc"]
+extensions = ["myst_parser"]
 
 root_doc = "docs/index"
 include_patterns = ["*.md", "docs/**", "charts/**", "examples/**", "services/**", "shared/**", "tools/**"]
@@ -31,23 +28,14 @@ html_title = "Loom"
 html_show_copyright = False
 html_copy_source = False
 
-add_module_names = False
-autodoc_member_order = "bysource"
-autodoc_default_options = {"members": True, "undoc-members": True}
-autodoc_preserve_defaults = True
-python_use_unqualified_type_names = True
-python_maximum_signature_line_length = 90
-
 NOT_IN_THE_INDEX = {"Decisions": ["adr/*"], "Packages": ["/shared/*/README", "/services/*/README"]}
 
 
 def setup(app: Sphinx) -> None:
-    """Make Sphinx read the pages as a Git host does, and docstrings as Markdown."""
+    """Make Sphinx read the pages as a Git host does."""
     app.connect("source-read", add_navigation)
     app.connect("source-read", copy_pictures)
     app.connect("doctree-read", unlink_folders)
-    app.connect("autodoc-process-docstring", mark_as_markdown)
-    app.add_directive("markdown", Markdown)
 
 
 def add_navigation(app: Sphinx, name: str, source: list[str]) -> None:
@@ -78,18 +66,3 @@ def unlink_folders(app: Sphinx, page: nodes.document) -> None:
     for link in list(page.findall(pending_xref)):
         if link["reftype"] == "myst" and (Path(page["source"]).parent / link["reftarget"]).is_dir():
             link.replace_self(link.children)
-
-
-def mark_as_markdown(app: Sphinx, what: str, name: str, thing: object, options: object, lines: list[str]) -> None:
-    """Wrap a docstring in the directive below, because autodoc expects reStructuredText."""
-    if any(lines):
-        lines[:] = [".. markdown::", "", *(f"   {line}" for line in lines), ""]
-
-
-class Markdown(SphinxDirective):
-    has_content = True
-
-    def run(self) -> list[nodes.Node]:
-        document = new_document(self.get_location(), self.state.document.settings)
-        MystParser().parse("\n".join(self.content), document)
-        return [node for node in document.children if node.tagname != "substitution_definition"]

@@ -1,7 +1,14 @@
 """The generated parts of the reference pages match the code. `make reference` writes them."""
 
+import inspect
+import re
+
 import pytest
 
+import loom
+from tests.compatibility.surface.python import INTERNAL, list_members
+from tests.fixtures.paths import ROOT
+from tools.generate.reference import api
 from tools.generate.reference.pages import PAGES
 from tools.generate.reference.settings import Reading, choose_description
 from tools.generate.sections import replace_sections
@@ -20,3 +27,41 @@ def test_a_setting_needs_exactly_one_description(texts):
 
     with pytest.raises(ValueError, match="LOOM_PORT has"):
         choose_description(readings)
+
+
+def read_entries():
+    """Return the text below each heading of a public name."""
+    parts = re.split(r"^###? (.*)$", (ROOT / "docs" / "api.md").read_text("utf-8"), flags=re.MULTILINE)
+    return dict(zip(parts[1::2], parts[2::2], strict=True))
+
+
+def test_api_reference_has_every_public_name_and_member():
+    """The generator reads the source, so it could overlook what the surface finds at run time."""
+    entries, public = read_entries(), api.find_public()
+    missing = [
+        path for path in public if path not in entries and f"| `{path.split('.')[-1]}` |" not in entries["Errors"]
+    ]
+    for path in (path for path in public.keys() & entries if inspect.isclass(public[path])):
+        cls = public[path]
+        text = "".join(entries.get(other, "") for other, base in public.items() if base in cls.__mro__)
+        missing += [f"{path}.{name}" for name in list_members(cls) if not re.search(rf"\b{name}\b", text)]
+
+    assert set(missing) <= {"loom.Context.context"}  # the constructor sets this attribute on other objects
+
+
+def test_api_reference_has_no_internal_member():
+    """Programs would begin to use it."""
+    text = read_entries()["loom.Context"]
+
+    assert "def sleep(" in text
+    assert [
+        name for name in INTERNAL["Context"] if re.search(rf"def {name}\(|- `{name}\b|attributes:.* {name}\b", text)
+    ] == []
+
+
+def test_a_new_public_name_needs_a_section(monkeypatch):
+    """Otherwise it would be missing from the page unnoticed."""
+    monkeypatch.setitem(api.find_public(), "loom.teleport", loom.wait)
+
+    with pytest.raises(ValueError, match="teleport has no place"):
+        api.render_sections()

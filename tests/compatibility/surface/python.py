@@ -96,16 +96,19 @@ SPECIAL = {"__aenter__", "__aexit__", "__await__", "__call__", "__iter__"}
 
 def read_python() -> Facts:
     """Yield the facts of all public names."""
-    for name in EXPORTING:
-        module = import_module(name)
-        yield from read_names(module, module.__all__)
-    for name, names in NAMED.items():
-        yield from read_names(_import_without_framework(name), names)
-    errors, calls = import_module("loom.errors"), import_module("loom.kernel.calls")
-    yield from read_names(errors, _list_subclasses(errors, BaseException))
-    yield from _read_calls(calls)
+    for module, names in list_named():
+        yield from read_names(module, names)
+    yield from _read_calls(import_module("loom.kernel.calls"))
     for cls in find_returned():
         yield from read_class(cls.__name__, cls)
+
+
+def list_named() -> Iterator[tuple[ModuleType, Iterable[str]]]:
+    """Yield each public module with its public names, apart from the calls. docs/api.md is generated from them."""
+    yield from ((module, module.__all__) for module in map(import_module, EXPORTING))
+    yield from ((_import_without_framework(name), names) for name, names in NAMED.items())
+    errors = import_module("loom.errors")
+    yield errors, _list_subclasses(errors, BaseException)
 
 
 def _read_calls(calls: ModuleType) -> Facts:

@@ -17,7 +17,7 @@ from loom.retention.policies import RetentionPolicy, show_time
 from loom_servicekit.api.descriptions import read_table
 from loom_servicekit.settings import unit_of
 from tests.fixtures.variables import SETTINGS
-from tools.generate.reference.docstrings import read_attribute_docstrings
+from tools.generate.reference.sources import list_own_bases, read_own_members
 from tools.generate.sections import format_table
 
 SECTIONS = {
@@ -58,7 +58,7 @@ def render_sections() -> dict[str, str]:
 def list_readings(service: str, settings: Any, prefix: str = "LOOM_") -> Iterator[Reading]:
     """Yield a reading for each field of these settings and of their nested ones."""
     cls = type(settings)
-    texts = read_table()[IN_OPENAPI[cls]] if cls in IN_OPENAPI else read_attribute_docstrings(cls)
+    texts = read_table()[IN_OPENAPI[cls]] if cls in IN_OPENAPI else _read_docstrings(cls)
     for field in fields(cls):
         variable, value = prefix + field.name.upper(), getattr(settings, field.name)
         if is_dataclass(value):
@@ -73,6 +73,11 @@ def choose_description(readings: Sequence[Reading]) -> str:
     if len(texts) != 1:
         raise ValueError(f"{readings[0].variable} has {len(texts)} descriptions: give one of its fields a docstring")
     return " ".join(texts.pop().split()).removesuffix(".")
+
+
+def _read_docstrings(cls: type) -> dict[str, str]:
+    members = (member for base in reversed(list_own_bases(cls)) for member in read_own_members(base).items())
+    return {name: each.docstring for name, each in members if each.docstring}
 
 
 def _render_table(variables: Mapping[str, Sequence[Reading]]) -> str:

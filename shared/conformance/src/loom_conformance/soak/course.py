@@ -22,7 +22,9 @@ from loom_conformance.soak.writes import WRITES
 from loom_conformance.subject import Subject
 
 LONG = Quorum(accepted=50, refused=50, takeovers=100)
+"""The quorum of a full soak."""
 SHORT = Quorum(accepted=5, refused=5, takeovers=10)
+"""The quorum of a quick soak."""
 LIMIT_S = 1800.0
 
 

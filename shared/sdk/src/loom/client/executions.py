@@ -245,8 +245,7 @@ class Client(ScheduleMethods, QueueMethods):
     async def approvals(self, execution_id: str | None = None) -> AsyncIterator[OpenApproval]:
         """Yield the approvals that wait for a decision, oldest first: of one execution, or of the whole namespace.
 
-        async for approval in client.approvals():
-            print(approval.execution_id, approval.key, approval.show)
+        For example: `keys = [approval.key async for approval in client.approvals("order-17")]`.
         """
         of = None if execution_id is None else ExecutionId(execution_id)
         async for approval in list_approvals(self.store, c.ListApprovals(namespace=self.namespace, execution_id=of)):
