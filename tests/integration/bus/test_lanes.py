@@ -12,7 +12,7 @@ from zlib import crc32
 
 from loom.errors import ResumeContended, StoreUnavailable
 from loom.kernel.model.hints import ExecutionParked, Hint
-from loom_servicekit.bus.key_queues import LANES
+from loom_servicekit.bus.key_queues import QUEUES
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import DEAD_LETTERS
@@ -72,9 +72,9 @@ async def run_consumer(settings: KafkaSettings, work: CountingHandler) -> AsyncI
 
 def in_lane_of(name: str, *, same: bool) -> str:
     """Return an execution whose hints share a lane with those of `name`, or do not."""
-    lane = crc32(make_hint(name).key.encode()) % LANES
+    lane = crc32(make_hint(name).key.encode()) % QUEUES
     found = (f"n-{number}" for number in count())
-    return next(other for other in found if (crc32(make_hint(other).key.encode()) % LANES == lane) is same)
+    return next(other for other in found if (crc32(make_hint(other).key.encode()) % QUEUES == lane) is same)
 
 
 async def has_committed(settings: KafkaSettings, records: int) -> bool:
@@ -116,11 +116,11 @@ async def test_a_consumer_stops_fetching_above_its_high_water_mark(kafka: Kafka)
     work.held = set(names)
     async with open_topics(kafka, in_flight_max=20) as settings, run_consumer(settings, work) as (bus, subscription):
         await bus.publish(envelopes(names), within_s=30)
-        await until(lambda: asyncio.sleep(0, subscription._lanes.waiting >= 20))
+        await until(lambda: asyncio.sleep(0, subscription._queues.waiting >= 20))
         member = subscription._member
         await until(lambda: asyncio.sleep(0, member._consumer.paused() == member._consumer.assignment()))
 
-        assert subscription._lanes.waiting <= 20
+        assert subscription._queues.waiting <= 20
         work.gate.set()
         await work.wait_for(set(names))
         await until(lambda: has_committed(settings, 200))

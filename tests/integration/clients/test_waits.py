@@ -8,7 +8,7 @@ import pytest
 from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
-from loom_servicekit.http.memory_budget import Room
+from loom_servicekit.http.memory_budget import MemoryBudget
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.front_door import open_door
 from tests.fixtures.served_store import echo, serve_store
@@ -38,8 +38,8 @@ class WatchedStore(MemoryEventStore):
 @pytest.fixture
 def rooms(monkeypatch):
     """Return a list that gets every room that a server makes."""
-    made, make = [], Room.__init__
-    monkeypatch.setattr(Room, "__init__", lambda room, size: (make(room, size), made.append(room))[0])
+    made, make = [], MemoryBudget.__init__
+    monkeypatch.setattr(MemoryBudget, "__init__", lambda room, size: (make(room, size), made.append(room))[0])
     return made
 
 

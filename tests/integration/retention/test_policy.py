@@ -4,7 +4,7 @@ import pytest
 
 from loom.ids import Instant
 from loom.retention.policies import ENDINGS, RetentionPolicy
-from loom_retention.policy import Place, Policies
+from loom_retention.policy import Policies, Target
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.settings import SettingsError, read_settings
 
@@ -13,21 +13,21 @@ def test_each_final_status_has_its_own_retention_time() -> None:
     """None means forever, and so does a time that reaches back before 1970."""
     policies = Policies(settings=RetentionPolicy(completed=10, failed=200, cancelled=0, continued=None))
 
-    assert [policies.rule_of(Place(), ending).ended_before(Instant(100)) for ending in ENDINGS] == [90, 0, 100, 0]
+    assert [policies.rule_of(Target(), ending).ended_before(Instant(100)) for ending in ENDINGS] == [90, 0, 100, 0]
 
 
 def test_the_narrowest_policy_with_a_time_applies() -> None:
     """Workflow, namespace, default, settings. A workflow's policy counts only in its namespace."""
-    invoice = Place("shop", "invoice")
+    invoice = Target("shop", "invoice")
     own = {
-        Place(): {"completed": 1, "failed": 1, "cancelled": 1},
-        Place("shop"): {"completed": 2, "failed": 2},
+        Target(): {"completed": 1, "failed": 1, "cancelled": 1},
+        Target("shop"): {"completed": 2, "failed": 2},
         invoice: {"completed": None},
     }
     policies = Policies(settings=RetentionPolicy(continued=9), own=own)
 
     assert policies.of(invoice) == RetentionPolicy(completed=None, failed=2, cancelled=1, continued=9)
-    assert policies.of(Place("other", "invoice")) == RetentionPolicy(completed=1, failed=1, cancelled=1, continued=9)
+    assert policies.of(Target("other", "invoice")) == RetentionPolicy(completed=1, failed=1, cancelled=1, continued=9)
 
 
 def test_a_negative_retention_time_is_refused() -> None:

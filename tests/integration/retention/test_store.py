@@ -11,7 +11,7 @@ from loom.retention.archives import Manifest
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom_retention.catalogue import Catalogue
-from loom_retention.policy import Place
+from loom_retention.policy import Target
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SWEEPS_KEPT, SqlCatalogue
 from loom_servicekit.database.postgres import open_pool
@@ -63,14 +63,14 @@ def manifest(incarnation: int, archived_at: int) -> Manifest:
 async def test_stored_policies_can_be_replaced_and_removed(catalogue: Catalogue) -> None:
     """A namespace without a policy has the default. Each place has a row of its own."""
     await set_policy(catalogue, {"completed": 5}, NAMESPACE)
-    own = {Place(): {"failed": 3}, Place(NAMESPACE): {"failed": None}, Place(NAMESPACE, "a/b"): {"completed": 1}}
+    own = {Target(): {"failed": 3}, Target(NAMESPACE): {"failed": None}, Target(NAMESPACE, "a/b"): {"completed": 1}}
     for place, times in own.items():
         await set_policy(catalogue, times, place.namespace, place.workflow)
 
     assert (await catalogue.read_policies(RetentionPolicy())).own == own
 
     await set_policy(catalogue, None, NAMESPACE)
-    assert (await catalogue.read_policies(RetentionPolicy())).of(Place(NAMESPACE)) == RetentionPolicy(failed=3)
+    assert (await catalogue.read_policies(RetentionPolicy())).of(Target(NAMESPACE)) == RetentionPolicy(failed=3)
 
 
 async def test_only_the_newest_sweep_reports_are_kept(catalogue: Catalogue) -> None:

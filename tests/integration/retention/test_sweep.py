@@ -22,7 +22,7 @@ from loom_conformance.large_values import store_value
 from loom_retention.archive.rows import PAGE
 from loom_retention.catalogue import Catalogue
 from loom_retention.sweep import Sweeper
-from loom_retention.sweeper import SweepSchedule
+from loom_retention.sweep_loop import SweepLoop
 from tests.fixtures.archives import make_archive, read_archived
 from tests.fixtures.executions import (
     NAMESPACE,
@@ -320,9 +320,9 @@ async def test_retention_uses_the_stores_clock(store, catalogue, clock) -> None:
     assert (await read_head(store, execution)).status == "completed"
 
 
-def make_schedule(store: MemoryEventStore, catalogue: Catalogue, owner: str) -> SweepSchedule:
+def make_schedule(store: MemoryEventStore, catalogue: Catalogue, owner: str) -> SweepLoop:
     """Return the sweep schedule of one replica."""
-    return SweepSchedule(store, Sweeper(store, catalogue, None, KEEP), catalogue, owner, every_ms=3_600_000)
+    return SweepLoop(store, Sweeper(store, catalogue, None, KEEP), catalogue, owner, every_ms=3_600_000)
 
 
 def address_of(execution: ExecutionRef) -> dict[str, Any]:

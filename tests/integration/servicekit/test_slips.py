@@ -11,7 +11,7 @@ from loom_event_store.settings import EventStoreSettings
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.database.storage import open_storage
-from loom_servicekit.process.typos import list_slips
+from loom_servicekit.process.typos import list_typos
 from loom_servicekit.settings import SettingsError, list_variables, read_settings
 from loom_supervisor.settings import SupervisorSettings
 from loom_timers.settings import TimersSettings
@@ -24,7 +24,7 @@ DOCS = Path(__file__).parents[3] / "docs"
 
 def slips(cls=RetentionSettings, **variables):
     """Return the warnings of a service with these variables."""
-    return list(list_slips(set(list_variables(cls)), variables))
+    return list(list_typos(set(list_variables(cls)), variables))
 
 
 @pytest.mark.parametrize("command", [("loom", "retention"), ("loom_retention",)])

@@ -5,7 +5,7 @@ import pytest
 from loom.ids import Instant, Sequence, Token
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.raw_json import RawJson
-from loom.tracing import CONTINUE_MS, Tally
+from loom.tracing import CONTINUE_MS, EventCount
 from loom.worker.running.segments import AGE_MAX_MS, SPANS_MAX, SPANS_PER_EVENT, START_EVENTS, Origin, TraceLog, is_over
 
 EMPTY = RawJson("{}")
@@ -141,6 +141,6 @@ def test_links_leave_out_an_untraced_park_or_cause() -> None:
 
 def test_the_limits_of_a_trace_also_apply_within_a_segment() -> None:
     """A workflow that never parks must not make an endless trace."""
-    assert not is_over(Tally(Instant(0), FILLING - 1), Instant(AGE_MAX_MS - 1))
-    assert is_over(Tally(Instant(0), FILLING), Instant(0))
-    assert is_over(Tally(Instant(0)), Instant(AGE_MAX_MS))
+    assert not is_over(EventCount(Instant(0), FILLING - 1), Instant(AGE_MAX_MS - 1))
+    assert is_over(EventCount(Instant(0), FILLING), Instant(0))
+    assert is_over(EventCount(Instant(0)), Instant(AGE_MAX_MS))

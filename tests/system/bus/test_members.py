@@ -8,7 +8,7 @@ from collections import Counter
 
 import pytest
 
-from loom_servicekit.bus.key_queues import LANES
+from loom_servicekit.bus.key_queues import QUEUES
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
 from tests.fixtures.bus.ground import PARKED, envelopes, open_topics, read_committed, read_group, running_bus, to_fields
@@ -37,7 +37,7 @@ async def hand_over(crew: MemberProcesses, settings: KafkaSettings, *mutants: st
     """Let a second member join while all lanes of the first are busy. Return how often each of 60 hints was handled."""
     first = await crew.start(MemberOptions(settings=to_fields(settings), gated=True, mutants=mutants))
     await publish(settings, names(60))
-    await crew.until(lambda: len(first.began) == LANES)
+    await crew.until(lambda: len(first.began) == QUEUES)
     await crew.start(MemberOptions(settings=to_fields(settings), mutants=mutants))
     await crew.until(lambda: first.gives_up)
     first.release_handlers(1_000)
@@ -111,7 +111,7 @@ async def take_over_from_killed(crew: MemberProcesses, settings: KafkaSettings, 
     """Kill a member after its first commit, while its lanes are busy. Return the hints that the next one gets."""
     first = await crew.start(MemberOptions(settings=to_fields(settings), gated=True, mutants=mutants))
     await publish(settings, names(60))
-    await crew.until(lambda: len(first.began) == LANES)
+    await crew.until(lambda: len(first.began) == QUEUES)
     first.release_handlers()
     await until(lambda: has_committed_any(settings))
     first.signal(signal.SIGKILL)
@@ -146,14 +146,14 @@ async def suspend_past_session(crew: MemberProcesses, settings: KafkaSettings, *
     """
     first = await crew.start(MemberOptions(settings=to_fields(settings), gated=True, mutants=mutants))
     await publish(settings, names(60))
-    await crew.until(lambda: len(first.began) == LANES)
+    await crew.until(lambda: len(first.began) == QUEUES)
     first.signal(signal.SIGSTOP)
     second = await crew.start(MemberOptions(settings=to_fields(settings)))
     await crew.until(lambda: set(second.handled) == set(names(60)))
     await until(lambda: has_committed(settings, 60))
 
     first.signal(signal.SIGCONT)
-    first.release_handlers(LANES)
+    first.release_handlers(QUEUES)
     await crew.until(lambda: first.lost)
     first.release_handlers(1_000)
     await until(lambda: has_members(settings, 2))
@@ -169,7 +169,7 @@ async def test_a_suspended_member_drops_its_queue_when_it_wakes_up(kafka: Kafka,
         await crew.until(lambda: set(crew.handled) == set(names(160)))
         await until(lambda: has_committed(settings, 160))
 
-    assert len(again) <= 2 * LANES, "it repeated more than the hints it had begun before the suspension"
+    assert len(again) <= 2 * QUEUES, "it repeated more than the hints it had begun before the suspension"
     assert set(first.handled) - again, "it got no share after joining again"
     assert {crew.handled[name] for name in names(100, first=60)} == {1}
 

@@ -4,7 +4,7 @@ import pytest
 
 from loom.kernel import calls as c
 from loom.kernel.explain.timeline.fold import Timeline
-from loom.kernel.explain.timeline.layout import LINES_MAX, Group, arrange
+from loom.kernel.explain.timeline.layout import LINES_MAX, RowGroup, arrange
 from loom.kernel.explain.timeline.present import apply_children, list_rows
 from loom.kernel.explain.timeline.rows import format_remarks
 from loom.kernel.model.events import EventKind
@@ -200,10 +200,10 @@ def test_folding_loses_no_row_and_shows_the_failure(name):
 
     lines = arrange(rows)
 
-    inside = [each for line in lines for each in (line.rows if isinstance(line, Group) else [line])]
+    inside = [each for line in lines for each in (line.rows if isinstance(line, RowGroup) else [line])]
     assert len(lines) <= LINES_MAX
     assert sorted(each.seq for each in inside) == list(range(500))
-    assert [line.notable for line in lines if isinstance(line, Group)] == [[rows[250]]]
+    assert [line.notable for line in lines if isinstance(line, RowGroup)] == [[rows[250]]]
 
 
 def test_the_rows_of_a_task_stay_together():

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from loom.client.batching import BYTES_MAX, LANES, BatchingTransport
+from loom.client.batching import BYTES_MAX, IN_FLIGHT_MAX, BatchingTransport
 from loom.client.transport import Connections, HungUp, NoResponse, Request, Response, Unreachable
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH
 from loom_servicekit.http.bodies import SMALL_BYTES
@@ -162,7 +162,7 @@ async def test_a_batch_counts_as_a_small_request() -> None:
 
 async def test_requests_wait_for_a_response_only_for_a_moment() -> None:
     """While the server is busy they gather. But one that answers nobody must not stop the others."""
-    server = Server(gates={f"/slow-{number}": asyncio.Event() for number in range(LANES)})
+    server = Server(gates={f"/slow-{number}": asyncio.Event() for number in range(IN_FLIGHT_MAX)})
     transport = BatchingTransport(URL, server)
     slow = []
     for path in server.gates:
@@ -173,7 +173,7 @@ async def test_requests_wait_for_a_response_only_for_a_moment() -> None:
     late.append(asyncio.create_task(send(transport, "/b")))
 
     assert await asyncio.wait_for(asyncio.gather(*late), 5) == [["/a"], ["/b"]]
-    assert server.received[LANES:] == [["/a", "/b"]]
+    assert server.received[IN_FLIGHT_MAX:] == [["/a", "/b"]]
 
     for gate in server.gates.values():
         gate.set()

@@ -1,4 +1,4 @@
-"""Lanes, which both bus implementations use: the result of a handler settles its delivery."""
+"""KeyQueues, which both bus implementations use: the result of a handler settles its delivery."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from loom import metrics
 from loom.errors import Busy, LeaseHeld, LoomError, NotParked, RateLimited, ResumeContended, StoreUnavailable
 from loom.ids import Instant
 from loom.kernel.model.hints import Envelope, ExecutionParked, Hint
-from loom_servicekit.bus.key_queues import ATTEMPTS_MAX, ContractViolation, Lanes
+from loom_servicekit.bus.key_queues import ATTEMPTS_MAX, ContractViolation, KeyQueues
 from loom_servicekit.bus.topics import addressee
 from tests.unit.servicekit.test_bus import FakeHandler, make_hint
 
@@ -51,25 +51,25 @@ class FakeDelivery:
 
 
 class LanesHarness:
-    """Lanes without pauses: `at_pause` is called instead of waiting."""
+    """KeyQueues without pauses: `at_pause` is called instead of waiting."""
 
     def __init__(self, handler: FakeHandler, *, coalesce: bool = False) -> None:
         self.pauses = 0
         self.at_pause: Callable[[], object] = lambda: None
         self.ending = asyncio.Event()
         self._idle = asyncio.Condition()
-        self.lanes = Lanes(
+        self.queues = KeyQueues(
             handler.handle, name="g", coalesce=coalesce, rng=Random(1), pause=self._pause, changed=self._ignore_change
         )
 
     def put(self, content: Hint | ContractViolation) -> FakeDelivery:
         message = Envelope(hint=content, created_at=Instant(0)) if not isinstance(content, Exception) else content
         delivery = FakeDelivery(message, self.ending)
-        self.lanes.put(delivery)
+        self.queues.put(delivery)
         return delivery
 
     async def wait_until_idle(self) -> None:
-        while self.lanes.waiting:  # noqa: ASYNC110 - the lanes run in tasks of their own
+        while self.queues.waiting:  # noqa: ASYNC110 - the lanes run in tasks of their own
             await asyncio.sleep(0)
 
     async def _pause(self, event: asyncio.Event, ms: int) -> None:
@@ -88,7 +88,7 @@ async def harnesses() -> AsyncIterator[list[LanesHarness]]:
     yield opened
     for harness in opened:
         harness.ending.set()
-        await harness.lanes.stop(1_000)
+        await harness.queues.stop(1_000)
 
 
 def open_lanes(harnesses: list[LanesHarness], handler: FakeHandler, **named: Any) -> LanesHarness:
@@ -114,7 +114,7 @@ async def test_lanes_distinguish_an_outage_from_a_contended_execution(
     harness = open_lanes(harnesses, FakeHandler(*[error] * 9))
     seen: list[tuple[bool, bool]] = []
     harness.at_pause = lambda: seen.append(
-        (bool(harness.lanes.blocked_on_store()), harness.lanes.why_unready() is not None)
+        (bool(harness.queues.blocked_on_store()), harness.queues.why_unready() is not None)
     )
 
     delivery = harness.put(make_hint())
@@ -122,7 +122,7 @@ async def test_lanes_distinguish_an_outage_from_a_contended_execution(
 
     assert seen == [(blocked_on_store, blocked_on_store)] * 9
     assert (delivery.finished, delivery.dead_lettered) == ([True], [])
-    assert harness.lanes.blocked_on_store() == []
+    assert harness.queues.blocked_on_store() == []
 
 
 async def test_coalesced_deliveries_finish_with_the_one_that_is_handled(harnesses: list[LanesHarness]) -> None:
@@ -134,7 +134,7 @@ async def test_coalesced_deliveries_finish_with_the_one_that_is_handled(harnesse
     await handler.wait_for_hints(1)
 
     deliveries = [harness.put(make_hint(park_seq=number)) for number in range(2, 1_000)]
-    assert harness.lanes.waiting == 2
+    assert harness.queues.waiting == 2
     handler.open.set()
     await harness.wait_until_idle()
 
@@ -243,7 +243,7 @@ async def test_a_service_stays_ready_while_a_dead_letter_cannot_be_written(harne
     harness = open_lanes(harnesses, FakeHandler(*[ZeroDivisionError()] * ATTEMPTS_MAX))
     harness.put(make_hint()).write_errors = [StoreUnavailable("no topic")]
     seen = []
-    harness.at_pause = lambda: seen.append((bool(harness.lanes.blocked_on_store()), harness.lanes.why_unready()))
+    harness.at_pause = lambda: seen.append((bool(harness.queues.blocked_on_store()), harness.queues.why_unready()))
 
     await harness.wait_until_idle()
 
@@ -258,7 +258,7 @@ async def test_a_cancelled_lane_does_not_retry(harnesses: list[LanesHarness]) ->
     delivery = harness.put(make_hint())
     await handler.wait_for_hints(1)
 
-    await harness.lanes.stop(0)
+    await harness.queues.stop(0)
 
     assert (len(handler.received), delivery.finished) == (1, [False])
 

@@ -23,7 +23,7 @@ from loom_servicekit.bus.kafka import member as members
 from loom_servicekit.bus.kafka.assignments import Assignment
 from loom_servicekit.bus.kafka.groups import count_free
 from loom_servicekit.bus.kafka.member import Member
-from loom_servicekit.bus.key_queues import Lanes
+from loom_servicekit.bus.key_queues import KeyQueues
 from loom_servicekit.bus.settings import KafkaSettings
 
 ONE, TWO = TopicPartition("t", 0), TopicPartition("t", 1)
@@ -75,12 +75,12 @@ def consumer(monkeypatch: pytest.MonkeyPatch) -> FakeConsumer:
 @pytest.fixture
 async def member(consumer: FakeConsumer) -> AsyncIterator[Member]:
     """Return the member of a group that owns both of its partitions."""
-    lanes = Lanes(ignore, name="g", coalesce=False, rng=Random(1))
+    queues = KeyQueues(ignore, name="g", coalesce=False, rng=Random(1))
     dead_letters: Any = None
-    member = Member(KafkaSettings(), "s", topics={"t"}, group="g", lanes=lanes, dead_letters=dead_letters)
+    member = Member(KafkaSettings(), "s", topics={"t"}, group="g", queues=queues, dead_letters=dead_letters)
     await member.on_partitions_assigned([ONE, TWO])
     yield member
-    await lanes.stop(1_000)
+    await queues.stop(1_000)
 
 
 def finish_one(assignment: Assignment) -> None:

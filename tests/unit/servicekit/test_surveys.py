@@ -8,18 +8,18 @@ from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.instruments import Gauge
 from loom.stores.memory import MemoryEventStore
-from loom_servicekit.replicas.gauges import LEADER_TTL_MS, Survey
+from loom_servicekit.replicas.gauges import LEADER_TTL_MS, GaugeReader
 from tests.fixtures.store_stub import StoreStub
 
 
-def replica(store: StoreStub, owner: str) -> tuple[Survey, Gauge]:
+def replica(store: StoreStub, owner: str) -> tuple[GaugeReader, Gauge]:
     """Return the survey of one process, which reads 7, and its gauge."""
     gauge = Gauge(f"loom_{owner}", "For this test", fed_by=("event-store",))
 
     async def read() -> None:
         gauge.set(7)
 
-    return Survey(store, "gauges", owner, (gauge,), read), gauge
+    return GaugeReader(store, "gauges", owner, (gauge,), read), gauge
 
 
 async def test_one_replica_exports_the_gauges_and_another_takes_them_over() -> None:

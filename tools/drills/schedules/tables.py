@@ -32,7 +32,7 @@ from loom.kernel.store.change import (
     WriteMessage,
     WritePin,
 )
-from loom.kernel.store.flow_control import Place, WriteLimits, WriteQueue
+from loom.kernel.store.flow_control import QueueRef, WriteLimits, WriteQueue
 from loom.stores.memory import Rows
 from loom_event_store.storage import rows
 from loom_event_store.storage.flow_control import limit_from, state_from
@@ -60,7 +60,7 @@ class Tables:
     hints: dict[int, list[Envelope]] = field(default_factory=lambda: defaultdict(list))
     leader_leases: list[LeaderLease] = field(default_factory=list)
     schedules: list[WriteSchedule] = field(default_factory=list)  # each with all its firings
-    limits: list[tuple[Place, GroupLimit]] = field(default_factory=list)
+    limits: list[tuple[QueueRef, GroupLimit]] = field(default_factory=list)
     pauses: list[QueueState] = field(default_factory=list)
 
     def head_of(self, incarnation: int) -> Head | None:
@@ -148,7 +148,7 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
     for row in await connection.fetch(
         "SELECT * FROM event_store.limits WHERE namespace = ANY($1) ORDER BY id", namespaces
     ):
-        found[row["namespace"]].limits.append((Place(row["namespace"], row["queue"]), limit_from(row)))
+        found[row["namespace"]].limits.append((QueueRef(row["namespace"], row["queue"]), limit_from(row)))
     for row in await connection.fetch(
         "SELECT * FROM event_store.queues WHERE namespace = ANY($1) AND paused", namespaces
     ):

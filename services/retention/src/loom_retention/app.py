@@ -13,7 +13,7 @@ from loom_retention.policy import Policies, list_warnings
 from loom_retention.routes import describe_bodies, routes
 from loom_retention.settings import RetentionSettings
 from loom_retention.sweep import Sweeper
-from loom_retention.sweeper import SweepSchedule
+from loom_retention.sweep_loop import SweepLoop
 from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.service import Service
 
@@ -30,7 +30,7 @@ def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: 
     bucket = open_bucket(str(settings.archive), settings.s3) if settings.archive else None
     archive = None if bucket is None else Archive(store, bucket, catalogue.archives)
     sweeper = Sweeper(store, catalogue, archive, settings.keep)
-    schedule = SweepSchedule(
+    schedule = SweepLoop(
         store,
         sweeper,
         catalogue,

@@ -7,7 +7,7 @@ from typing import Protocol
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom_retention.archive.catalogue import ArchiveCatalogue
-from loom_retention.policy import Place, Policies
+from loom_retention.policy import Policies, Target
 
 
 class Catalogue(Protocol):
@@ -17,8 +17,8 @@ class Catalogue(Protocol):
 
     async def read_policies(self, settings: RetentionPolicy) -> Policies: ...
 
-    async def write_policy(self, policies: Policies, place: Place) -> None:
-        """Store the times that `policies` has for one place, or remove its policy if there are none."""
+    async def write_policy(self, policies: Policies, target: Target) -> None:
+        """Store the times that `policies` has for one target, or remove its policy if there are none."""
 
     async def write_sweep(self, report: Report) -> None: ...
 

@@ -10,26 +10,26 @@ from loom.kernel.model.pins import is_in_force
 from loom.kernel.text.times import show_second
 from loom.retention.policies import Keeping, PolicyEffect, ReadKeeping
 from loom.stores.event_store import EventStore
-from loom_retention.cohorts import read_groups, turn_page
-from loom_retention.policy import Place, Policies, Rule
+from loom_retention.cohorts import ask_next_page, read_cohorts
+from loom_retention.policy import Policies, Rule, Target
 
 CHECKED_MAX = 10_000  # executions whose pins a dry run reads, so that it responds within a few seconds
 
 
-async def count_effect(store: EventStore, before: Policies, after: Policies, place: Place) -> PolicyEffect:
-    """Count the expired executions in the groups whose time the change of one place's policy shortens."""
+async def count_effect(store: EventStore, before: Policies, after: Policies, target: Target) -> PolicyEffect:
+    """Count the expired executions in the cohorts whose time the change of one target's policy shortens."""
     now, expired, pinned, checked = await _read_clock(store), 0, 0, 0
-    async for group in read_groups(store, place.namespace):
-        cutoff = group.rule_in(after).ended_before(now)
-        if cutoff <= max(group.oldest_at, group.rule_in(before).ended_before(now)):
+    async for cohort in read_cohorts(store, target.namespace):
+        cutoff = cohort.rule_in(after).ended_before(now)
+        if cutoff <= max(cohort.oldest_at, cohort.rule_in(before).ended_before(now)):
             continue
-        expired += (await store.ask(group.count_ended(cutoff))).count
-        call: c.ListEnded | None = group.list_ended(cutoff, postponed=True)
+        expired += (await store.ask(cohort.count_ended(cutoff))).count
+        call: c.ListEnded | None = cohort.list_ended(cutoff, postponed=True)
         while call is not None and checked < CHECKED_MAX:
             page = await store.ask(call)
             pinned += sum(each.pinned is not None for each in page.items)
             checked += len(page.items)
-            call = turn_page(call, page)
+            call = ask_next_page(call, page)
     return PolicyEffect(would_delete=max(0, expired - pinned), pinned=pinned, is_exact=expired <= CHECKED_MAX)
 
 
@@ -41,7 +41,7 @@ async def read_keeping(store: EventStore, policies: Policies, call: ReadKeeping)
     pinned = await _why_pinned(store, head)
     now = await _read_clock(store)
     pins = (await store.ask(c.ReadPins(namespace=call.namespace, execution_id=call.execution_id))).items
-    rule = policies.rule_of(Place(head.namespace, head.workflow), head.status)
+    rule = policies.rule_of(Target(head.namespace, head.workflow), head.status)
     return explain_keeping(head, rule, pinned, [pin for pin in pins if is_in_force(pin, now)], now)
 
 

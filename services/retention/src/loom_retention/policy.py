@@ -19,7 +19,7 @@ Times = dict[str, int | None]
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class Target:
     """The executions that a policy is for: a workflow of a namespace, a whole namespace, or all."""
 
     namespace: str | None = None
@@ -53,31 +53,31 @@ class Rule:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Policies:
-    """The service's settings, and the times that were set for each place."""
+    """The service's settings, and the times that were set for each target."""
 
     settings: RetentionPolicy
-    own: Mapping[Place, Times] = field(default_factory=dict)
+    own: Mapping[Target, Times] = field(default_factory=dict)
 
-    def rule_of(self, place: Place, ending: Status) -> Rule:
+    def rule_of(self, target: Target, ending: Status) -> Rule:
         """Return the rule of the narrowest policy that has a time for this final status."""
-        for wider in (place, Place(place.namespace), Place()):
+        for wider in (target, Target(target.namespace), Target()):
             if ending.value in (times := self.own.get(wider, {})):
                 return Rule(ending, times[ending.value], str(wider))
         return Rule(ending, self.settings.ms_of(ending), f"the setting LOOM_KEEP_{ending.name}")
 
-    def of(self, place: Place) -> RetentionPolicy:
-        """Return all times of a place, own and inherited."""
-        return RetentionPolicy(**{ending.value: self.rule_of(place, ending).ms for ending in ENDINGS})
+    def of(self, target: Target) -> RetentionPolicy:
+        """Return all times of a target, own and inherited."""
+        return RetentionPolicy(**{ending.value: self.rule_of(target, ending).ms for ending in ENDINGS})
 
-    def change(self, place: Place, times: Times | None) -> Policies:
-        """Return these policies with other times for one place. None removes its policy."""
-        others = {each: own for each, own in self.own.items() if each != place}
-        return replace(self, own=others if times is None else {**others, place: times})
+    def change(self, target: Target, times: Times | None) -> Policies:
+        """Return these policies with other times for one target. None removes its policy."""
+        others = {each: own for each, own in self.own.items() if each != target}
+        return replace(self, own=others if times is None else {**others, target: times})
 
     def within(self, namespace: str) -> Policies:
         """Return these policies without those of other namespaces."""
         return replace(
-            self, own={place: own for place, own in self.own.items() if place.namespace in (None, namespace)}
+            self, own={target: own for target, own in self.own.items() if target.namespace in (None, namespace)}
         )
 
 
@@ -105,9 +105,9 @@ def list_warnings(policies: Policies) -> Iterator[str]:
     """Yield a sentence for each time that is under a minute, with the setting or the policy that it comes from."""
     for name, short in _list_short(asdict(policies.settings)):
         yield f"LOOM_KEEP_{name.upper()} {short}: a bare number means milliseconds, so write 30d for 30 days"
-    for place, times in policies.own.items():
+    for target, times in policies.own.items():
         for _, short in _list_short(times):
-            yield f"{place} {short}: if you meant days, write a time such as 30d"
+            yield f"{target} {short}: if you meant days, write a time such as 30d"
 
 
 def _list_short(times: Times) -> Iterator[tuple[str, str]]:

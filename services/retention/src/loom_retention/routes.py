@@ -17,7 +17,7 @@ from loom.stores.event_store import EventStore
 from loom_retention.catalogue import Catalogue
 from loom_retention.effects import count_effect, read_keeping
 from loom_retention.policy import Place, Policies, Times, list_warnings, read_times
-from loom_retention.sweeper import SweepSchedule
+from loom_retention.sweep_loop import SweepLoop
 from loom_servicekit.api.routes import Route, routes_of
 from loom_servicekit.api.schemas import schemas_of
 
@@ -27,7 +27,7 @@ _TIME = rf"^({INHERIT}|([0-9]{{1,9}}(\.[0-9]+)?(ms|s|m|h|d)){{1,5}})$"
 
 
 def routes(
-    store: EventStore, catalogue: Catalogue, schedule: SweepSchedule, settings: RetentionPolicy
+    store: EventStore, catalogue: Catalogue, schedule: SweepLoop, settings: RetentionPolicy
 ) -> tuple[Route, ...]:
     """Return the routes of retention."""
     handlers = _Handlers(store, catalogue, schedule, settings)
@@ -67,9 +67,7 @@ def describe_bodies(default: RetentionPolicy) -> dict[str, Any]:
 class _Handlers:
     """The handler of each call."""
 
-    def __init__(
-        self, store: EventStore, catalogue: Catalogue, schedule: SweepSchedule, settings: RetentionPolicy
-    ) -> None:
+    def __init__(self, store: EventStore, catalogue: Catalogue, schedule: SweepLoop, settings: RetentionPolicy) -> None:
         self._store = store
         self._catalogue = catalogue
         self._schedule = schedule

@@ -13,7 +13,7 @@ from loom.old_spellings import respell_record
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom_retention.archive.catalogue import ArchiveCatalogue
-from loom_retention.policy import Place, Policies, Times
+from loom_retention.policy import Policies, Target, Times
 from loom_servicekit.database.tables import Tables
 
 SWEEPS_KEPT = 100
@@ -32,10 +32,10 @@ class SqlCatalogue:
         rows = await self._tables.read("read_policies")
         return Policies(settings=settings, own={_read_key(row["namespace"]): _read_keep(row["keep"]) for row in rows})
 
-    async def write_policy(self, policies: Policies, place: Place) -> None:
-        key = place.namespace if place.is_namespace else f"{place.namespace or ''}/{place.workflow or ''}"
-        if place in policies.own:
-            await self._tables.write(("write_policy", {"namespace": key, "keep": _encode_keep(policies, place)}))
+    async def write_policy(self, policies: Policies, target: Target) -> None:
+        key = target.namespace if target.is_namespace else f"{target.namespace or ''}/{target.workflow or ''}"
+        if target in policies.own:
+            await self._tables.write(("write_policy", {"namespace": key, "keep": _encode_keep(policies, target)}))
         else:
             await self._tables.write(("remove_policy", {"namespace": key}))
 
@@ -48,7 +48,7 @@ class SqlCatalogue:
         return tuple(_report.validate_json(respell_record(row["report"])) for row in rows)
 
 
-def _encode_keep(policies: Policies, place: Place) -> str:
+def _encode_keep(policies: Policies, target: Target) -> str:
     """Return a policy's times in a form with which no older release deletes too early.
 
     A namespace stores an inherited time as a string, with its milliseconds at this moment. An older release reads the
@@ -56,10 +56,10 @@ def _encode_keep(policies: Policies, place: Place) -> str:
 
     An older release knows no other policies. It can't read their member `own`, so its sweeps fail before they delete.
     """
-    own = policies.own[place]
-    if not place.is_namespace:
+    own = policies.own[target]
+    if not target.is_namespace:
         return encode({"own": own})
-    return encode({name: str(GREATEST if ms is None else ms) for name, ms in asdict(policies.of(place)).items()} | own)
+    return encode({name: str(GREATEST if ms is None else ms) for name, ms in asdict(policies.of(target)).items()} | own)
 
 
 def _read_keep(text: str) -> Times:
@@ -67,7 +67,7 @@ def _read_keep(text: str) -> Times:
     return {name: ms for name, ms in stored.get("own", stored).items() if not isinstance(ms, str)}
 
 
-def _read_key(key: str) -> Place:
+def _read_key(key: str) -> Target:
     """Read `shop` for a namespace, `shop/invoice` for a workflow, or `/` for the default."""
     namespace, _, workflow = key.partition("/")
-    return Place(namespace or None, workflow or None)
+    return Target(namespace or None, workflow or None)

@@ -15,7 +15,7 @@ from loom.stores.event_store import EventStore
 from loom_retention.archive import Archive, ArchiveUnavailable
 from loom_retention.archive.losses import why_unreadable
 from loom_retention.catalogue import Catalogue
-from loom_retention.cohorts import Group, read_groups, turn_page
+from loom_retention.cohorts import Cohort, ask_next_page, read_cohorts
 from loom_retention.policy import Rule
 from loom_retention.removal import Remover, check_store
 from loom_retention.reports import ReportBuilder
@@ -33,7 +33,7 @@ class _Deposed(Exception):
 
 @dataclass(slots=True, kw_only=True)
 class _Sweep:
-    """The arguments and the progress of one sweep. `left`: the expired executions that remain in each group."""
+    """The arguments and the progress of one sweep. `left`: the expired executions that remain in each cohort."""
 
     now: Instant
     dry_run: bool
@@ -70,7 +70,7 @@ class Sweeper:
         sweep = _Sweep(now=now, dry_run=dry_run, postponed=postponed, proceed=proceed)
         await self._warn_of_losses()
         try:
-            await self._sweep_groups(sweep)
+            await self._sweep_cohorts(sweep)
             if not dry_run:
                 await self._tidy_up(sweep)
         except _Deposed:
@@ -84,34 +84,38 @@ class Sweeper:
         ):
             log.warning("%s", why)
 
-    async def _sweep_groups(self, sweep: _Sweep) -> None:
-        """Sweep the groups with expired executions. One that fails doesn't keep the others from being swept."""
+    async def _sweep_cohorts(self, sweep: _Sweep) -> None:
+        """Sweep the cohorts with expired executions. One that fails doesn't keep the others from being swept."""
         policies = await self._catalogue.read_policies(self._settings)
-        async for group in read_groups(self._store):
-            if group.oldest_at >= group.rule_in(policies).ended_before(sweep.now):
+        async for cohort in read_cohorts(self._store):
+            if cohort.oldest_at >= cohort.rule_in(policies).ended_before(sweep.now):
                 continue
             await sweep.check_leadership()
             try:
-                await self._sweep_group(sweep, group)
+                await self._sweep_cohort(sweep, cohort)
             except _Deposed:
                 raise
             except Exception:
                 await check_store(self._store)
                 sweep.has_failed = True
                 metrics.RETENTION_ERRORS.add(reason="delete")
-                log.exception("the %s executions of %s in %s are kept", group.ending, group.workflow, group.namespace)
-            sweep.left.append(await self._store.ask(group.count_ended(group.rule_in(policies).ended_before(sweep.now))))
+                log.exception(
+                    "the %s executions of %s in %s are kept", cohort.ending, cohort.workflow, cohort.namespace
+                )
+            sweep.left.append(
+                await self._store.ask(cohort.count_ended(cohort.rule_in(policies).ended_before(sweep.now)))
+            )
 
-    async def _sweep_group(self, sweep: _Sweep, group: Group) -> None:
+    async def _sweep_cohort(self, sweep: _Sweep, cohort: Cohort) -> None:
         """Read the rule again for each page, so that a longer time also stops a sweep that is under way."""
-        call: c.ListEnded | None = group.list_ended(sweep.now, postponed=sweep.postponed)
+        call: c.ListEnded | None = cohort.list_ended(sweep.now, postponed=sweep.postponed)
         while call is not None and not sweep.is_archive_down:
-            rule = group.rule_in(await self._catalogue.read_policies(self._settings))
+            rule = cohort.rule_in(await self._catalogue.read_policies(self._settings))
             page = await self._store.ask(replace(call, ended_before=rule.ended_before(sweep.now), limit=PAGE))
             if page.items:
                 with tracing.retention_sweep(len(page.items)):
                     await self._handle_page(sweep, page.items, rule)
-            if call := turn_page(call, page):
+            if call := ask_next_page(call, page):
                 await sweep.check_leadership()
 
     async def _handle_page(self, sweep: _Sweep, page: tuple[c.Candidate, ...], rule: Rule) -> None:

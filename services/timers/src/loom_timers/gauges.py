@@ -7,7 +7,7 @@ from functools import partial
 from loom import metrics
 from loom.stores.event_store import EventStore
 from loom_servicekit.observing.metric_export import is_read
-from loom_servicekit.replicas.gauges import Survey
+from loom_servicekit.replicas.gauges import GaugeReader
 from loom_servicekit.service import Service
 from loom_timers.settings import TimersSettings
 from loom_timers.store import SqlTimerStore
@@ -22,7 +22,7 @@ def measure(settings: TimersSettings, store: EventStore, timers: SqlTimerStore, 
     """
     if not is_read(settings.metrics):
         return ()
-    survey = Survey(store, "timers.gauges", owner, GAUGES, partial(_read, timers))
+    survey = GaugeReader(store, "timers.gauges", owner, GAUGES, partial(_read, timers))
     return (Service(name="gauges", background=(survey,)),)
 
 

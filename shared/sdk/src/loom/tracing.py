@@ -68,7 +68,7 @@ _NO_CONTEXT = Context()
 _LENGTH_FORM = re.compile(r"([0-9]{1,9})\.([0-9]{1,15})")
 _TRACER = trace.get_tracer("loom")
 _NONE: Sequence[tuple[str, str | None]] = ()
-_TALLY = context.create_key("loom-tally")
+_EVENT_COUNT = context.create_key("loom-event-count")
 _threshold_ms = CONTINUE_MS
 
 
@@ -103,7 +103,7 @@ def _state_of(span: Span) -> TraceState:
 
 
 @dataclass(slots=True)
-class Tally:
+class EventCount:
     """The number of events in a trace, along one path of starts. `since`: when the first of them was recorded."""
 
     since: Instant
@@ -115,9 +115,9 @@ def current_length() -> TraceLength | None:
 
     None if the trace did not begin in an execution.
     """
-    tally = context.get_value(_TALLY)
-    if isinstance(tally, Tally):
-        return TraceLength(events=tally.events, since=tally.since)
+    event_count = context.get_value(_EVENT_COUNT)
+    if isinstance(event_count, EventCount):
+        return TraceLength(events=event_count.events, since=event_count.since)
     found = _LENGTH_FORM.fullmatch(_state_of(trace.get_current_span()).get(LENGTH) or "")
     return None if found is None else TraceLength(events=int(found[1]), since=Instant(int(found[2])))
 
@@ -538,21 +538,21 @@ class Segment:
         self,
         parent: str | None,
         links: Iterable[tuple[str, str | None]],
-        tally: Tally,
+        event_count: EventCount,
         *,
         claimed_ns: int,
         replayed: int,
     ) -> None:
         """Open the span and make it the current one in this task. Its first child covers the claim and the replay."""
-        self._open(_child_context(parent), links, tally, claimed_ns)
+        self._open(_child_context(parent), links, event_count, claimed_ns)
         claim = _start_span("claim", None, SpanKind.INTERNAL, {COUNT: replayed}, start_time=claimed_ns)
         claim.end()
 
-    def renew(self, tally: Tally) -> None:
+    def renew(self, event_count: EventCount) -> None:
         """End the span and continue in a new trace with a link to this one."""
         before = current()
         self.end("continued")
-        self._open(Context(), [("segment", before)], tally, None)
+        self._open(Context(), [("segment", before)], event_count, None)
 
     def end(self, outcome: str, loss: OwnershipLost | None = None) -> None:
         """End the span. `outcome`: how the run ended. `loss`: the error, if the worker lost the execution."""
@@ -569,12 +569,14 @@ class Segment:
         self._span.end()
 
     def _open(
-        self, within: Context, links: Iterable[tuple[str, str | None]], tally: Tally, began_ns: int | None
+        self, within: Context, links: Iterable[tuple[str, str | None]], event_count: EventCount, began_ns: int | None
     ) -> None:
         self._span = _start_span(
             self._name, within, SpanKind.INTERNAL, self._attributes, _links(links), start_time=began_ns
         )
-        self._reset = context.attach(context.set_value(_TALLY, tally, trace.set_span_in_context(self._span)))
+        self._reset = context.attach(
+            context.set_value(_EVENT_COUNT, event_count, trace.set_span_in_context(self._span))
+        )
 
 
 def step(name: str, command: str, attempt: int) -> AbstractContextManager[Span]:

@@ -25,7 +25,7 @@ from loom_servicekit.api.routes import Request, Route, route_of
 from loom_servicekit.api.schemas import LIMITS, schema_of, schemas_of
 from loom_servicekit.http.bodies import free_room
 from loom_servicekit.http.headers import STREAM_HEADERS
-from loom_servicekit.http.memory_budget import Room
+from loom_servicekit.http.memory_budget import MemoryBudget
 from loom_servicekit.http.problems import problem_of, problem_response
 
 ROOM_BYTES = 64 << 20
@@ -36,7 +36,7 @@ READS = 16  # of one request at a time, so that other calls don't wait behind a 
 
 def ends_route(store: EventStore, polls: LongPolls, *, tag: str) -> Route:
     """Return the route."""
-    room = Room(ROOM_BYTES)
+    room = MemoryBudget(ROOM_BYTES)
 
     async def act(call: ReadEnds, request: Request) -> StreamingResponse:
         check_wellformed(call, LIMITS)
@@ -112,7 +112,7 @@ class _Watch:
 class _Response(StreamingResponse):
     """The lines, if there is room for `size` bytes while they are sent. Otherwise the response is `busy`."""
 
-    def __init__(self, lines: AsyncGenerator[str], room: Room, size: int) -> None:
+    def __init__(self, lines: AsyncGenerator[str], room: MemoryBudget, size: int) -> None:
         super().__init__(lines, headers=STREAM_HEADERS, media_type=LINES)
         self._lines = lines
         self._room = room

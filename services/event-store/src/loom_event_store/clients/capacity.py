@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
-from loom_servicekit.http.memory_budget import Room
+from loom_servicekit.http.memory_budget import MemoryBudget
 
 STREAMS_MAX = 20_000
 READS_MAX = 8  # at a time; streams that have to wait get more with each read
@@ -22,8 +22,8 @@ class Capacity:
     """The streams that are open, the memory that they hold, and their reads of the store."""
 
     def __init__(self) -> None:
-        self.streams = Room(STREAMS_MAX)
-        self.memory = Room(ROOM_BYTES)
+        self.streams = MemoryBudget(STREAMS_MAX)
+        self.memory = MemoryBudget(ROOM_BYTES)
         self._reads = asyncio.Semaphore(READS_MAX)
         self._queued: dict[c.Call[Any], asyncio.Task[Any]] = {}
 
@@ -47,7 +47,7 @@ class Capacity:
 class Share:
     """The part of a room that one stream holds, until the end of the `with` block."""
 
-    def __init__(self, room: Room) -> None:
+    def __init__(self, room: MemoryBudget) -> None:
         self._room = room
         self._size = 0
 

@@ -13,7 +13,7 @@ from loom.kernel.store.validation import NumberForm, TextForm, text_form
 from loom.wire.codec import KEY_HEADER
 
 T = TypeVar("T")
-Place = Literal["path", "query", "header"]
+Location = Literal["path", "query", "header"]
 
 WAIT_MAX_MS = 300_000  # then the client asks again, and its access is checked again
 
@@ -29,7 +29,7 @@ class Parameter(Generic[T]):
     description: str
     schema: Mapping[str, Any]
     parse: Callable[[str], T]
-    place: Place = "query"
+    place: Location = "query"
 
     def describe(self) -> dict[str, Any]:
         """Return the parameter as OpenAPI has it."""
@@ -37,7 +37,7 @@ class Parameter(Generic[T]):
         return {**head, "description": self.description, "schema": self.schema}
 
 
-def text(name: str, description: str, form: TextForm, place: Place = "query") -> Parameter[str]:
+def text(name: str, description: str, form: TextForm, place: Location = "query") -> Parameter[str]:
     """Return a parameter that is a text of this form, such as `text_form(c.Start, "queue")`."""
     is_valid = form.compile().match
 

@@ -15,7 +15,7 @@ from loom.stores.event_store import EventStore
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.storage.gauges import GaugeValues
 from loom_servicekit.observing.metric_export import is_read
-from loom_servicekit.replicas.gauges import Survey
+from loom_servicekit.replicas.gauges import GaugeReader
 from loom_servicekit.service import Service
 
 log = logging.getLogger(__name__)
@@ -120,7 +120,7 @@ def measure(settings: EventStoreSettings, store: MeasuredStore, owner: str) -> t
     """Return the service that updates the gauges of this store, or none if nobody reads this process's metrics."""
     if not is_read(settings.metrics):
         return ()
-    survey = Survey(store, "event-store.gauges", owner, GAUGES, Gauges(store).read)
+    survey = GaugeReader(store, "event-store.gauges", owner, GAUGES, Gauges(store).read)
     return (Service(name="gauges", background=(survey,)),)
 
 

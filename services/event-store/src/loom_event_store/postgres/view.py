@@ -15,11 +15,11 @@ from loom.kernel.model.pages import PAGE_BYTES
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta
-from loom.kernel.store.flow_control import Place, Room
+from loom.kernel.store.flow_control import Capacity, QueueRef
 from loom.kernel.store.view import PendingItems, Ts, View
 from loom_event_store.postgres.statements import From, Statements
 from loom_event_store.storage import rows
-from loom_event_store.storage.flow_control import name_place, room_from
+from loom_event_store.storage.flow_control import capacity_from, name_queue
 from loom_event_store.storage.view import EdgeKey, SqlView, unheard_from
 
 Name = tuple[Namespace, ExecutionId]
@@ -125,11 +125,11 @@ class PostgresView(SqlView):
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
         return self._all("stored_values", rows.digest_from, namespace=namespace, digests=digests)
 
-    def lock_queue(self, place: Place) -> None:
-        self._first("lock_queue", lambda row: None, place=str(place))
+    def lock_queue(self, queue_ref: QueueRef) -> None:
+        self._first("lock_queue", lambda row: None, place=str(queue_ref))
 
-    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]:
-        return dict(self._all("rooms", room_from, **name_place(place), groups=groups))
+    def capacities(self, queue_ref: QueueRef, groups: tuple[str, ...]) -> dict[str, Capacity]:
+        return dict(self._all("rooms", capacity_from, **name_queue(queue_ref), groups=groups))
 
     def now(self) -> Instant:
         return self._first("clock", lambda row: Instant(row["now"])) or Instant(0)

@@ -89,9 +89,9 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("rate", rows.plain_row(rate))
         case k.ForgetRates():
             return _row("forget_rates", rows.plain_row(write))
-        case WriteLimits(place=place, group=group, limits=limits, changed=changed):
+        case WriteLimits(queue_ref=queue_ref, group=group, limits=limits, changed=changed):
             listed = list(map(rows.plain_row, limits))
-            return _row("limits", {**place._asdict(), "group": group, "limits": listed, "changed": changed})
+            return _row("limits", {**queue_ref._asdict(), "group": group, "limits": listed, "changed": changed})
         case WriteQueue(state=state):
             return _row("queue", rows.plain_row(state))
         case k.WriteLeaderLease(leader_lease=leader_lease):

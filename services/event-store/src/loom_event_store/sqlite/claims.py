@@ -12,7 +12,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_still_held, place_in_queue
 from loom.kernel.store.change import Change
 from loom.kernel.store.digests import grant_hash
-from loom.kernel.store.flow_control import Place
+from loom.kernel.store.flow_control import QueueRef
 from loom.stores.flow_control import LanedClaim
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.snapshot import Snapshot
@@ -27,7 +27,7 @@ def has_work_for(at: Snapshot, call: c.ClaimRunnable) -> bool:
     """Return True if a poll would claim something or free an expired lease. Takes no lock."""
     if any(is_still_held(call, head, at.tx) for head in _list_granted(at, call)) or _find_lost(at, call, 1):
         return True
-    place, lanes = Place(call.namespace, call.queue), SqliteLanes(at.statements)
+    place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     has_plain = any(True for _ in _runnable(at, replace(call, max=1)))
     has_work = has_plain or (lanes.needs_lanes(place, at.tx.now) and lanes.has_work_for(call, at.tx.now))
     return has_work and at.view.queue_state(place).paused_at is None
@@ -39,7 +39,7 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
     if held.items:
         return Change((), held)
     apply(at.statements, free(_find_lost(at, call, FREED_MAX), at.tx).writes)
-    place, lanes = Place(call.namespace, call.queue), SqliteLanes(at.statements)
+    place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     if at.view.queue_state(place).paused_at is not None:
         return Change((), c.Claims(items=()))
     if lanes.needs_lanes(place, at.tx.now):

@@ -9,11 +9,11 @@ from sqlite3 import Row
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom.kernel.store.flow_control import EVERY_GROUP, Lane, Place, Slot, WriteLimits, track_of
+from loom.kernel.store.flow_control import EVERY_GROUP, Lane, QueueRef, Slot, WriteLimits, track_of
 from loom.stores.flow_control import LaneChange
 from loom_event_store.sqlite.statements import Statements
 from loom_event_store.storage import rows
-from loom_event_store.storage.flow_control import limit_from, name_place
+from loom_event_store.storage.flow_control import limit_from, name_queue
 
 _ALL_GROUPS = {"first": "", "last": b""}  # SQLite sorts bytes after every text
 
@@ -24,69 +24,76 @@ class SqliteLanes:
     def __init__(self, statements: Statements) -> None:
         self._at = statements
 
-    def needs_lanes(self, place: Place, now: Instant) -> bool:
+    def needs_lanes(self, queue_ref: QueueRef, now: Instant) -> bool:
         """Return whether the queue has a change, or a lane that is ready or due."""
-        return bool(self._at.first("needs_lanes", _number_from, place=str(place), now=now))
+        return bool(self._at.first("needs_lanes", _number_from, place=str(queue_ref), now=now))
 
     def has_work_for(self, call: c.ClaimRunnable, now: Instant) -> bool:
         """Return whether a poll would write lanes, or claim from one."""
-        place = str(Place(call.namespace, call.queue))
-        return bool(self._at.first("has_stale_lanes", _number_from, place=place, now=now) or self.next_lane(call))
+        queue_ref = str(QueueRef(call.namespace, call.queue))
+        return bool(self._at.first("has_stale_lanes", _number_from, place=queue_ref, now=now) or self.next_lane(call))
 
-    def limits_of(self, place: Place, group: str) -> tuple[c.GroupLimit, ...]:
-        return self._at.all("limits_of", limit_from, **name_place(place), group=group)
+    def limits_of(self, queue_ref: QueueRef, group: str) -> tuple[c.GroupLimit, ...]:
+        return self._at.all("limits_of", limit_from, **name_queue(queue_ref), group=group)
 
     def write_limits(self, write: WriteLimits) -> None:
-        place = name_place(write.place)
+        queue_ref = name_queue(write.queue_ref)
         self._at.run(
-            "remove_declared_limits" if write.group is None else "remove_own_limits", **place, group=write.group
+            "remove_declared_limits" if write.group is None else "remove_own_limits", **queue_ref, group=write.group
         )
         for limit in write.limits:
-            self._at.run("add_limit", namespace=write.place.namespace, **rows.plain_row(limit))
+            self._at.run("add_limit", namespace=write.queue_ref.namespace, **rows.plain_row(limit))
         for group in write.changed:
             groups = _ALL_GROUPS if group == EVERY_GROUP else {"first": group, "last": group}
-            self._at.run("change_held", **place, **groups, at=write.at)
+            self._at.run("change_held", **queue_ref, **groups, at=write.at)
 
-    def count_slots(self, place: Place, group: str, slot: Slot, limit: int) -> int:
+    def count_slots(self, queue_ref: QueueRef, group: str, slot: Slot, limit: int) -> int:
         name = "count_running" if slot == "running" else "count_open"
-        return self._at.first(name, _number_from, place=str(place), group=group, limit=limit) or 0
+        return self._at.first(name, _number_from, place=str(queue_ref), group=group, limit=limit) or 0
 
-    def add_change(self, place: Place, change: LaneChange, freed_at: Instant | None) -> None:
-        self._at.run("add_change", place=str(place), **change._asdict(), freed_at=freed_at)
+    def add_change(self, queue_ref: QueueRef, change: LaneChange, freed_at: Instant | None) -> None:
+        self._at.run("add_change", place=str(queue_ref), **change._asdict(), freed_at=freed_at)
 
-    def next_change(self, place: Place) -> LaneChange | None:
-        return self._at.first("next_change", LaneChange._make, place=str(place))
+    def next_change(self, queue_ref: QueueRef) -> LaneChange | None:
+        return self._at.first("next_change", LaneChange._make, place=str(queue_ref))
 
-    def remove_changes(self, place: Place, group: str) -> None:
-        self._at.run("remove_changes", place=str(place), group=group)
+    def remove_changes(self, queue_ref: QueueRef, group: str) -> None:
+        self._at.run("remove_changes", place=str(queue_ref), group=group)
 
-    def fronts(self, place: Place, group: str) -> Iterator[Head]:
+    def fronts(self, queue_ref: QueueRef, group: str) -> Iterator[Head]:
         after = ""
-        while front := self._at.first("next_front", rows.head_from, place=str(place), group=group, after=after):
+        while front := self._at.first("next_front", rows.head_from, place=str(queue_ref), group=group, after=after):
             yield front
             after = track_of(front)
 
-    def lanes(self, place: Place, group: str) -> Iterable[Lane]:
-        return self._at.all("lanes", _lane_from, place=str(place), group=group)
+    def lanes(self, queue_ref: QueueRef, group: str) -> Iterable[Lane]:
+        return self._at.all("lanes", _lane_from, place=str(queue_ref), group=group)
 
-    def replace_lanes(self, place: Place, group: str, lanes: Iterable[Lane]) -> None:
-        self._at.run("remove_lanes", place=str(place), group=group)
+    def replace_lanes(self, queue_ref: QueueRef, group: str, lanes: Iterable[Lane]) -> None:
+        self._at.run("remove_lanes", place=str(queue_ref), group=group)
         for lane in lanes:
-            self._at.run("add_lane", place=str(place), **rows.plain_row(lane))
+            self._at.run("add_lane", place=str(queue_ref), **rows.plain_row(lane))
 
-    def wake_lanes(self, place: Place, now: Instant) -> None:
-        self._at.run("wake_lanes", place=str(place), now=now)
+    def wake_lanes(self, queue_ref: QueueRef, now: Instant) -> None:
+        self._at.run("wake_lanes", place=str(queue_ref), now=now)
 
     def next_lane(self, call: c.ClaimRunnable) -> Lane | None:
-        poll = {"place": str(Place(call.namespace, call.queue)), "quarantined": call.quarantined, "replay": call.replay}
+        poll = {
+            "place": str(QueueRef(call.namespace, call.queue)),
+            "quarantined": call.quarantined,
+            "replay": call.replay,
+        }
         firsts = (self._at.first("next_lane", _lane_from, **poll, workflow=workflow) for workflow in call.workflows)
         return min(filter(None, firsts), key=lambda lane: (-lane.priority, lane.turn), default=None)
 
-    def turns(self, place: Place) -> tuple[int, int]:
-        return self._at.first("queue_state", lambda row: (row["turn"], row["last_turn"]), **name_place(place)) or (0, 0)
+    def turns(self, queue_ref: QueueRef) -> tuple[int, int]:
+        return self._at.first("queue_state", lambda row: (row["turn"], row["last_turn"]), **name_queue(queue_ref)) or (
+            0,
+            0,
+        )
 
-    def write_turns(self, place: Place, plain: int, last: int) -> None:
-        self._at.run("write_turns", **name_place(place), turn=plain, last_turn=last)
+    def write_turns(self, queue_ref: QueueRef, plain: int, last: int) -> None:
+        self._at.run("write_turns", **name_queue(queue_ref), turn=plain, last_turn=last)
 
 
 def _lane_from(row: Row) -> Lane:

@@ -21,9 +21,9 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import Meta
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import TxContext
-from loom.kernel.store.flow_control import Place, Room
+from loom.kernel.store.flow_control import Capacity, QueueRef
 from loom.kernel.store.view import PendingItems
-from loom.stores.flow_control import read_room
+from loom.stores.flow_control import read_capacity
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import From, Statements
 from loom_event_store.storage import rows
@@ -50,11 +50,11 @@ class SqliteView(SqlView):
         filters = {**rows.filters_row(call), **encoded, "before": before, "limit": limit}
         return self._all("executions", rows.head_from, **filters)
 
-    def lock_queue(self, place: Place) -> None:
+    def lock_queue(self, queue_ref: QueueRef) -> None:
         pass  # the transaction has locked the whole file
 
-    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]:
-        return {group: read_room(SqliteLanes(self._statements), place, group) for group in groups}
+    def capacities(self, queue_ref: QueueRef, groups: tuple[str, ...]) -> dict[str, Capacity]:
+        return {group: read_capacity(SqliteLanes(self._statements), queue_ref, group) for group in groups}
 
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
         return self._all("stored_values", rows.digest_from, namespace=namespace, digests=encode(digests))

@@ -12,7 +12,7 @@ from pydantic import TypeAdapter
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditRow, ParentEdge, Progress, Seal, Subject, Tally, Wanted
+from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditedHead, AuditRow, ParentEdge, Progress, Seal, SequenceSum, Wanted
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
 from loom.kernel.model.pages import size_of_event
@@ -56,7 +56,7 @@ class SqlAuditView:
     def numbers_with_findings(self, namespace: Namespace | None, after: int, limit: int) -> tuple[int, ...]:
         return self._all("numbers_with_findings", rows.id_from, namespace=namespace, after=after, limit=limit)
 
-    def subjects(self, numbers: tuple[int, ...]) -> tuple[Subject, ...]:
+    def subjects(self, numbers: tuple[int, ...]) -> tuple[AuditedHead, ...]:
         return self._all("subjects", _subject_from, numbers=json.dumps(numbers), owner=AUDIT_OWNER) if numbers else ()
 
     def wanted_events(self, wanted: tuple[Wanted, ...]) -> tuple[tuple[int, Event], ...]:
@@ -75,9 +75,9 @@ class SqlAuditView:
         return self._all("repairs", _repair_from, head=head, limit=REPAIRS_SHOWN)[::-1]
 
 
-def _subject_from(row: Row) -> Subject:
+def _subject_from(row: Row) -> AuditedHead:
     has_head = row["head"] is not None
-    return Subject(
+    return AuditedHead(
         number=row["number"],
         head=_read_head(row) if has_head else None,
         execution=_ref_from(row) if has_head else None,
@@ -86,8 +86,8 @@ def _subject_from(row: Row) -> Subject:
         log_end=Sequence(row["log_end"] or 0),
         greatest_grant=Token(row["greatest_grant"] or 0),
         children=row["children"],
-        outcomes=Tally(row["outcomes"], int(row["outcomes_total"] or 0)),
-        messages=Tally(row["messages"], int(row["messages_total"] or 0)),
+        outcomes=SequenceSum(row["outcomes"], int(row["outcomes_total"] or 0)),
+        messages=SequenceSum(row["messages"], int(row["messages_total"] or 0)),
         has_unread=bool(row["has_unread"]),
         lost_child=row["lost_child"],
         is_attached=bool(row["is_attached"]),

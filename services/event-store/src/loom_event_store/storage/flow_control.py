@@ -1,4 +1,4 @@
-"""The kernel's `FlowView` over the statements of `flow_control.sql`, common to SQLite and Postgres."""
+"""The kernel's `FlowControlView` over the statements of `flow_control.sql`, common to SQLite and Postgres."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any, Literal, TypeVar
 from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom.kernel.store.flow_control import Place, Room, Slot, Waiter
+from loom.kernel.store.flow_control import Capacity, QueueRef, Slot, Waiter
 from loom_event_store.storage import rows
 from loom_event_store.storage.rows import Parameters, Row
 
@@ -33,30 +33,30 @@ class SqlFlowControlView:
     def _list(self, numbers: tuple[int, ...]) -> object: ...
 
     @abstractmethod
-    def lock_queue(self, place: Place) -> None: ...
+    def lock_queue(self, queue_ref: QueueRef) -> None: ...
 
     @abstractmethod
-    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]: ...
+    def capacities(self, queue_ref: QueueRef, groups: tuple[str, ...]) -> dict[str, Capacity]: ...
 
-    def queue_state(self, place: Place) -> c.QueueState:
-        stored = self._first("queue_state", state_from, **name_place(place))
-        return stored or c.QueueState(namespace=place.namespace, queue=place.queue)
+    def queue_state(self, queue_ref: QueueRef) -> c.QueueState:
+        stored = self._first("queue_state", state_from, **name_queue(queue_ref))
+        return stored or c.QueueState(namespace=queue_ref.namespace, queue=queue_ref.queue)
 
     def paused_queues(self, limit: int) -> tuple[c.QueueState, ...]:
         return self._all("paused_queues", state_from, limit=limit)
 
-    def locate_queued(self, place: Place) -> Head | None:
-        return self._first("first_queued", rows.head_from, **name_place(place))
+    def locate_queued(self, queue_ref: QueueRef) -> Head | None:
+        return self._first("first_queued", rows.head_from, **name_queue(queue_ref))
 
-    def holders(self, place: Place, group: str, slot: Slot, limit: int) -> tuple[Head, ...]:
+    def holders(self, queue_ref: QueueRef, group: str, slot: Slot, limit: int) -> tuple[Head, ...]:
         name = "running_holders" if slot == "running" else "open_holders"
-        return self._all(name, rows.head_from, place=str(place), group=group, limit=limit)
+        return self._all(name, rows.head_from, place=str(queue_ref), group=group, limit=limit)
 
-    def limits_of(self, place: Place, group: str) -> tuple[c.GroupLimit, ...]:
-        return self._all("limits_of", limit_from, **name_place(place), group=group)
+    def limits_of(self, queue_ref: QueueRef, group: str) -> tuple[c.GroupLimit, ...]:
+        return self._all("limits_of", limit_from, **name_queue(queue_ref), group=group)
 
-    def declared_limits(self, place: Place) -> tuple[c.GroupLimit, ...]:
-        return self._all("declared_limits", limit_from, place=str(place))
+    def declared_limits(self, queue_ref: QueueRef) -> tuple[c.GroupLimit, ...]:
+        return self._all("declared_limits", limit_from, place=str(queue_ref))
 
     def list_limits(
         self, namespace: Namespace, queue: str | None, skipped: int, limit: int
@@ -66,34 +66,34 @@ class SqlFlowControlView:
     def is_limited(self, head: Head, now: Instant) -> bool:
         return (self._first("limited_until", lambda row: int(row[0]), head=head.row_id) or 0) > now
 
-    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Waiter, ...]:
-        return tuple(each for each, until in self._list_oldest(place, now, limit) if until > now)
+    def list_limited(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[Waiter, ...]:
+        return tuple(each for each, until in self._list_oldest(queue_ref, now, limit) if until > now)
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Waiter, ...]:
         """Return the oldest that wait for a worker. If limited ones fill the page, look behind them."""
-        place = Place(namespace, queue)
-        oldest = self._list_oldest(place, now, limit)
+        queue_ref = QueueRef(namespace, queue)
+        oldest = self._list_oldest(queue_ref, now, limit)
         found = {each.row_id: each for each, until in oldest if until <= now}
-        if len(found) < len(oldest) == limit and self.queue_state(place).paused_at is None:
-            behind = self._all("unheld", _waiter_from, **name_place(place), now=now, limit=limit)
+        if len(found) < len(oldest) == limit and self.queue_state(queue_ref).paused_at is None:
+            behind = self._all("unheld", _waiter_from, **name_queue(queue_ref), now=now, limit=limit)
             found |= {each.row_id: each for each in behind}
         return tuple(sorted(found.values(), key=lambda each: (each.status_at, each.row_id)))[:limit]
 
-    def _list_oldest(self, place: Place, now: Instant, limit: int) -> tuple[tuple[Waiter, Instant], ...]:
-        return self._all("oldest_unclaimed", _unclaimed_from, **name_place(place), now=now, limit=limit)
+    def _list_oldest(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[tuple[Waiter, Instant], ...]:
+        return self._all("oldest_unclaimed", _unclaimed_from, **name_queue(queue_ref), now=now, limit=limit)
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
         return dict(self._all("settled_lanes", _due_from, heads=self._list(tuple(head.row_id for head in heads))))
 
 
-def name_place(place: Place) -> Parameters:
+def name_queue(queue_ref: QueueRef) -> Parameters:
     """Return the parameters by which statements name a queue."""
-    return {"namespace": place.namespace, "queue": place.queue, "place": str(place)}
+    return {"namespace": queue_ref.namespace, "queue": queue_ref.queue, "place": str(queue_ref)}
 
 
-def room_from(row: Row) -> tuple[str, Room]:
+def capacity_from(row: Row) -> tuple[str, Capacity]:
     """Read a group with its room."""
-    return row["group"], Room(**{field.name: row[field.name] for field in fields(Room)})
+    return row["group"], Capacity(**{field.name: row[field.name] for field in fields(Capacity)})
 
 
 def limit_from(row: Row) -> c.GroupLimit:

@@ -9,7 +9,7 @@ from dataclasses import replace
 from loom.client.status import read_status
 from loom.kernel import calls as c
 from loom.kernel.explain.timeline.fold import Timeline
-from loom.kernel.explain.timeline.layout import Group, arrange, sort_by_task
+from loom.kernel.explain.timeline.layout import RowGroup, arrange, sort_by_task
 from loom.kernel.explain.timeline.present import list_rows
 from loom.kernel.explain.timeline.rows import Row
 from loom.kernel.model.heads import Head, Status
@@ -59,7 +59,7 @@ async def _show(args: Namespace, session: Session) -> Exit:
         blocks.append(timeline_table(lines, min(head.created_at, rows[0].began_at), now))
     blocks.append(events_table(events, head.created_at))
     session.output.result({"head": head, "meta": meta, "children": children, "events": events}, *blocks)
-    if any(isinstance(line, Group) for line in lines):
+    if any(isinstance(line, RowGroup) for line in lines):
         session.output.note("similar steps and children are folded; use --all to see each")
     if first > 1:
         session.output.note(f"{first - 1} earlier events not shown; use --all to see them")

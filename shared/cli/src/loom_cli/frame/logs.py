@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Iterable, Iterator
 
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.explain.timeline.layout import Group
+from loom.kernel.explain.timeline.layout import RowGroup
 from loom.kernel.explain.timeline.rows import Row, format_lasted, format_remarks, format_task
 from loom.kernel.model.events import TERMINAL_KINDS, Event
 from loom.kernel.model.heads import Head
@@ -57,15 +57,15 @@ async def iterate_slice(store: EventStore, head: Head, first: int, last: int) ->
         first = page[-1].seq + 1
 
 
-def timeline_table(lines: Iterable[Row | Group], began_at: int, now: int) -> TableBlock:
+def timeline_table(lines: Iterable[Row | RowGroup], began_at: int, now: int) -> TableBlock:
     """Return a table with a line for each row, and for each group with its notable rows below it."""
     rows = tuple(cells for line in lines for cells in _list_cells(line, began_at, now))
     return TableBlock(("event", "began", "lasted", "type", "name", "state", "detail"), rows)
 
 
-def _list_cells(line: Row | Group, began_at: int, now: int, indent: str = "") -> Iterator[tuple[str, ...]]:
+def _list_cells(line: Row | RowGroup, began_at: int, now: int, indent: str = "") -> Iterator[tuple[str, ...]]:
     began = "+" + show_duration(max(0, line.began_at - began_at))
-    if isinstance(line, Group):
+    if isinstance(line, RowGroup):
         lasted = show_duration(max(0, (line.ended_at or now) - line.began_at))
         yield "-", began, lasted, line.kind, f"{line.name} ({len(line.rows):,})", "-", line.summary
         for row in line.notable:

@@ -16,7 +16,7 @@ from loom.client.transport import Connections, HungUp, NoResponse, Request, Resp
 from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
 
-LANES = 4
+IN_FLIGHT_MAX = 4
 """While this many requests are without a response, others wait for one, to travel together."""
 PATIENCE_S = 0.005
 """The longest time that they wait."""
@@ -33,21 +33,21 @@ _RESPONSE = TypeAdapter(BatchedResponse)
 class BatchingTransport:
     """A `Transport` that combines requests to the server at `url`, if they may share.
 
-    A request leaves at once, together with all others that are made in the same turn of the event loop. Only while
-    `LANES` requests are without a response does it wait, `PATIENCE_S` at most. So the busier the client, the more
-    requests travel together.
+    A request leaves at once, together with all others that are made in the same pass of the event loop. Only while
+    `IN_FLIGHT_MAX` requests are without a response does it wait, `PATIENCE_S` at most. So the busier the client, the
+    more requests travel together.
     """
 
     def __init__(self, url: str, connections: Connections) -> None:
         self._connections = connections
-        self._open_group = partial(_Group, url, connections)
-        self._groups: WeakKeyDictionary[asyncio.AbstractEventLoop, defaultdict[float, _Group]] = WeakKeyDictionary()
+        self._open_group = partial(_Batcher, url, connections)
+        self._batchers: WeakKeyDictionary[asyncio.AbstractEventLoop, defaultdict[float, _Batcher]] = WeakKeyDictionary()
 
     async def send(self, request: Request) -> Response:
         if not request.may_share or len(request.body or b"") > BYTES_MAX:
             return await self._connections.send(request)
         loop = asyncio.get_running_loop()
-        groups = self._groups.get(loop) or self._groups.setdefault(loop, defaultdict(self._open_group))
+        groups = self._batchers.get(loop) or self._batchers.setdefault(loop, defaultdict(self._open_group))
         return await groups[request.timeout_s].send(request)
 
     async def close(self) -> None:
@@ -71,7 +71,7 @@ class _Passenger:
             self.response.set_exception(error)
 
 
-class _Group:
+class _Batcher:
     """Requests with the same timeout, which can travel together."""
 
     def __init__(self, url: str, connections: Connections) -> None:
@@ -80,7 +80,7 @@ class _Group:
         self._waiting: list[_Passenger] = []
         self._departure: asyncio.Handle | None = None
         self._batches: dict[asyncio.Task[None], Sequence[_Passenger]] = {}  # those under way
-        self._lanes: set[asyncio.Task[None]] = set()  # those without a response
+        self._in_flight: set[asyncio.Task[None]] = set()  # those without a response
         self._alone_until = 0.0
 
     async def send(self, request: Request) -> Response:
@@ -90,7 +90,7 @@ class _Group:
         passenger = _Passenger(request, loop.create_future())
         self._waiting.append(passenger)
         if self._departure is None:
-            is_free = len(self._lanes) < LANES
+            is_free = len(self._in_flight) < IN_FLIGHT_MAX
             self._departure = loop.call_soon(self._depart) if is_free else loop.call_later(PATIENCE_S, self._depart)
         try:
             return await passenger.response
@@ -127,13 +127,13 @@ class _Group:
     def _send_off(self, batch: Sequence[_Passenger]) -> None:
         task = asyncio.create_task(self._travel(batch))
         self._batches[task] = batch
-        self._lanes.add(task)
+        self._in_flight.add(task)
         task.add_done_callback(self._batches.pop)
-        task.add_done_callback(self._free_lane)
+        task.add_done_callback(self._note_response)
 
-    def _free_lane(self, task: asyncio.Task[None] | None) -> None:
-        if task in self._lanes:
-            self._lanes.discard(task)
+    def _note_response(self, task: asyncio.Task[None] | None) -> None:
+        if task in self._in_flight:
+            self._in_flight.discard(task)
             self._depart()
 
     async def _travel(self, batch: Sequence[_Passenger]) -> None:
@@ -171,7 +171,7 @@ class _Group:
 
         def pass_on(line: BatchedResponse) -> None:
             batch[line.call].arrive(Response(line.status, line.body.encode()))
-            self._free_lane(task)
+            self._note_response(task)
 
         await read_lines(chunks, pass_on)
         if not all(passenger.response.done() for passenger in batch):

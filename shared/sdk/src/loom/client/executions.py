@@ -23,7 +23,7 @@ from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
 from loom.client.requests import await_reply
 from loom.client.reruns import Code, Planner, Wish, apply_plan
-from loom.client.runs import Place, Runs
+from loom.client.runs import Cursor, Runs
 from loom.client.schedules import ScheduleMethods, ask_about_schedules
 from loom.client.status import read_status
 from loom.client.values import Codec, Values
@@ -474,7 +474,7 @@ class Client(ScheduleMethods, QueueMethods):
         if wait_for_start:
             await runs.await_start()
         head = await self.get(execution_id)
-        place = Place.before_chain(head) if all_runs else replace(Place.before(head), seq=from_seq - 1)
+        place = Cursor.before_chain(head) if all_runs else replace(Cursor.before(head), seq=from_seq - 1)
         follower = Follower(place.run)
         async for page in runs.follow(place):
             follower = follower if follower.run == page.place.run else Follower(page.place.run)

@@ -18,7 +18,7 @@ from loom.stores.event_store import EventStore
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Place:
+class Cursor:
     """The place of a reader in a chain. It has the events of this run up to `seq`, and its reports up to `report`."""
 
     chain: Chain
@@ -28,12 +28,12 @@ class Place:
     report: int = 0
 
     @classmethod
-    def before(cls, head: Head) -> Place:
+    def before(cls, head: Head) -> Cursor:
         """Return the place before the first event of this run."""
         return cls(chain=head.chain, run=head.link, incarnation=head.incarnation)
 
     @classmethod
-    def before_chain(cls, head: Head) -> Place:
+    def before_chain(cls, head: Head) -> Cursor:
         """Return the place before the first run of the chain. An ended run, named by its own id, stands alone."""
         if head.status is Status.CONTINUED or head.rerun_as is not None:
             return cls.before(head)
@@ -44,7 +44,7 @@ class Place:
 class Page:
     """A part of one run's log, which follows `place`. `is_newest`: the run still has the execution's id."""
 
-    place: Place
+    place: Cursor
     log: c.Log
     is_newest: bool
 
@@ -59,12 +59,12 @@ class Page:
         return self.is_present and self.log.status in ENDED
 
     @property
-    def end(self) -> Place:
+    def end(self) -> Cursor:
         """The place that the next page follows."""
         for event in self.log.events if self._is_whole and not self.is_newest else ():
             if event.kind == EventKind.EXECUTION_CONTINUED:
                 incarnation = Incarnation.parse(event.payload.parse()["next"]["incarnation"])
-                return Place(chain=self.place.chain, run=self.place.run + 1, incarnation=incarnation)
+                return Cursor(chain=self.place.chain, run=self.place.run + 1, incarnation=incarnation)
         report = self.log.reports[-1].number if self.log.reports else self.place.report
         return replace(self.place, seq=self._last_seq, report=report)
 
@@ -100,7 +100,7 @@ class Runs:
                     return
             await asyncio.sleep(PAUSE_CAP_S)
 
-    async def follow(self, place: Place) -> AsyncIterator[Page]:
+    async def follow(self, place: Cursor) -> AsyncIterator[Page]:
         """Yield each page after `place` as soon as there is one, until the execution has ended."""
         while True:
             try:
@@ -117,13 +117,13 @@ class Runs:
 
     async def read_up_to(self, head: Head) -> AsyncIterator[Page]:
         """Yield the pages of the head's chain, from its first run to the head's last event."""
-        place = Place.before_chain(head)
+        place = Cursor.before_chain(head)
         while (place.run, place.seq) < (head.link, head.last_seq):
             page = await self.read(place)
             yield page
             place = page.end
 
-    async def read(self, place: Place, *, limit: int = PAGE, wait_ms: int = 0) -> Page:
+    async def read(self, place: Cursor, *, limit: int = PAGE, wait_ms: int = 0) -> Page:
         """Return the page after `place`. If that run was deleted, begin the next one that is kept."""
         while True:
             with suppress(Gone):
@@ -132,7 +132,7 @@ class Runs:
                 return Page(place=place, log=log, is_newest=False)
             place = await self._locate_run_after(place)
 
-    async def _read_ended_run(self, place: Place, limit: int) -> c.Log | None:
+    async def _read_ended_run(self, place: Cursor, limit: int) -> c.Log | None:
         """Return the next events of a run that has continued, or None if it has no more or was deleted."""
         try:
             log = await self._read_log(ended_link_id(self._ref(place)), place, limit)
@@ -140,7 +140,7 @@ class Runs:
             return None
         return log if log.events else None
 
-    async def _read_log(self, execution_id: ExecutionId, place: Place, limit: int, wait_ms: int = 0) -> c.Log:
+    async def _read_log(self, execution_id: ExecutionId, place: Cursor, limit: int, wait_ms: int = 0) -> c.Log:
         call = c.ReadEvents(
             namespace=self._namespace,
             execution_id=execution_id,
@@ -155,14 +155,14 @@ class Runs:
             raise NotFound(f"no execution has the id {execution_id} any more", execution_id=execution_id)
         return log
 
-    async def _locate_run_after(self, place: Place) -> Place:
+    async def _locate_run_after(self, place: Cursor) -> Cursor:
         """Search for the next run. Only the log of a run names the next one, and it may have been deleted."""
         found = await read_next_run(self._store, self._ref(place), place.chain)
         if not self._skips:
             async for head in self._list_ended_runs():
                 if head.chain == place.chain and place.run < head.link < found.link:
                     found = head
-        return Place.before(found)
+        return Cursor.before(found)
 
     async def _list_ended_runs(self) -> AsyncIterator[Head]:
         """Yield the ended runs whose ids begin with this one. Some may belong to children or to earlier chains."""
@@ -177,5 +177,5 @@ class Runs:
                 return
             call = replace(call, cursor=page.cursor)
 
-    def _ref(self, place: Place) -> ExecutionRef:
+    def _ref(self, place: Cursor) -> ExecutionRef:
         return ExecutionRef(namespace=self._namespace, execution_id=self._id, incarnation=place.incarnation)

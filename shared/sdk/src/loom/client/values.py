@@ -27,10 +27,10 @@ _CODED = re.compile(rf'\{{"{re.escape(CODED)}":"([A-Za-z0-9+/=]*)"\}}')
 _CODED_BYTES = b"loom.coded\n"  # begins a large value or a checkpoint that went through a codec
 _PLAIN_BYTES = b"loom.plain\n"  # begins a checkpoint that would otherwise look like one
 
-Place = tuple[str, ...]
+JsonPath = tuple[str, ...]
 """The members that lead to a value in a payload."""
 
-_VALUES: dict[str, tuple[Place, ...]] = {
+_VALUES: dict[str, tuple[JsonPath, ...]] = {
     EventKind.EXECUTION_STARTED: (("input",),),
     EventKind.STEP_COMPLETED: (("result",), ("arguments",)),
     EventKind.MESSAGE_CONSUMED: (("payload",),),
@@ -40,7 +40,7 @@ _VALUES: dict[str, tuple[Place, ...]] = {
 }
 """The places of inputs, results and messages, which their sender has coded."""
 
-_DETAILS: dict[str, Place] = {
+_DETAILS: dict[str, JsonPath] = {
     EventKind.STEP_STARTED: ("arguments",),
     EventKind.STEP_COMPLETED: ("arguments",),
     EventKind.STEP_RETRIED: ("failure", "details"),
@@ -155,13 +155,13 @@ class Values:
             return event
         if kind_of(event.kind) is None:
             return replace(event, payload=await self.write(event.payload))
-        if (place := _DETAILS.get(event.kind)) is None:
+        if (path := _DETAILS.get(event.kind)) is None:
             return event
         form = event.payload.parse()
-        holder = _follow(form, place[:-1])
-        if holder.get(place[-1]) is None:
+        holder = _follow(form, path[:-1])
+        if holder.get(path[-1]) is None:
             return event
-        holder[place[-1]] = self._code(holder[place[-1]])
+        holder[path[-1]] = self._code(holder[path[-1]])
         return replace(event, payload=RawJson.of(form))
 
     def code_reports(self, values: RawJson) -> RawJson:
@@ -191,8 +191,8 @@ class Values:
 
     async def read_event(self, event: Event) -> Event:
         """Return the event with its values and its note in place of their markers."""
-        places = _VALUES.get(event.kind) or (_DETAILS.get(event.kind, ()),)
-        payload = await self._read_at(event.payload, places, may_dangle=event.kind in _FROM_OUTSIDE)
+        paths = _VALUES.get(event.kind) or (_DETAILS.get(event.kind, ()),)
+        payload = await self._read_at(event.payload, paths, may_dangle=event.kind in _FROM_OUTSIDE)
         types = None if event.types is None else await self.read(event.types)
         return (
             event if payload is event.payload and types is event.types else replace(event, payload=payload, types=types)
@@ -210,13 +210,13 @@ class Values:
             return self._decode(data.removeprefix(_CODED_BYTES))
         return data.removeprefix(_PLAIN_BYTES)
 
-    async def _read_at(self, payload: RawJson, places: tuple[Place, ...], *, may_dangle: bool) -> RawJson:
+    async def _read_at(self, payload: RawJson, paths: tuple[JsonPath, ...], *, may_dangle: bool) -> RawJson:
         """Replace the markers of coded values at these places. A reference may also be a part of a value."""
         is_coded = f'{{"{CODED}":"' in payload
         if not is_coded and not has_references(payload):
             return payload
         form = payload.parse()
-        wholes = [_follow(form, place) for place in places]
+        wholes = [_follow(form, path) for path in paths]
         stored = {}
         for match in REFERENCE.finditer(payload):
             is_needed = not may_dangle and RawJson(match[0]).parse() in wholes
@@ -257,8 +257,8 @@ def _mark_coded(data: bytes) -> RawJson:
     return encode({CODED: b64encode(data).decode()})
 
 
-def _follow(form: Any, place: Place) -> Any:
+def _follow(form: Any, path: JsonPath) -> Any:
     """Return the part of parsed JSON at this place, or None."""
-    for member in place:
+    for member in path:
         form = form.get(member) if isinstance(form, dict) else None
     return form

@@ -25,11 +25,11 @@ from loom.stores.event_store import EventStore
 POLL_S = 0.1
 BACKOFF_CAP_MS = 5_000
 ROUND_ROWS = 100
-ROUND_S = 20  # for the calls of one round; must stay below the timeout in _TAKE_TURN
+ROUND_S = 20  # for the calls of one round; must stay below the timeout in _TAKE_LOCK
 FULL_INBOX_S = 5  # until the relay tries the calls for a receiver again
 
 # One relay of a namespace works at a time. If it freezes, Postgres ends its session, and another one goes on.
-_TAKE_TURN = """
+_TAKE_LOCK = """
 SELECT pg_try_advisory_xact_lock(hashtextextended('loom_outbox/' || $1, 0)),
        set_config('idle_in_transaction_session_timeout', '30s', true)
 """
@@ -101,7 +101,7 @@ class Relay:
     async def deliver_some(self) -> bool:
         """Deliver the oldest rows, and return whether there were any. Raises an error that has stopped all of them."""
         async with self._pool.acquire() as connection, connection.transaction(isolation="read_committed"):
-            if not await connection.fetchval(_TAKE_TURN, self._namespace):
+            if not await connection.fetchval(_TAKE_LOCK, self._namespace):
                 return False
             found = await connection.fetch(_READ_NEXT, self._namespace, self._list_full(), ROUND_ROWS, PAGE_BYTES)
             if not found:

@@ -16,9 +16,9 @@ from loom.kernel.store.change import Change, TxContext, Write, WriteHint
 from loom.kernel.store.flow_control import (
     EVERY_GROUP,
     READY,
+    Capacity,
     Lane,
-    Place,
-    Room,
+    QueueRef,
     Slot,
     choose_limits,
     has_slot,
@@ -48,44 +48,46 @@ class LaneChange(NamedTuple):
 class LaneTables(Protocol):
     """The lanes and changes of a store. Writes take effect at once."""
 
-    def limits_of(self, place: Place, group: str) -> tuple[c.GroupLimit, ...]: ...
+    def limits_of(self, queue_ref: QueueRef, group: str) -> tuple[c.GroupLimit, ...]: ...
 
-    def count_slots(self, place: Place, group: str, slot: Slot, limit: int) -> int: ...
+    def count_slots(self, queue_ref: QueueRef, group: str, slot: Slot, limit: int) -> int: ...
 
-    def add_change(self, place: Place, change: LaneChange, freed_at: Instant | None) -> None:
+    def add_change(self, queue_ref: QueueRef, change: LaneChange, freed_at: Instant | None) -> None:
         """Add the change, unless the group has one with at least this priority."""
 
-    def next_change(self, place: Place) -> LaneChange | None:
+    def next_change(self, queue_ref: QueueRef) -> LaneChange | None:
         """Return the oldest change of the highest priority."""
 
-    def remove_changes(self, place: Place, group: str) -> None: ...
+    def remove_changes(self, queue_ref: QueueRef, group: str) -> None: ...
 
-    def fronts(self, place: Place, group: str) -> Iterable[Head]:
+    def fronts(self, queue_ref: QueueRef, group: str) -> Iterable[Head]:
         """Return the first waiting execution of each of the group's tracks."""
 
-    def lanes(self, place: Place, group: str) -> Iterable[Lane]: ...
+    def lanes(self, queue_ref: QueueRef, group: str) -> Iterable[Lane]: ...
 
-    def replace_lanes(self, place: Place, group: str, lanes: Iterable[Lane]) -> None: ...
+    def replace_lanes(self, queue_ref: QueueRef, group: str, lanes: Iterable[Lane]) -> None: ...
 
-    def wake_lanes(self, place: Place, now: Instant) -> None:
+    def wake_lanes(self, queue_ref: QueueRef, now: Instant) -> None:
         """Make the lanes ready whose delay is over."""
 
     def next_lane(self, call: c.ClaimRunnable) -> Lane | None:
         """Return the first ready lane that fits the poll, by priority and then by turn."""
 
-    def turns(self, place: Place) -> tuple[int, int]:
+    def turns(self, queue_ref: QueueRef) -> tuple[int, int]:
         """Return the turn of the plain executions, and the last turn that was given out."""
 
-    def write_turns(self, place: Place, plain: int, last: int) -> None: ...
+    def write_turns(self, queue_ref: QueueRef, plain: int, last: int) -> None: ...
 
 
-def read_room(tables: LaneTables, place: Place, group: str) -> Room:
+def read_capacity(tables: LaneTables, queue_ref: QueueRef, group: str) -> Capacity:
     """Return the group's limits, and count its slots. Executions without a group have no limits."""
-    room = choose_limits((*tables.limits_of(place, group), *tables.limits_of(place, EVERY_GROUP)) if group else ())
+    capacity = choose_limits(
+        (*tables.limits_of(queue_ref, group), *tables.limits_of(queue_ref, EVERY_GROUP)) if group else ()
+    )
     return replace(
-        room,
-        running_taken=tables.count_slots(place, group, "running", room.running) if room.running else 0,
-        open_taken=tables.count_slots(place, group, "open", room.open) if room.open else 0,
+        capacity,
+        running_taken=tables.count_slots(queue_ref, group, "running", capacity.running) if capacity.running else 0,
+        open_taken=tables.count_slots(queue_ref, group, "open", capacity.open) if capacity.open else 0,
     )
 
 
@@ -93,14 +95,14 @@ def note_head(tables: LaneTables, before: Head | None, head: Head, now: Instant)
     """Add the change that a write of this head needs. Return the hint if it frees a slot that a limit counts."""
     if not is_laned(head) or has_slot(head, "running"):
         return ()
-    place, group = Place.of(head), head.group or ""
+    queue_ref, group = QueueRef.of(head), head.group or ""
     if before is not None and (has_slot(before, "running") or (has_slot(before, "open") and head.ended)):
-        tables.add_change(place, LaneChange(group, FREED), now)
-        room = read_room(tables, place, group)
-        is_awaited = (room.running, room.open) != (None, None) and head.status is not Status.RUNNING
+        tables.add_change(queue_ref, LaneChange(group, FREED), now)
+        capacity = read_capacity(tables, queue_ref, group)
+        is_awaited = (capacity.running, capacity.open) != (None, None) and head.status is not Status.RUNNING
         return hint_queue(head, "admitted", now) if is_awaited else ()  # a runnable one has its own hint
     if any(each.status in (Status.PENDING, Status.RUNNING) for each in (before or head, head)):
-        tables.add_change(place, LaneChange(group, head.priority or 0), None)
+        tables.add_change(queue_ref, LaneChange(group, head.priority or 0), None)
     return ()
 
 
@@ -126,27 +128,27 @@ class LanedClaim:
         tx: TxContext,
     ) -> None:
         self._view, self._tables, self._apply, self._call, self._plain, self._tx = view, tables, apply, call, plain, tx
-        self._place = Place(call.namespace, call.queue)
-        self._plain_turn, self._last_turn = tables.turns(self._place)
+        self._queue_ref = QueueRef(call.namespace, call.queue)
+        self._plain_turn, self._last_turn = tables.turns(self._queue_ref)
         self._has_plain = True
         self._reads = 0
         self._claimed: list[c.Claimed] = []
 
     def run(self) -> Change:
         """Claim up to `max` executions, and return the response."""
-        self._tables.wake_lanes(self._place, self._tx.now)
-        while self._reads < READS_MIN and (change := self._tables.next_change(self._place)):
+        self._tables.wake_lanes(self._queue_ref, self._tx.now)
+        while self._reads < READS_MIN and (change := self._tables.next_change(self._queue_ref)):
             self._read(change)
         while len(self._claimed) < self._call.max and self._reads < READS_MAX and self._step():
             pass
-        self._tables.write_turns(self._place, self._plain_turn, self._last_turn)
+        self._tables.write_turns(self._queue_ref, self._plain_turn, self._last_turn)
         is_cut = self._reads >= READS_MAX
-        hints = hint_queue(self._view.locate_queued(self._place), "admitted", self._tx.now) if is_cut else ()
+        hints = hint_queue(self._view.locate_queued(self._queue_ref), "admitted", self._tx.now) if is_cut else ()
         return Change(hints, build_claims(self._view, self._call, self._claimed))
 
     def _step(self) -> bool:
         """Serve whoever is next, unless an unread change may be more urgent. Return False if nothing is left."""
-        lane, change = self._tables.next_lane(self._call), self._tables.next_change(self._place)
+        lane, change = self._tables.next_lane(self._call), self._tables.next_change(self._queue_ref)
         is_plain = self._has_plain and (lane is None or (0, self._plain_turn) < (-lane.priority, lane.turn))
         priority = 0 if is_plain else lane.priority if lane else None
         if change is not None and (priority is None or change.priority > priority):
@@ -159,8 +161,8 @@ class LanedClaim:
 
     def _read(self, change: LaneChange) -> None:
         self._reads += 1
-        self._tables.remove_changes(self._place, change.group)
-        self._tables.replace_lanes(self._place, change.group, self._derive(change.group))
+        self._tables.remove_changes(self._queue_ref, change.group)
+        self._tables.replace_lanes(self._queue_ref, change.group, self._derive(change.group))
 
     def _serve_plain(self) -> None:
         if (head := next(self._plain, None)) is None:
@@ -171,18 +173,18 @@ class LanedClaim:
 
     def _serve(self, lane: Lane) -> None:
         """Claim the group's oldest execution of the lane's priority, and end its turn if it has had its weight."""
-        room = self._read_room(lane.group)
-        fronts = ((self._describe(head, room), head) for head in self._tables.fronts(self._place, lane.group))
+        capacity = self._read_capacity(lane.group)
+        fronts = ((self._describe(head, capacity), head) for head in self._tables.fronts(self._queue_ref, lane.group))
         ready = [head for own, head in fronts if own.due_at == READY and self._is_beside(own, lane)]
         if not ready:
             self._reads += 1
-            self._tables.replace_lanes(self._place, lane.group, self._derive(lane.group))
+            self._tables.replace_lanes(self._queue_ref, lane.group, self._derive(lane.group))
             return
         self._claim(min(ready, key=place_in_queue))
         lanes = self._derive(lane.group)
-        turn, served = (lane.turn, lane.served + 1) if lane.served + 1 < room.weight else (self._take_turn(), 0)
+        turn, served = (lane.turn, lane.served + 1) if lane.served + 1 < capacity.weight else (self._take_turn(), 0)
         moved = [replace(each, turn=turn, served=served) if self._is_beside(each, lane) else each for each in lanes]
-        self._tables.replace_lanes(self._place, lane.group, moved)
+        self._tables.replace_lanes(self._queue_ref, lane.group, moved)
 
     def _is_beside(self, other: Lane, lane: Lane) -> bool:
         """Return whether they share the turn. A lane of other workers keeps its own, or it might never be first."""
@@ -196,9 +198,12 @@ class LanedClaim:
 
     def _derive(self, group: str) -> list[Lane]:
         """Return the lanes that the group's heads need. Those that exist keep their turn, new ones go to the back."""
-        room, before = self._read_room(group), {lane.track: lane for lane in self._tables.lanes(self._place, group)}
-        fronts = sorted(self._tables.fronts(self._place, group), key=place_in_queue)
-        wanted = (self._describe(head, room) for head in fronts)
+        capacity, before = (
+            self._read_capacity(group),
+            {lane.track: lane for lane in self._tables.lanes(self._queue_ref, group)},
+        )
+        fronts = sorted(self._tables.fronts(self._queue_ref, group), key=place_in_queue)
+        wanted = (self._describe(head, capacity) for head in fronts)
         return [
             replace(before[lane.track], due_at=lane.due_at)
             if lane.track in before
@@ -206,7 +211,7 @@ class LanedClaim:
             for lane in wanted
         ]
 
-    def _describe(self, front: Head, room: Room) -> Lane:
+    def _describe(self, front: Head, capacity: Capacity) -> Lane:
         due_at = front.not_before if front.not_before and front.not_before > self._tx.now else READY
         return Lane(
             group=front.group or "",
@@ -216,12 +221,12 @@ class LanedClaim:
             quarantined=front.quarantined_at is not None,
             priority=front.priority or 0,
             is_new=is_new(front),
-            due_at=None if room.why_full(is_new=is_new(front)) else due_at,
+            due_at=None if capacity.why_full(is_new=is_new(front)) else due_at,
             turn=0,
         )
 
-    def _read_room(self, group: str) -> Room:
-        return read_room(self._tables, self._place, group)
+    def _read_capacity(self, group: str) -> Capacity:
+        return read_capacity(self._tables, self._queue_ref, group)
 
     def _take_turn(self) -> int:
         self._last_turn += 1

@@ -72,7 +72,7 @@ from loom.kernel.store.change import (
     WriteTranscript,
     WriteValue,
 )
-from loom.kernel.store.flow_control import Place, Waiter, WriteLimits, WriteQueue, is_laned
+from loom.kernel.store.flow_control import QueueRef, Waiter, WriteLimits, WriteQueue, is_laned
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge, View
 from loom.stores.flow_control import LanedClaim
@@ -450,7 +450,7 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
         return tuple(sorted({(head.namespace, head.queue) for head in heads if head.queue}))[:limit]
 
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Waiter, ...]:
-        free = (head for head in self._list_in_queue(Place(namespace, queue)) if is_free(head, now))
+        free = (head for head in self._list_in_queue(QueueRef(namespace, queue)) if is_free(head, now))
         return tuple(Waiter.of(head) for head in free if not self.is_limited(head, now))[:limit]
 
     def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
@@ -535,7 +535,7 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
             case WriteLimits():
                 self.write_limits(write)
             case WriteQueue(state):
-                self.queue_rows[Place(state.namespace, state.queue)] = state
+                self.queue_rows[QueueRef(state.namespace, state.queue)] = state
             case WriteLeaderLease(leader_lease):
                 self.leader_leases[leader_lease.name] = leader_lease
             case WriteNode(node):
@@ -679,7 +679,7 @@ class MemoryEventStore:
         held = list_still_held(self.rows, call, self.rows.list_for_polls(), tx)
         if held.items:
             return Change((), held)
-        queue = Place(call.namespace, call.queue)
+        queue = QueueRef(call.namespace, call.queue)
         queued = (head for head in self.rows.list_for_polls() if (head.namespace, head.queue) == queue)
         self.commit(free(queued, tx))
         runnable = (head for head in self.rows.list_for_polls() if is_runnable(head, call, tx))

@@ -10,7 +10,7 @@ from typing import Any
 
 from loom.ids import Chain, ExecutionId, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditRow, Noted, ParentEdge, Subject, Tally, Wanted
+from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditedHead, AuditRow, Noted, ParentEdge, SequenceSum, Wanted
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, Pin, Status
@@ -68,17 +68,17 @@ class AuditRows:
             numbers = [each for each in numbers if each in self.heads and self.heads[each].namespace == namespace]
         return _page(numbers, after, limit)
 
-    def subjects(self, numbers: tuple[int, ...]) -> tuple[Subject, ...]:
+    def subjects(self, numbers: tuple[int, ...]) -> tuple[AuditedHead, ...]:
         children: dict[Incarnation, list[Edge]] = defaultdict(list)
         for edge in self.edges.values() if numbers else ():
             children[edge.parent.incarnation].append(edge)
         return tuple(self._subject(number, children) for number in numbers)
 
-    def _subject(self, number: int, children: dict[Incarnation, list[Edge]]) -> Subject:
+    def _subject(self, number: int, children: dict[Incarnation, list[Edge]]) -> AuditedHead:
         head, messages = self.heads.get(number), self.inboxes.get(number, {}).values()
         edges = children[head.incarnation] if head else []
         open_edges = [edge for edge in edges if not edge.ended]
-        return Subject(
+        return AuditedHead(
             number=number,
             head=head,
             execution=head.ref if head else None,
@@ -87,8 +87,8 @@ class AuditRows:
             log_end=events[-1].seq if (events := self.log.get(number)) else Sequence(0),
             greatest_grant=max((grant.token for grant in self.granted.get(number, ())), default=Token(0)),
             children=len(edges),
-            outcomes=_tally(edges),
-            messages=_tally(messages),
+            outcomes=_sum_sequences(edges),
+            messages=_sum_sequences(messages),
             has_unread=any(message.consumed_at_seq is None for message in messages),
             lost_child=min((edge.child_key for edge in open_edges if not self._has_child(edge)), default=None),
             is_attached=any(edge.input_digest is None for edge in open_edges),
@@ -143,9 +143,9 @@ def _page(numbers: Iterable[int], after: int, limit: int) -> tuple[int, ...]:
     return tuple(sorted(number for number in numbers if number > after)[:limit])
 
 
-def _tally(rows: Iterable[Edge | InboxMessage]) -> Tally:
+def _sum_sequences(rows: Iterable[Edge | InboxMessage]) -> SequenceSum:
     consumed = [row.consumed_at_seq for row in rows if row.consumed_at_seq]  # a withdrawn message has 0
-    return Tally(len(consumed), sum(consumed))
+    return SequenceSum(len(consumed), sum(consumed))
 
 
 def _as_parent_edge(edge: Edge) -> ParentEdge:

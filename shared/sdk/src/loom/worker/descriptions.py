@@ -27,7 +27,7 @@ async def publish_workflows(
 ) -> None:
     """Publish the descriptions now and every minute, until this is cancelled."""
     try:
-        parts = list(_split([await _describe_in_turn(workflow) for workflow in workflows]))
+        parts = list(_split([await _describe_then_yield(workflow) for workflow in workflows]))
         while True:
             for items in parts:
                 await _publish(store, c.DescribeWorkflows(namespace=namespace, queue=queue, items=items))
@@ -36,7 +36,7 @@ async def publish_workflows(
         logger.exception("could not describe the workflows, so starts by name aren't checked")
 
 
-async def _describe_in_turn(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
+async def _describe_then_yield(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
     await asyncio.sleep(0)  # hundreds of them at once would delay the first executions
     return describe_workflow(workflow)
 

@@ -294,7 +294,7 @@ class Worker:
         elif self._places.free:
             await self._claim_for_free_places(runtime)
         elif await self._wait_unless_stopping(self._places.take()):
-            await self._claim_in_turn(runtime)
+            await self._claim_for_free_place(runtime)
 
     async def _claim_for_free_places(self, runtime: WorkerRuntime) -> None:
         """Poll for as many executions as there are free places, and wait for work.
@@ -313,7 +313,7 @@ class Worker:
         if not claims.items and polled_ms < self._poll_wait_ms / 2:  # the store doesn't wait for work
             await self._pause(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
-    async def _claim_in_turn(self, runtime: WorkerRuntime) -> None:
+    async def _claim_for_free_place(self, runtime: WorkerRuntime) -> None:
         """Poll once, without waiting, for an execution that can have the place that has just become free."""
         requested_at = asyncio.get_running_loop().time()
         claims = await self._poll(1, wait_ms=0)

@@ -1,4 +1,4 @@
-"""Waiting for an event with a timeout. Loops and lanes take it as an argument, so that tests need not wait."""
+"""Waiting for an event with a timeout. Loops and key queues take it as an argument, so that tests need not wait."""
 
 from __future__ import annotations
 

@@ -13,7 +13,7 @@ from zlib import crc32
 from loom.clock import Clock, SystemClock
 from loom.kernel.model.hints import Envelope, Hint
 from loom_servicekit.background.pauses import Waiter, pause
-from loom_servicekit.bus.key_queues import Lanes
+from loom_servicekit.bus.key_queues import KeyQueues
 from loom_servicekit.bus.port import Handler, OnGap, PublishResult, ignore_gap
 from loom_servicekit.bus.topics import DeadLetter, addressee
 
@@ -94,7 +94,7 @@ class InProcessBus:
 
 
 class InProcessSubscription:
-    """One handler and its key lanes. Made by `InProcessBus.subscribe`, inside a running event loop."""
+    """One handler and its key queues. Made by `InProcessBus.subscribe`, inside a running event loop."""
 
     def __init__(
         self,
@@ -113,7 +113,7 @@ class InProcessSubscription:
         self._room = asyncio.Event()
         self.idle = asyncio.Event()
         name = group or "tail"
-        self._lanes = Lanes(
+        self._queues = KeyQueues(
             handler,
             name=name,
             coalesce=coalesce,
@@ -139,21 +139,21 @@ class InProcessSubscription:
         while not (self._room.is_set() or self.stopped):
             await self._room.wait()
         if not self.stopped:
-            self._lanes.put(_Local(envelope, self.group, self._stopping, self._rules.dead_letters))
+            self._queues.put(_Local(envelope, self.group, self._stopping, self._rules.dead_letters))
         return None
 
     async def stop(self) -> None:
         self._stopping.set()
         self._room.set()
-        await self._lanes.stop(DRAIN_MS)
+        await self._queues.stop(DRAIN_MS)
         self.idle.set()
 
     def why_unready(self) -> str | None:
-        return self._lanes.why_unready()
+        return self._queues.why_unready()
 
     def _count(self) -> None:
-        _switch(self._room, self._lanes.waiting < self._rules.waiting_max or self.stopped)
-        _switch(self.idle, self._lanes.waiting == 0)
+        _switch(self._room, self._queues.waiting < self._rules.waiting_max or self.stopped)
+        _switch(self.idle, self._queues.waiting == 0)
 
 
 @dataclass(frozen=True, slots=True, eq=False)

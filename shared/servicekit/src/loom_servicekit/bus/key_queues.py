@@ -1,4 +1,4 @@
-"""Key lanes: hints of one key are handled in order, those of others at the same time, with retries (I44)."""
+"""Key queues: hints of one key are handled in order, those of others at the same time, with retries (I44)."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from loom_servicekit.bus.port import Handler
 
 log = logging.getLogger(__name__)
 
-LANES = 16
+QUEUES = 16
 ATTEMPTS_MAX = 5
 
 NOTHING_TO_DO = (NotParked, ExecutionGone, NotFound)
@@ -45,7 +45,7 @@ class ContractViolation(Exception):
 
 
 class Delivery(Protocol):
-    """A message on its way through a lane.
+    """A message on its way through a key queue.
 
     `draining`: once set, the message is not retried. `lost`: another consumer has it now, so it is not even started.
     """
@@ -67,14 +67,14 @@ class Delivery(Protocol):
         """The message's place in the bus, by the names of OpenTelemetry's messaging conventions."""
 
     def finish(self, done: bool) -> None:
-        """Called once, when the message leaves its lane. If it isn't `done`, it stays unacknowledged."""
+        """Called once, when the message leaves its key queue. If it isn't `done`, it stays unacknowledged."""
 
     async def dead_letter(self, error: Exception, attempts: int) -> None:
         """Keep the message as a dead letter. Raises StoreUnavailable if that isn't possible now."""
 
 
-class Lanes:
-    """One handler behind LANES queues. `changed` is called whenever a delivery was put in or has left.
+class KeyQueues:
+    """One handler behind QUEUES queues. `changed` is called whenever a delivery was put in or has left.
 
     `coalesce`: of the queued deliveries with one `coalesce_key`, only the last is handled, and the others leave with
     it. `traced`: each attempt is a span; while the hint is young by `clock`, it belongs to the hint's trace.
@@ -102,13 +102,13 @@ class Lanes:
         self._clock = clock or SystemClock()
         self._numbers = count()
         self._troubles: dict[Delivery, LoomError] = {}
-        self._lanes = [_Lane() for _ in range(LANES)]
-        self._tasks = [asyncio.create_task(self._work(lane), name=f"{name} lane") for lane in self._lanes]
+        self._queues = [_KeyQueue() for _ in range(QUEUES)]
+        self._tasks = [asyncio.create_task(self._work(queue), name=f"{name} queue") for queue in self._queues]
         self.waiting = 0
 
     def put(self, delivery: Delivery) -> None:
-        lane = self._lanes[crc32(delivery.key.encode()) % LANES]
-        self.waiting += lane.put(delivery.coalesce_key if self._coalesce else next(self._numbers), delivery)
+        queue = self._queues[crc32(delivery.key.encode()) % QUEUES]
+        self.waiting += queue.put(delivery.coalesce_key if self._coalesce else next(self._numbers), delivery)
         self._changed()
 
     def blocked_on_store(self) -> list[Delivery]:
@@ -122,16 +122,16 @@ class Lanes:
 
     async def stop(self, drain_ms: int) -> None:
         """Accept no more deliveries and finish the queued ones. Cancels those that take longer than `drain_ms`."""
-        for lane in self._lanes:
-            lane.close()
+        for queue in self._queues:
+            queue.close()
         _, late = await asyncio.wait(self._tasks, timeout=drain_ms / 1000)
         for task in late:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
-    async def _work(self, lane: _Lane) -> None:
-        while await lane.wait_for_delivery():
-            deliveries = lane.take()
+    async def _work(self, queue: _KeyQueue) -> None:
+        while await queue.wait_for_delivery():
+            deliveries = queue.take()
             done = False
             try:
                 done = await self._settle(deliveries)
@@ -233,7 +233,7 @@ def _is_bug(error: BaseException) -> bool:
     return isinstance(error, Exception) and not isinstance(error, (Contended, *NOTHING_TO_DO))
 
 
-class _Lane:
+class _KeyQueue:
     """A queue in order of arrival. A delivery whose key is already queued joins the others of that key."""
 
     def __init__(self) -> None:
@@ -256,7 +256,7 @@ class _Lane:
         self._wakeup.set()
 
     async def wait_for_delivery(self) -> bool:
-        """Wait until a delivery is queued. Return False if the lane is closed and empty."""
+        """Wait until a delivery is queued. Return False if the key queue is closed and empty."""
         while not self._queue:
             if self._closed:
                 return False

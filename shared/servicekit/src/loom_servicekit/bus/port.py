@@ -11,8 +11,8 @@ from loom.kernel.model.hints import Envelope, Hint
 Handler = Callable[[Hint], Awaitable[None]]
 """Handles one hint. It is acknowledged if this returns or raises NotParked, ExecutionGone or NotFound.
 
-After a `Contended` the lane retries the hint without limit, with full jitter of up to 30 s. If the error says that the
-whole store is unreachable or busy, the subscription is unready meanwhile, and its partition is paused. Any other
+After a `Contended` the key queue retries the hint without limit, with full jitter of up to 30 s. If the error says that
+the whole store is unreachable or busy, the subscription is unready meanwhile, and its partition is paused. Any other
 exception counts as a bug: after five attempts the hint becomes a dead letter (I44).
 """
 

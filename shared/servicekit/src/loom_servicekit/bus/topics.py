@@ -97,5 +97,5 @@ def group_of(service: ServiceName) -> str:
 
 
 def addressee(hint: Hint) -> tuple[str, Incarnation]:
-    """Return the execution that a hint is for; if a child has ended, that is its parent. Lanes coalesce by it."""
+    """Return the execution that a hint is for; if a child has ended, that is its parent. Key queues coalesce by it."""
     return hint.key, hint.parent_incarnation if isinstance(hint, ChildDone) else hint.incarnation

@@ -181,7 +181,7 @@ class SqliteFile:
         self._clock = clock
         self._busy_ms = busy_ms
         self._writer = _Writer(writer, clock, identity)
-        self._readers = _Lane("sqlite-read", readers)
+        self._readers = _ThreadPool("sqlite-read", readers)
 
     async def write(self, work: Work[_T], *, flush: bool = True) -> _T:
         """Run `work` in a BEGIN IMMEDIATE transaction, which is committed and flushed when this returns.
@@ -378,7 +378,7 @@ class _Write(Generic[_T]):
             self.answer.set_result(cast(_T, self.result))
 
 
-class _Lane:
+class _ThreadPool:
     """A pool with one thread for each connection, so that no two jobs ever share one."""
 
     def __init__(self, name: str, connections: list[sqlite3.Connection]) -> None:

@@ -11,7 +11,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom.errors import Invalid, LoomError, RequestTimeout, TooLarge, Unauthenticated
 from loom_servicekit.http.headers import Headers, read_header
-from loom_servicekit.http.memory_budget import Room
+from loom_servicekit.http.memory_budget import MemoryBudget
 from loom_servicekit.http.problems import problem_response
 
 BODIES_BYTES = 16 << 20
@@ -79,9 +79,9 @@ class BodyLimit:
     ) -> None:
         self._app = app
         self._body_bytes = body_bytes
-        self._small = Room(bodies_bytes // SMALL_PART)
-        self._waiting = Room(bodies_bytes // WAITING_PART)
-        self._large = Room(bodies_bytes - bodies_bytes // SMALL_PART - bodies_bytes // WAITING_PART)
+        self._small = MemoryBudget(bodies_bytes // SMALL_PART)
+        self._waiting = MemoryBudget(bodies_bytes // WAITING_PART)
+        self._large = MemoryBudget(bodies_bytes - bodies_bytes // SMALL_PART - bodies_bytes // WAITING_PART)
         self._knows = knows
         self._patience_s = patience_s
         self._arrival_s = arrival_s
@@ -150,10 +150,10 @@ class _Body:
     """The body of a request. It holds `size` bytes of `room`. `more`: a part of it is still to come."""
 
     receive: Receive
-    waiting_room: Room
-    response_room: Room
+    waiting_room: MemoryBudget
+    response_room: MemoryBudget
     response_size: int = 0
-    room: Room | None = None
+    room: MemoryBudget | None = None
     size: int = 0
     more: bool = True
 

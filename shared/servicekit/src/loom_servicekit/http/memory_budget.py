@@ -7,18 +7,18 @@ import asyncio
 from loom.errors import Busy
 
 
-class Room:
+class MemoryBudget:
     """At most `room_bytes` are held at a time. A request for more than that waits until it is alone."""
 
     def __init__(self, room_bytes: int) -> None:
         self.held_bytes = 0
         self._room_bytes = room_bytes
-        self._turn = asyncio.Lock()  # held while waiting for room, so that later requests wait behind
+        self._line = asyncio.Lock()  # held while waiting for room, so that later requests wait behind
         self._freed = asyncio.Event()
 
     def take_if_free(self, size: int) -> bool:
         """Hold `size` bytes until you `free` them. Return False if they don't fit now, or if others wait."""
-        if self._turn.locked() or self.held_bytes + size > self._room_bytes:
+        if self._line.locked() or self.held_bytes + size > self._room_bytes:
             return False
         self.held_bytes += size
         return True
@@ -26,7 +26,7 @@ class Room:
     async def take(self, size: int, *, patience_s: float) -> None:
         """Wait for `size` bytes, and hold them until you `free` them. Raises Busy after `patience_s`."""
         try:
-            async with asyncio.timeout(patience_s), self._turn:
+            async with asyncio.timeout(patience_s), self._line:
                 while self.held_bytes and self.held_bytes + size > self._room_bytes:
                     self._freed.clear()
                     await self._freed.wait()

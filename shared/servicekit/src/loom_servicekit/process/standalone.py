@@ -18,7 +18,7 @@ from loom_servicekit.observing.span_export import export_spans
 from loom_servicekit.process.app import create_app
 from loom_servicekit.process.server import server
 from loom_servicekit.process.settings import ServiceSettings
-from loom_servicekit.process.typos import list_slips
+from loom_servicekit.process.typos import list_typos
 from loom_servicekit.service import Service
 from loom_servicekit.settings import exit_on_faults, list_variables, read_settings
 
@@ -39,7 +39,7 @@ def configure_process(cls: type[Settings]) -> Settings:
     """Return the settings, set up the log, and warn about variables that have no effect. Raises SettingsError."""
     settings = read_settings(cls, os.environ)
     log_to_stderr(settings.log)
-    for slip in list_slips(set(list_variables(cls)), os.environ):
+    for slip in list_typos(set(list_variables(cls)), os.environ):
         log.warning(slip)
     return settings
 

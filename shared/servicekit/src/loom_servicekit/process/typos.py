@@ -17,7 +17,7 @@ _SERVICE_LINK = re.compile(r"_SERVICE_(HOST|PORT)|_PORT_[0-9]+_|_PORT=(tcp|udp|s
 """The variables that Kubernetes sets for each Service, such as `LOOM_TIMERS_PORT=tcp://10.0.0.1:7302`."""
 
 
-def list_slips(known: Collection[str], environ: Mapping[str, str]) -> Iterator[str]:
+def list_typos(known: Collection[str], environ: Mapping[str, str]) -> Iterator[str]:
     """Yield a sentence for each misspelt variable, and for each empty one whose default can lose data.
 
     `known`: the variables of the service. No sentence has a value, as these may be secrets.

@@ -13,7 +13,7 @@ EVERY_MS = 10_000
 LEADER_TTL_MS = 30_000
 
 
-class Survey:
+class GaugeReader:
     """A background that calls `read` to set the gauges every `every_ms`, in the replica that has the leader lease.
 
     In the others, and while `read` fails, the gauges have no value: an old one would look like a healthy system.

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from random import uniform
 
-from loom.client.runs import Page, Place
+from loom.client.runs import Cursor, Page
 from loom.errors import LoomError, NotFound
 from loom.kernel.model.heads import Status
 from loom_event_store.api.streams import STREAM_S
@@ -30,7 +30,7 @@ IDLE_S = 30.0  # between the reads of an execution that is parked or doesn't exi
 class Options:
     """The options of a stream. `after`: the place that its reader has reached. `unwanted`: the types to leave out."""
 
-    after: Place | None
+    after: Cursor | None
     all_runs: bool
     wait_for_start: bool
     unwanted: Collection[str]
@@ -48,7 +48,7 @@ class Feed:
         self._request = request
         self._options = options
         self._reader = Reader(backend, request.namespace, request.execution_id)
-        self._place: Place | None = None  # until the execution is found
+        self._place: Cursor | None = None  # until the execution is found
         self._sent_place = options.after
         self._sent_status: m.StatusMessage | None = None
         self._changed = asyncio.Event()
@@ -117,20 +117,20 @@ class Feed:
         self._place, self._sent_status = page.end, status or self._sent_status
         return page
 
-    async def _send(self, connection: Connection, message: m.Message, place: Place) -> None:
+    async def _send(self, connection: Connection, message: m.Message, place: Cursor) -> None:
         if (name := m.type_of(type(message))) not in self._options.unwanted:
             with Share(self._backend.capacity.memory) as share:
                 message = await self._reader.resolve(message, share)
                 await connection.add(m.format_message(name, message, m.format_id(place)))
             self._sent_place = place
 
-    async def _send_place(self, connection: Connection, place: Place) -> None:
+    async def _send_place(self, connection: Connection, place: Cursor) -> None:
         """Send an id without a message, so that the next connection doesn't read the same events again."""
         if place != self._sent_place:
             await connection.add(f"id: {m.format_id(place)}\n\n".encode())
             self._sent_place = place
 
-    async def _send_end(self, connection: Connection, place: Place) -> None:
+    async def _send_end(self, connection: Connection, place: Cursor) -> None:
         end = await self._reader.read_end(place)
         document = await describe_end(self._backend, self._request, self._request.execution_id, end)
         await connection.add(m.format_message("end", document, m.LAST_ID))

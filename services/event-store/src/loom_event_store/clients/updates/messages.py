@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import astuple
 from typing import Literal
 
-from loom.client.runs import Place
+from loom.client.runs import Cursor
 from loom.ids import Chain, Incarnation, Sequence, lenient_dataclass
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.store.validation import GREATEST
@@ -143,12 +143,12 @@ def format_message(type: str, data: object, id: str | None = None) -> bytes:
     return (f"event: {type}\n" + (f"id: {id}\n" if id else "") + f"data: {line}\n\n").encode(errors="replace")
 
 
-def format_id(place: Place) -> str:
+def format_id(place: Cursor) -> str:
     """Return the id of a message, after which a reader is at this place."""
     return ".".join(str(int(number)) for number in astuple(place))
 
 
-def parse_id(id: str) -> Place:
+def parse_id(id: str) -> Cursor:
     """Return the place that an id of the form PLACE_ID stands for."""
     chain, run, incarnation, seq, report = (min(int(part), GREATEST) for part in id.split("."))
-    return Place(chain=Chain(chain), run=run, incarnation=Incarnation(incarnation), seq=seq, report=report)
+    return Cursor(chain=Chain(chain), run=run, incarnation=Incarnation(incarnation), seq=seq, report=report)

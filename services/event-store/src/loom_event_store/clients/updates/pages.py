@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from loom.client.failures import read_failure
 from loom.client.following import identify_step
-from loom.client.runs import Page, Place
+from loom.client.runs import Cursor, Page
 from loom.kernel.model.events import Event, EventKind, kind_of
 from loom.kernel.model.heads import ENDED
 from loom.kernel.model.pages import size_of_event, size_of_report
@@ -34,7 +34,7 @@ def size_of_page(page: Page) -> int:
     return sum(map(size_of_event, page.log.events)) + sum(map(size_of_report, page.log.reports))
 
 
-def list_messages(page: Page, asked: Place) -> Iterator[tuple[m.Message, Place]]:
+def list_messages(page: Page, asked: Cursor) -> Iterator[tuple[m.Message, Cursor]]:
     """Yield each message with the place after it. `asked` is the place for which the page was read."""
     run = page.place.run
     if run > asked.run:

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import TypeVar
 
-from loom.client.runs import Page, Place, Runs
+from loom.client.runs import Cursor, Page, Runs
 from loom.client.values import Values
 from loom.errors import NotFound
 from loom.ids import ANY, ExecutionId, Namespace, SeenIncarnation
@@ -47,12 +47,12 @@ class Reader:
         """Make a query."""
         return await self._backend.capacity.read(self._backend.store, call)
 
-    async def locate(self, after: Place | None, *, all_runs: bool) -> Place:
+    async def locate(self, after: Cursor | None, *, all_runs: bool) -> Cursor:
         """Return the first place of the stream. Raises NotFound, Deleted, or Gone if `after` is in another chain."""
         head = of_chain(await self._read_head(), after.chain if after else ANY)
-        return after or (Place.before_chain(head) if all_runs else Place.before(head))
+        return after or (Cursor.before_chain(head) if all_runs else Cursor.before(head))
 
-    async def read_page(self, place: Place) -> Page:
+    async def read_page(self, place: Cursor) -> Page:
         """Return the next page. Most streams watch a parked execution, so first ask cheaply whether it has moved."""
         if self._is_parked:
             log = await self._read_last(ANY)
@@ -72,7 +72,7 @@ class Reader:
         value = split_members(meta.meta or NULL)["status"]
         return m.StatusMessage(run=page.place.run, status="blocked" if is_blocked else str(status), value=value)
 
-    async def read_end(self, place: Place) -> Event:
+    async def read_end(self, place: Cursor) -> Event:
         """Return the terminal event of the run that has ended at this place."""
         end = (await self._read_last(place.incarnation)).end
         assert end is not None

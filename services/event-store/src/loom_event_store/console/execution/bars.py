@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from htpy import Element, Node, a, div, li, line, ol, p, rect, span, svg, text, title
 
 from loom.ids import Instant
-from loom.kernel.explain.timeline.layout import OTHERS, Group, name_group
+from loom.kernel.explain.timeline.layout import OTHERS, RowGroup, name_group
 from loom.kernel.explain.timeline.rows import OPEN, TROUBLED, Row, format_lasted, format_remarks, format_task
 from loom.kernel.text.times import show_duration, show_instant
 from loom_event_store.console.execution.axis import LABEL_WIDTH, Axis
@@ -31,7 +31,7 @@ _WORK = ("step", "child", "send")
 _SPANS = {"failed": "bar tone-bad", "pause": "thread tone-stopped", "turn": "thread tone-waiting"}
 
 
-def show_timeline(lines: Iterable[Row | Group], reading: Reading, scope: Sequence[Row] | None = None) -> Element:
+def show_timeline(lines: Iterable[Row | RowGroup], reading: Reading, scope: Sequence[Row] | None = None) -> Element:
     """Return the lines below an axis. That spans the whole execution, or only the rows in `scope`."""
     if scope:
         axis = Axis(scope, scope[0].began_at, max(row.ended_at or reading.until for row in scope))
@@ -39,7 +39,7 @@ def show_timeline(lines: Iterable[Row | Group], reading: Reading, scope: Sequenc
         axis = Axis(reading.rows, reading.head.created_at, reading.until)
     items, task = [], ""
     for each in lines:
-        if isinstance(each, Group):
+        if isinstance(each, RowGroup):
             items += [_group(each, axis, reading), *(_row(row, axis, reading, "member") for row in each.notable)]
         else:
             place = "" if each.branch == "0" else "in-task" if each.branch == task else "in-task first"
@@ -111,7 +111,7 @@ def _draw(row: Row, axis: Axis) -> Iterator[Element]:
         yield _rect("wait" if is_wait else "bar child" if row.kind == "child" else "bar", left, end)
 
 
-def _group(group: Group, axis: Axis, reading: Reading) -> Element:
+def _group(group: RowGroup, axis: Axis, reading: Reading) -> Element:
     first = group.rows[0]
     query = {} if group.kind == OTHERS else {"type": group.kind, "group": name_group(first)}
     tone = choose_tone(first) if first.state in TROUBLED | OPEN or group.kind != OTHERS else "stopped"

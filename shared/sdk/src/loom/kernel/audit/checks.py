@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from loom.ids import ExecutionId, Token
 from loom.kernel.audit.log_reader import format_changed, format_missing
-from loom.kernel.audit.rows import AuditRow, ParentEdge, Progress, Subject, Tally
+from loom.kernel.audit.rows import AuditedHead, AuditRow, ParentEdge, Progress, SequenceSum
 from loom.kernel.calls import SUSPECT
 from loom.kernel.model.fold import derive_fields
 from loom.kernel.model.heads import EDGE_STATUS, ENDED, Head, Status
@@ -32,7 +32,7 @@ class Facts:
     wait for each other, from this one back to it. `lost_lane`: why no poll would find it.
     """
 
-    subject: Subject
+    subject: AuditedHead
     head: Head
     progress: Progress
     parents: list[ParentEdge]
@@ -41,12 +41,12 @@ class Facts:
     lost_lane: str | None = None
 
 
-def list_log_faults(subject: Subject, row: AuditRow, progress: Progress) -> list[Difference]:
+def list_log_faults(subject: AuditedHead, row: AuditRow, progress: Progress) -> list[Difference]:
     """Return the reasons why the log can't be trusted. If there is one, nothing can be compared with the log."""
     return [Difference(SUSPECT, evidence) for evidence in _find_log_faults(subject, row, progress)]
 
 
-def _find_log_faults(subject: Subject, row: AuditRow, progress: Progress) -> Iterator[str]:
+def _find_log_faults(subject: AuditedHead, row: AuditRow, progress: Progress) -> Iterator[str]:
     head, end = subject.head, subject.log_end
     if head is None and subject.execution is not None:
         yield f"the head of {subject.execution.execution_id} can't be read"
@@ -205,7 +205,7 @@ def _find_suspects(facts: Facts) -> Iterator[str]:
         yield f"these executions wait for each other in a circle: {' › '.join(facts.circle)}"
 
 
-def _compare_consumed(what: str, table: str, logged: Tally, marked: Tally) -> Iterator[str]:
+def _compare_consumed(what: str, table: str, logged: SequenceSum, marked: SequenceSum) -> Iterator[str]:
     if logged.number > marked.number:
         yield f"{what} are in its log, but aren't marked as consumed in its {table}: {logged.number - marked.number}"
     elif logged.number < marked.number:

@@ -13,7 +13,7 @@ from loom.kernel.audit.checks import Difference, Facts, compare, list_log_faults
 from loom.kernel.audit.deadlocks import find_circles
 from loom.kernel.audit.flow_control import find_lost_lanes
 from loom.kernel.audit.log_reader import NOTHING_READ, SHOWN_MAX, advance, choose_beginning, renew_seal
-from loom.kernel.audit.rows import AuditRow, Progress, Subject, Wanted
+from loom.kernel.audit.rows import AuditedHead, AuditRow, Progress, Wanted
 from loom.kernel.model.heads import ENDED, Head, Status
 from loom.kernel.model.parks import MessageWait
 from loom.kernel.store.view import View
@@ -29,7 +29,7 @@ T = TypeVar("T")
 class Examined:
     """The audit of one execution. `row`: what to remember. `facts`: None unless its log could be compared."""
 
-    subject: Subject
+    subject: AuditedHead
     row: AuditRow
     verdict: c.AuditVerdict
     events: int  # read in this call
@@ -46,12 +46,12 @@ class Examined:
 class Reading:
     """An execution, and where the audit continues to read its log."""
 
-    subject: Subject
+    subject: AuditedHead
     row: AuditRow
     progress: Progress
 
     @classmethod
-    def of(cls, subject: Subject, *, full: bool = False) -> Reading:
+    def of(cls, subject: AuditedHead, *, full: bool = False) -> Reading:
         row = read_row(subject)
         return cls(subject, row, choose_beginning(row, subject.log_end, full=full))
 
@@ -67,7 +67,7 @@ class Reading:
         return 0 if self.head is None else self.subject.log_end - self.progress.fold.last_seq
 
 
-def read_row(subject: Subject) -> AuditRow:
+def read_row(subject: AuditedHead) -> AuditRow:
     """Return what is remembered of this execution, and nothing of an earlier one that had its head's row."""
     stored, incarnation = subject.stored, subject.execution.incarnation if subject.execution else None
     if stored.incarnation == incarnation:
@@ -151,7 +151,7 @@ def _judge(
     return row, "inconsistent" if row.findings else "consistent", facts
 
 
-def _build_finding(subject: Subject, row: AuditRow, difference: Difference, now: Instant) -> c.AuditFinding:
+def _build_finding(subject: AuditedHead, row: AuditRow, difference: Difference, now: Instant) -> c.AuditFinding:
     progress = row.progress or NOTHING_READ
     return c.AuditFinding(
         code=difference.code,
@@ -164,7 +164,7 @@ def _build_finding(subject: Subject, row: AuditRow, difference: Difference, now:
     )
 
 
-def _number(subject: Subject, row: AuditRow) -> AuditRow:
+def _number(subject: AuditedHead, row: AuditRow) -> AuditRow:
     """Give the row the next version if it has to be written. A number without anything to remember gets no row."""
     stored = subject.stored
     is_blank = not stored.version and row.progress is None and not row.findings

@@ -12,7 +12,7 @@ from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audit.examination import Examined, Reading, examine, read_row
 from loom.kernel.audit.log_reader import NOTHING_READ
-from loom.kernel.audit.rows import Noted, Subject
+from loom.kernel.audit.rows import AuditedHead, Noted
 from loom.kernel.model.heads import Status
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules.fence import require_not_deleted
@@ -39,7 +39,7 @@ def read_audit(view: View, call: c.ReadAudit, limits: Limits) -> Noted[c.AuditRe
     return _note(replace(_build_report(examined), repairs=repairs), [examined])
 
 
-def read_subject(view: View, namespace: Namespace, execution_id: ExecutionId) -> Subject:
+def read_subject(view: View, namespace: Namespace, execution_id: ExecutionId) -> AuditedHead:
     """Return the execution with this id, even if its head can't be read. Raises NotFound."""
     number = view.number_named(namespace, execution_id)
     if number is None:
@@ -47,7 +47,7 @@ def read_subject(view: View, namespace: Namespace, execution_id: ExecutionId) ->
     return view.subjects((number,))[0]
 
 
-def _is_gone(subject: Subject) -> bool:
+def _is_gone(subject: AuditedHead) -> bool:
     return subject.head is not None and subject.head.status is Status.DELETED and not subject.log_end
 
 
@@ -138,7 +138,7 @@ def audit_next(view: View, call: c.AuditNext, limits: Limits) -> Noted[c.AuditRo
     return noted if cursor == after else replace(noted, cursor=(call.lane, cursor))
 
 
-def _is_young(subject: Subject, now: Instant) -> bool:
+def _is_young(subject: AuditedHead, now: Instant) -> bool:
     """Return whether it was started within NEW_MS. One from the far future is old, or it would hold up the lane."""
     return subject.head is not None and abs(now - subject.head.created_at) < NEW_MS
 

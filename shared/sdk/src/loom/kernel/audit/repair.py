@@ -13,7 +13,7 @@ from loom.kernel.audit.checks import Facts, greatest_token, list_corrections, li
 from loom.kernel.audit.examination import EVENTS_MAX, Examined, Reading, examine, read_row
 from loom.kernel.audit.log_reader import format_changed
 from loom.kernel.audit.queries import read_subject
-from loom.kernel.audit.rows import AuditRow, Seal, Subject, summarize
+from loom.kernel.audit.rows import AuditedHead, AuditRow, Seal, summarize
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
@@ -185,7 +185,7 @@ def accept_row(view: View, call: c.AcceptRow, tx: TxContext) -> Change:
     return _accept(subject, call.reason, tx)
 
 
-def _accept(subject: Subject, reason: str, tx: TxContext) -> Change:
+def _accept(subject: AuditedHead, reason: str, tx: TxContext) -> Change:
     """Close the findings that were reported, not those that an audit would find now and nobody has seen."""
     row = read_row(subject)
     accepted = tuple(finding for finding in row.findings if finding.code == c.SUSPECT)

@@ -19,14 +19,14 @@ REPAIRS_SHOWN = 100
 A = TypeVar("A")
 
 
-class Tally(NamedTuple):
+class SequenceSum(NamedTuple):
     """The number of some events, and the sum of their sequences. It compares two sets without storing either."""
 
     number: int = 0
     total: int = 0
 
-    def add(self, seq: Sequence) -> Tally:
-        return Tally(self.number + 1, self.total + seq)
+    def add(self, seq: Sequence) -> SequenceSum:
+        return SequenceSum(self.number + 1, self.total + seq)
 
 
 @lenient_dataclass
@@ -42,8 +42,8 @@ class Progress:
     ended_at: Instant | None = None
     result_digest: str | None = None
     children: int = 0
-    outcomes: Tally = Tally()
-    messages: Tally = Tally()
+    outcomes: SequenceSum = SequenceSum()
+    messages: SequenceSum = SequenceSum()
     approvals: int = 0  # requested, and not closed
     replay: int = 0  # the least replay number that its events need
     dangling_steps: tuple[str, ...] = ()
@@ -87,7 +87,7 @@ def summarize(finding: c.AuditFinding) -> str:
 
 
 @lenient_dataclass
-class Subject:
+class AuditedHead:
     """A head and the totals of the rows beside it, from one statement.
 
     Without a `head`, it can't be read if there is an `execution`, and is missing otherwise.
@@ -101,8 +101,8 @@ class Subject:
     log_end: Sequence  # the greatest sequence of its events, or 0
     greatest_grant: Token
     children: int
-    outcomes: Tally  # where its edges say that the log has their outcomes
-    messages: Tally  # the same for its inbox
+    outcomes: SequenceSum  # where its edges say that the log has their outcomes
+    messages: SequenceSum  # the same for its inbox
     has_unread: bool  # messages
     lost_child: str | None  # the key of an open edge whose child has no head, or only a tombstone
     is_attached: bool  # it has an open edge to an execution that it may not have started
@@ -165,7 +165,7 @@ class AuditView(Protocol):
     def numbers_with_findings(self, namespace: Namespace | None, after: int, limit: int) -> tuple[int, ...]:
         """Return heads with open findings. None matches any namespace, and numbers without a head."""
 
-    def subjects(self, numbers: tuple[int, ...]) -> tuple[Subject, ...]:
+    def subjects(self, numbers: tuple[int, ...]) -> tuple[AuditedHead, ...]:
         """Return a subject for each of these numbers, in their order."""
 
     def wanted_events(self, wanted: tuple[Wanted, ...]) -> tuple[tuple[int, Event], ...]:

@@ -10,7 +10,7 @@ from loom.kernel import calls as c
 from loom.kernel.explain.queries import explain_alone
 from loom.kernel.explain.why import claimable_since
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.store.flow_control import Place, Waiter
+from loom.kernel.store.flow_control import QueueRef, Waiter
 from loom.kernel.store.view import View
 
 QUEUES_MAX = 200
@@ -21,41 +21,43 @@ HELD_MAX = 10  # groups of a queue
 def list_queues(view: View, call: c.ListQueues, limits: Limits) -> c.Queues:
     """Return for each queue how many executions wait, and why the oldest one does."""
     now = view.now()
-    paused = {Place(state.namespace, state.queue): state for state in view.paused_queues(QUEUES_MAX)}
-    places = sorted({*map(Place._make, view.queues(QUEUES_MAX)), *paused})
-    backlogs = (view.once(_backlog, place, paused.get(place), now, limits) for place in places)
+    paused = {QueueRef(state.namespace, state.queue): state for state in view.paused_queues(QUEUES_MAX)}
+    queue_refs = sorted({*map(QueueRef._make, view.queues(QUEUES_MAX)), *paused})
+    backlogs = (view.once(_backlog, queue_ref, paused.get(queue_ref), now, limits) for queue_ref in queue_refs)
     return c.Queues(now=now, items=tuple(backlogs), hint_since=view.oldest_hint())
 
 
-def _backlog(view: View, place: Place, pause: c.QueueState | None, now: Instant, limits: Limits) -> c.Backlog:
-    backlog, first = view.once(_count, place, pause, now)
+def _backlog(view: View, queue_ref: QueueRef, pause: c.QueueState | None, now: Instant, limits: Limits) -> c.Backlog:
+    backlog, first = view.once(_count, queue_ref, pause, now)
     if first is None or (oldest := view.head_of(first.incarnation)) is None:
         return backlog
     text = explain_alone(view, oldest, limits).text
     return replace(backlog, oldest=oldest.ref, since=claimable_since(oldest), text=text)
 
 
-def _count(view: View, place: Place, pause: c.QueueState | None, now: Instant) -> tuple[c.Backlog, Waiter | None]:
+def _count(
+    view: View, queue_ref: QueueRef, pause: c.QueueState | None, now: Instant
+) -> tuple[c.Backlog, Waiter | None]:
     """Return the numbers of a queue, and the execution that has waited longest for a worker."""
-    waiting, limited = view.list_unclaimed(*place, now, COUNTED_MAX), view.list_limited(place, now, COUNTED_MAX)
+    waiting, limited = view.list_unclaimed(*queue_ref, now, COUNTED_MAX), view.list_limited(queue_ref, now, COUNTED_MAX)
     backlog = c.Backlog(
-        namespace=place.namespace,
-        queue=place.queue,
+        namespace=queue_ref.namespace,
+        queue=queue_ref.queue,
         waiting=len(waiting),
         more=len(waiting) == COUNTED_MAX,
         limited=len(limited),
         more_limited=bool(limited) and len(limited) + len(waiting) >= COUNTED_MAX,
-        held=() if pause else _count_held(view, place, limited),
+        held=() if pause else _count_held(view, queue_ref, limited),
         paused_at=pause.paused_at if pause else None,
         paused_by=pause.paused_by if pause else None,
     )
     return backlog, min(waiting, key=claimable_since, default=None)
 
 
-def _count_held(view: View, place: Place, limited: tuple[Waiter, ...]) -> tuple[c.HeldGroup, ...]:
+def _count_held(view: View, queue_ref: QueueRef, limited: tuple[Waiter, ...]) -> tuple[c.HeldGroup, ...]:
     counts = Counter(sorted(each.group for each in limited if each.group)).most_common(HELD_MAX)
-    rooms = view.rooms(place, tuple(group for group, _ in counts)) if counts else {}
+    capacities = view.capacities(queue_ref, tuple(group for group, _ in counts)) if counts else {}
     return tuple(
-        c.HeldGroup(group=group, count=count, running=rooms[group].running, open=rooms[group].open)
+        c.HeldGroup(group=group, count=count, running=capacities[group].running, open=capacities[group].open)
         for group, count in counts
     )

@@ -19,7 +19,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.schedules.queries import list_schedule_needs
-from loom.kernel.store.flow_control import Place, Waiter
+from loom.kernel.store.flow_control import QueueRef, Waiter
 from loom.kernel.store.rates import list_holds
 from loom.kernel.store.view import View
 
@@ -34,7 +34,7 @@ FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
 """A group of failures is a need for this long after its latest one, which covers a weekend. Blocks don't expire."""
 
 
-class Needing(NamedTuple):
+class NeedyExecution(NamedTuple):
     """An execution that needs action. `like` is its head, or that of another one with the same need."""
 
     row_id: int
@@ -44,7 +44,7 @@ class Needing(NamedTuple):
     reason: c.Reason
 
     @classmethod
-    def of(cls, head: Head, reason: c.Reason) -> Needing:
+    def of(cls, head: Head, reason: c.Reason) -> NeedyExecution:
         return cls(head.row_id, head, reason.since or head.status_at, head, reason)
 
     @property
@@ -53,7 +53,7 @@ class Needing(NamedTuple):
         return ExecutionRef(namespace=self.like.namespace, execution_id=id, incarnation=incarnation)
 
 
-Finder = Callable[[View, Namespace | None, Instant], Iterator[Needing]]
+Finder = Callable[[View, Namespace | None, Instant], Iterator[NeedyExecution]]
 
 
 def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Limits) -> c.Needs | Sorted[c.Needs]:
@@ -84,7 +84,7 @@ def _group_all(view: View, namespace: Namespace | None, now: Instant) -> tuple[l
     return [list(_group(kind, seen)) for kind in kinds], seen
 
 
-def _find(view: View, finder: Finder, namespace: Namespace | None, now: Instant) -> list[Needing]:
+def _find(view: View, finder: Finder, namespace: Namespace | None, now: Instant) -> list[NeedyExecution]:
     return list(finder(view, namespace, now))
 
 
@@ -96,7 +96,7 @@ def _list_paused(view: View, namespace: Namespace | None, now: Instant) -> Itera
     """Yield a need for each paused queue, also an empty one, because somebody has to resume it."""
     paused = [state for state in view.paused_queues(PAUSED_SEARCHED) if namespace in (None, state.namespace)]
     for state in paused[:QUEUES_MAX]:
-        count = len(view.list_limited(Place(state.namespace, state.queue), now, LOOKED_MAX))
+        count = len(view.list_limited(QueueRef(state.namespace, state.queue), now, LOOKED_MAX))
         yield c.Need(
             code="paused",
             text=format_paused(state, count=count, more=count >= LOOKED_MAX),
@@ -137,9 +137,9 @@ def _is_stuck(execution: InProgress, stuck: set[tuple[Namespace, str | None, str
     return execution.kind in ("queued", "limited") and bool({(*place, execution.workflow), (*place, None)} & stuck)
 
 
-def _group(found: list[Needing], seen: set[int]) -> Iterator[c.Need]:
+def _group(found: list[NeedyExecution], seen: set[int]) -> Iterator[c.Need]:
     """Yield a need for each namespace and reason, the largest first. Skip the heads in `seen`, and add the others."""
-    groups: defaultdict[tuple[str, ...], list[Needing]] = defaultdict(list)
+    groups: defaultdict[tuple[str, ...], list[NeedyExecution]] = defaultdict(list)
     for each in found:
         if each.row_id not in seen:
             seen.add(each.row_id)
@@ -160,7 +160,7 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
     return (head.namespace,)
 
 
-def _need(group: list[Needing], *, more: bool) -> c.Need:
+def _need(group: list[NeedyExecution], *, more: bool) -> c.Need:
     waited = sorted(group, key=lambda found: found.since)
     _, _, since, head, reason = waited[0]
     return c.Need(
@@ -177,14 +177,14 @@ def _need(group: list[Needing], *, more: bool) -> c.Need:
     )
 
 
-def _find_audited(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
+def _find_audited(view: View, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     for subject in view.subjects(view.numbers_with_findings(namespace, 0, LOOKED_MAX)):
         if subject.head is not None and (findings := read_row(subject).findings):
             reason = c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
-            yield Needing.of(subject.head, reason)
+            yield NeedyExecution.of(subject.head, reason)
 
 
-def _find_without_decision(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
+def _find_without_decision(view: View, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     """Yield each execution with an open approval once, whether it is parked or runs a step in another branch."""
     approvals = view.oldest_approvals(namespace, LOOKED_MAX, now)
     if not approvals:
@@ -195,16 +195,16 @@ def _find_without_decision(view: View, namespace: Namespace | None, now: Instant
     for approval in approvals:
         if approval.head not in skipped and (like := heads.get(samples[approval.namespace, approval.workflow])):
             skipped.add(approval.head)
-            yield Needing(approval.head, approval, approval.requested_at, like, explain_approval(approval))
+            yield NeedyExecution(approval.head, approval, approval.requested_at, like, explain_approval(approval))
 
 
-def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iterator[Needing]:
+def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     before = Instant(now - GRACE_MS)
     for head in view.due("overdue", 0, LOOKED_MAX, before):
         if namespace not in (None, head.namespace) or is_troubled(head):
             continue
         if head.wake_at is not None and head.wake_at <= before and any(isinstance(w, TimerWait) for w in head.waits):
-            yield Needing.of(head, c.Reason(code="timer-overdue", since=head.wake_at))
+            yield NeedyExecution.of(head, c.Reason(code="timer-overdue", since=head.wake_at))
 
 
 def _is_full(view: View, head: Head, now: Instant) -> bool:
@@ -212,7 +212,7 @@ def _is_full(view: View, head: Head, now: Instant) -> bool:
     return head.quarantined_at is None and view.busy(head, now) > 0
 
 
-def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> Iterator[Needing]:
+def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     """Yield executions that no worker polls for. They gather at the front of their queue, because others are claimed.
 
     Quarantined ones need a worker that asks for such executions, so they have another code.
@@ -221,12 +221,12 @@ def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> 
         yield from view.once(_list_unpolled, namespace, queue, now)
 
 
-def _list_unpolled(view: View, namespace: Namespace, queue: str, now: Instant) -> list[Needing]:
+def _list_unpolled(view: View, namespace: Namespace, queue: str, now: Instant) -> list[NeedyExecution]:
     lists = view.once(_sort_waiters, namespace, queue, now)
     heads = view.heads_of(alike[0].incarnation for alike in lists) if lists else {}
     reasons = {incarnation: _why_without_worker(view, head, now) for incarnation, head in heads.items()}
     return [
-        Needing(each.row_id, each, each.status_at, heads[alike[0].incarnation], reason)
+        NeedyExecution(each.row_id, each, each.status_at, heads[alike[0].incarnation], reason)
         for alike in lists
         if (reason := reasons[alike[0].incarnation])
         for each in alike

@@ -15,7 +15,7 @@ from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.store.change import Change, TxContext, WriteHint
 from loom.kernel.store.flow_control import (
     EVERY_GROUP,
-    Place,
+    QueueRef,
     WriteLimits,
     WriteQueue,
     check_gate,
@@ -38,22 +38,22 @@ HOLDERS_SHOWN = 5
 
 def check_admitted(view: View, head: Head) -> None:
     """Raise NotYet if a pause or a limit keeps the execution from an owner. `head` may still have its lost owner."""
-    place, group = Place.of(head), head.group
+    queue_ref, group = QueueRef.of(head), head.group
     if head.queue is None:
         return
     if group is not None:
-        view.lock_queue(place)
-    if view.queue_state(place).paused_at is not None:
+        view.lock_queue(queue_ref)
+    if view.queue_state(queue_ref).paused_at is not None:
         raise NotYet(f"the queue {head.queue} is paused", execution_id=head.execution_id, retry_in_ms=RETRY_MS)
     if group is None:
         return
-    room = view.rooms(place, (group,))[group]
-    if has_slot(head, "running") and room.running is not None:
-        others = view.holders(place, group, "running", room.running + 1)
-        room = replace(room, running_taken=sum(other.row_id != head.row_id for other in others))
-    if slot := room.why_full(is_new=is_new(head)):
+    capacity = view.capacities(queue_ref, (group,))[group]
+    if has_slot(head, "running") and capacity.running is not None:
+        others = view.holders(queue_ref, group, "running", capacity.running + 1)
+        capacity = replace(capacity, running_taken=sum(other.row_id != head.row_id for other in others))
+    if slot := capacity.why_full(is_new=is_new(head)):
         raise NotYet(
-            f"the group {group} has reached its limit of {getattr(room, slot)} {slot} executions",
+            f"the group {group} has reached its limit of {getattr(capacity, slot)} {slot} executions",
             execution_id=head.execution_id,
             retry_in_ms=RETRY_MS,
         )
@@ -63,21 +63,25 @@ def why_limited(view: View, head: Head, now: Instant) -> c.Reason | None:
     """Return the pause or the limit that holds an execution without an owner, or None."""
     if head.queue is None or not is_waiting(head):
         return None
-    place = Place.of(head)
-    if (state := view.queue_state(place)).paused_at is not None:
+    queue_ref = QueueRef.of(head)
+    if (state := view.queue_state(queue_ref)).paused_at is not None:
         return c.Reason(code="paused", since=state.paused_at, owner=state.paused_by)
     if head.group is None:
         return None
-    room = view.rooms(place, (head.group,))[head.group]
-    slot = room.why_full(is_new=is_new(head))
+    capacity = view.capacities(queue_ref, (head.group,))[head.group]
+    slot = capacity.why_full(is_new=is_new(head))
     if slot is None and view.is_limited(head, now):  # a slot has just become free, and goes to the first in line
-        slot = replace(room, running_taken=room.running or 0, open_taken=room.open or 0).why_full(is_new=is_new(head))
+        slot = replace(capacity, running_taken=capacity.running or 0, open_taken=capacity.open or 0).why_full(
+            is_new=is_new(head)
+        )
     if slot is None:
         return None
-    ids = sorted(holder.execution_id for holder in view.holders(place, head.group, slot, HOLDERS_SHOWN + 1))
+    ids = sorted(holder.execution_id for holder in view.holders(queue_ref, head.group, slot, HOLDERS_SHOWN + 1))
     shown = ", ".join(ids[:HOLDERS_SHOWN]) + (" and others" if len(ids) > HOLDERS_SHOWN else "")
     since = max(head.status_at, head.not_before or head.status_at)
-    return c.Reason(code=f"{slot}-limit", since=since, key=head.group, total=getattr(room, slot), detail=shown or None)
+    return c.Reason(
+        code=f"{slot}-limit", since=since, key=head.group, total=getattr(capacity, slot), detail=shown or None
+    )
 
 
 def hint_queue(head: Head | None, reason: str, now: Instant) -> tuple[WriteHint, ...]:
@@ -111,18 +115,18 @@ def pause_queue(view: View, call: c.PauseQueue, tx: TxContext) -> Change:
 
 def resume_queue(view: View, call: c.ResumeQueue, tx: TxContext) -> Change:
     """End the queue's pause, and wake its polls."""
-    place = _lock(view, call)
-    state = view.queue_state(place)
+    queue_ref = _lock(view, call)
+    state = view.queue_state(queue_ref)
     if state.paused_at is None:
         return Change((), state)
     resumed = replace(state, paused_at=None, paused_by=None)
-    return Change((WriteQueue(resumed), *hint_queue(view.locate_queued(place), "admitted", tx.now)), resumed)
+    return Change((WriteQueue(resumed), *hint_queue(view.locate_queued(queue_ref), "admitted", tx.now)), resumed)
 
 
-def _lock(view: View, call: c.PauseQueue | c.ResumeQueue | c.SetLimit | c.UnsetLimit | c.DeclareLimits) -> Place:
-    place = Place(call.namespace, call.queue)
-    view.lock_queue(place)
-    return place
+def _lock(view: View, call: c.PauseQueue | c.ResumeQueue | c.SetLimit | c.UnsetLimit | c.DeclareLimits) -> QueueRef:
+    queue_ref = QueueRef(call.namespace, call.queue)
+    view.lock_queue(queue_ref)
+    return queue_ref
 
 
 # --- limits of operators ----------------------------------------------------------------------------------------------
@@ -133,12 +137,12 @@ def set_limit(view: View, call: c.SetLimit, tx: TxContext) -> Change:
     if not list_numbers(call):
         raise Invalid("a limit needs a number: set `running`, `open` or `weight`")
     check_gate("a limit", tx.features)
-    place = _lock(view, call)
-    before = view.limits_of(place, call.group)
+    queue_ref = _lock(view, call)
+    before = view.limits_of(queue_ref, call.group)
     kept = next((list_numbers(each) for each in before if each.workflow is None), {})
     numbers = kept | list_numbers(call)
     limit = c.GroupLimit(queue=call.queue, group=call.group, set_by=tx.actor, set_at=tx.now)
-    return _replace_own(view, place, call.group, (replace(limit, **numbers),), tx)  # type: ignore[arg-type]
+    return _replace_own(view, queue_ref, call.group, (replace(limit, **numbers),), tx)  # type: ignore[arg-type]
 
 
 def unset_limit(view: View, call: c.UnsetLimit, tx: TxContext) -> Change:
@@ -146,13 +150,13 @@ def unset_limit(view: View, call: c.UnsetLimit, tx: TxContext) -> Change:
     return _replace_own(view, _lock(view, call), call.group, (), tx)
 
 
-def _replace_own(view: View, place: Place, group: str, own: tuple[c.GroupLimit, ...], tx: TxContext) -> Change:
-    before = view.limits_of(place, group)
+def _replace_own(view: View, queue_ref: QueueRef, group: str, own: tuple[c.GroupLimit, ...], tx: TxContext) -> Change:
+    before = view.limits_of(queue_ref, group)
     if list(map(list_numbers, own)) == [list_numbers(each) for each in before if each.workflow is None]:
         return Change((), c.GroupLimits(items=_sort(before)))  # such as a retry
-    written = WriteLimits(place, group, own, (group,), tx.now)
+    written = WriteLimits(queue_ref, group, own, (group,), tx.now)
     answer = c.GroupLimits(items=_sort((*own, *(each for each in before if each.workflow))))
-    return Change((written, *hint_queue(view.locate_queued(place), "admitted", tx.now)), answer)
+    return Change((written, *hint_queue(view.locate_queued(queue_ref), "admitted", tx.now)), answer)
 
 
 def _sort(limits: Iterable[c.GroupLimit]) -> tuple[c.GroupLimit, ...]:
@@ -172,14 +176,14 @@ def list_limits(view: View, call: c.ListLimits, limits: Limits) -> c.GroupLimits
 def declare_limits(view: View, call: c.DeclareLimits, tx: TxContext) -> Change:
     """Store for each workflow the limits of its worker that started last. Raises Invalid, TooLarge and FleetBehind."""
     _check_declaration(call, tx)
-    place = _lock(view, call)
-    before = view.declared_limits(place)
+    queue_ref = _lock(view, call)
+    before = view.declared_limits(queue_ref)
     after = tuple(_merge_declared(before, call, tx.now))
     if not before and not after:
         return Change((), c.LimitsDeclared())
     changed = tuple(sorted({group for group, *_ in _content(before) ^ _content(after)}))
-    hints = hint_queue(view.locate_queued(place), "admitted", tx.now) if changed else ()
-    return Change((WriteLimits(place, None, after, changed, tx.now), *hints), c.LimitsDeclared())
+    hints = hint_queue(view.locate_queued(queue_ref), "admitted", tx.now) if changed else ()
+    return Change((WriteLimits(queue_ref, None, after, changed, tx.now), *hints), c.LimitsDeclared())
 
 
 def _check_declaration(call: c.DeclareLimits, tx: TxContext) -> None:

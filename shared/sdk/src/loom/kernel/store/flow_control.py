@@ -31,14 +31,14 @@ PRIORITY_MAX = 100
 """Priorities lie between this and its negative. A claim reads a row for each one that its group has in use."""
 
 
-class Place(NamedTuple):
+class QueueRef(NamedTuple):
     """A queue of a namespace."""
 
     namespace: Namespace
     queue: str
 
     @classmethod
-    def of(cls, head: Head) -> Place:
+    def of(cls, head: Head) -> QueueRef:
         return cls(head.namespace, head.queue or "")
 
     def __str__(self) -> str:
@@ -46,7 +46,7 @@ class Place(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Room:
+class Capacity:
     """The limits that apply to a group, and its taken slots. These are only counted up to their limit, if any."""
 
     running: int | None = None
@@ -67,7 +67,7 @@ def list_numbers(limit: c.GroupLimit | c.SetLimit | c.DeclaredLimit) -> dict[str
     return {name: number for name in ("running", "open", "weight") if (number := getattr(limit, name)) is not None}
 
 
-def choose_limits(limits: Iterable[c.GroupLimit]) -> Room:
+def choose_limits(limits: Iterable[c.GroupLimit]) -> Capacity:
     """Return the empty room of a group, from its own limits and those of every group.
 
     For each number an operator wins over code, then the group over `*`, and among workflows the lowest.
@@ -78,7 +78,7 @@ def choose_limits(limits: Iterable[c.GroupLimit]) -> Room:
         given = [(rank, getattr(each, name)) for rank, each in ranked if getattr(each, name) is not None]
         return min(given)[1] if given else None
 
-    return Room(running=choose("running"), open=choose("open"), weight=choose("weight") or 1)
+    return Capacity(running=choose("running"), open=choose("open"), weight=choose("weight") or 1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -132,7 +132,7 @@ class WriteLimits:
     Also write a change at `at` for each of the `changed` groups that has a held lane. `*` stands for all of them.
     """
 
-    place: Place
+    queue_ref: QueueRef
     group: str | None
     limits: tuple[c.GroupLimit, ...]
     changed: tuple[str, ...]
@@ -164,29 +164,29 @@ class Waiter(NamedTuple):
         return cls._make(getattr(head, name) for name in cls._fields)
 
 
-class FlowView(Protocol):
+class FlowControlView(Protocol):
     """The part of a `View` that flow control reads. Each method is a single read."""
 
-    def lock_queue(self, place: Place) -> None:
+    def lock_queue(self, queue_ref: QueueRef) -> None:
         """Make the queue's claims wait until the transaction ends. Later reads see what earlier claims have done."""
 
-    def queue_state(self, place: Place) -> c.QueueState: ...
+    def queue_state(self, queue_ref: QueueRef) -> c.QueueState: ...
 
     def paused_queues(self, limit: int) -> tuple[c.QueueState, ...]:
         """Return the paused queues, ordered by namespace and name."""
 
-    def locate_queued(self, place: Place) -> Head | None:
+    def locate_queued(self, queue_ref: QueueRef) -> Head | None:
         """Return the pending or running execution that has been in the queue longest."""
 
-    def rooms(self, place: Place, groups: tuple[str, ...]) -> dict[str, Room]: ...
+    def capacities(self, queue_ref: QueueRef, groups: tuple[str, ...]) -> dict[str, Capacity]: ...
 
-    def holders(self, place: Place, group: str, slot: Slot, limit: int) -> tuple[Head, ...]:
+    def holders(self, queue_ref: QueueRef, group: str, slot: Slot, limit: int) -> tuple[Head, ...]:
         """Return executions that have such a slot of the group."""
 
-    def limits_of(self, place: Place, group: str) -> tuple[c.GroupLimit, ...]:
+    def limits_of(self, queue_ref: QueueRef, group: str) -> tuple[c.GroupLimit, ...]:
         """Return the limits with exactly this group."""
 
-    def declared_limits(self, place: Place) -> tuple[c.GroupLimit, ...]: ...
+    def declared_limits(self, queue_ref: QueueRef) -> tuple[c.GroupLimit, ...]: ...
 
     def list_limits(
         self, namespace: Namespace, queue: str | None, skipped: int, limit: int
@@ -196,7 +196,7 @@ class FlowView(Protocol):
     def is_limited(self, head: Head, now: Instant) -> bool:
         """Return whether a pause holds the execution, or a limit did when a poll last looked (see FREED_MS)."""
 
-    def list_limited(self, place: Place, now: Instant, limit: int) -> tuple[Waiter, ...]:
+    def list_limited(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[Waiter, ...]:
         """Return the limited ones among the `limit` executions that have waited longest."""
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:

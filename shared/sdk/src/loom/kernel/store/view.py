@@ -18,7 +18,7 @@ from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.schedules.rows import ScheduleView
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
-from loom.kernel.store.flow_control import FlowView, Waiter
+from loom.kernel.store.flow_control import FlowControlView, Waiter
 from loom.kernel.store.rates import RateRow
 
 T = TypeVar("T")
@@ -52,7 +52,7 @@ class StoreRow:
     database: str | None = None  # `postgres` or `sqlite`
 
 
-class View(FlowView, AuditView, ScheduleView, TroubleView, Protocol):
+class View(FlowControlView, AuditView, ScheduleView, TroubleView, Protocol):
     """Read access to a store, without waiting.
 
     Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take

@@ -27,7 +27,7 @@ NO_MARKS = Marks()
 
 
 @dataclass(slots=True)
-class _Tally:
+class _Count:
     missing: set[str]  # keys of children without an outcome in the log
     completed: int = 0
     failed: int = 0
@@ -43,7 +43,7 @@ class ChildWaits:
         self.started: dict[str, Command] = {}
         self._watchers: dict[str, list[Command]] = {}  # by key: all commands that have waited for it
         self._ranks: dict[str, int] = {}  # by key: the order in which they were first awaited
-        self._tallies: dict[str, _Tally] = {}  # by command id
+        self._counts: dict[str, _Count] = {}  # by command id
         self._awaited: Counter[str] = Counter()  # by key: its open waits
         self._marked: set[str] = set()
         self._changed: set[str] = set()  # keys whose mark may be wrong
@@ -52,7 +52,7 @@ class ChildWaits:
         """Add a wait for the children with these keys. `known`: the outcomes of a group's other members."""
         failed = sum(isinstance(outcome, BaseException) for _, outcome in known)
         missing = dict.fromkeys(keys)
-        self._tallies[command.id] = _Tally(set(missing), len(known) - failed, failed)
+        self._counts[command.id] = _Count(set(missing), len(known) - failed, failed)
         for key in missing:
             self._watchers.setdefault(key, []).append(command)
             self._ranks.setdefault(key, len(self._ranks))
@@ -67,7 +67,7 @@ class ChildWaits:
             self._awaited[key] += 1
 
     def _cease(self, command: Command, _: object) -> None:
-        for key in self._tallies[command.id].missing:
+        for key in self._counts[command.id].missing:
             self._awaited[key] -= 1
             if not self._awaited[key]:
                 del self._awaited[key]
@@ -79,10 +79,10 @@ class ChildWaits:
         self._marked.discard(key)
         self._changed.discard(key)
         for command in self._watchers[key]:
-            tally = self._tallies[command.id]
-            tally.missing.discard(key)
-            tally.failed += failed
-            tally.completed += not failed
+            count = self._counts[command.id]
+            count.missing.discard(key)
+            count.failed += failed
+            count.completed += not failed
         return self._watchers[key]
 
     def was_awaited(self, key: str) -> bool:
@@ -91,12 +91,12 @@ class ChildWaits:
 
     def is_met(self, command: Command, group: AwaitGroup) -> bool:
         """Return whether enough members of the group have ended."""
-        tally = self._tallies[command.id]
-        return groups.is_enough(group.policy, group.on_error, tally.completed, tally.failed, members=len(group.keys))
+        count = self._counts[command.id]
+        return groups.is_enough(group.policy, group.on_error, count.completed, count.failed, members=len(group.keys))
 
     def list_unneeded(self, group: Command) -> set[str]:
         """Return the keys of those members of a closed group that have no outcome yet, and no other wait."""
-        return {key for key in self._tallies[group.id].missing if not self.locate_watcher(key)}
+        return {key for key in self._counts[group.id].missing if not self.locate_watcher(key)}
 
     def locate_watcher(self, key: str) -> Command | None:
         """Return the oldest open command that waits for this child, or None."""

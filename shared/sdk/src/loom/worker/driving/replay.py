@@ -326,8 +326,10 @@ class WorkflowInstance:
             self._fulfil_child(command, command.request, payload["result"])
         elif isinstance(command.request, RunStep) and not command.future.done() and not self.loop.is_detached:
             name = _name_in(command.id)
-            place = _Place(command.id, f"the result of step {name}", command.request.result_type, StepFailed, name)
-            result = self._decode(payload.get("result"), event, place)
+            receiver = _Receiver(
+                command.id, f"the result of step {name}", command.request.result_type, StepFailed, name
+            )
+            result = self._decode(payload.get("result"), event, receiver)
             if isinstance(result, StepFailed) and "replaced" in payload:  # the function must not react to a typo
                 actual = f"a type that it doesn't fit ({' '.join(result.message.split())})"
                 raise NonDeterminism(f"a replaced result for {command.label}", actual, _at(event))
@@ -335,15 +337,15 @@ class WorkflowInstance:
         else:
             self._fulfil(command, None)
 
-    def _decode(self, form: Any, event: Event, place: _Place) -> Any:
+    def _decode(self, form: Any, event: Event, receiver: _Receiver) -> Any:
         """Return the value in an event, or the error for the workflow function if the value doesn't fit."""
         try:
-            value = self.converter.unpack(form, event.types, place.annotation, place.subject)
-            self._fill_defaults(value, form, event.types, place.id)
+            value = self.converter.unpack(form, event.types, receiver.annotation, receiver.subject)
+            self._fill_defaults(value, form, event.types, receiver.id)
         except UnsupportedValue:
             raise
         except RAISED_BY_USERS as mismatch:  # pydantic's ValidationError, or an exception from a user's validator
-            return place.error(place.name, type(mismatch).__name__, str(mismatch), is_bug=True)
+            return receiver.error(receiver.name, type(mismatch).__name__, str(mismatch), is_bug=True)
         return value
 
     def _fill_defaults(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
@@ -368,12 +370,12 @@ class WorkflowInstance:
         name, types = payload["name"], command.request.types
         if name not in types:
             raise NonDeterminism(f"the message {name}", f"{command.label} for {' or '.join(types)}", _at(event))
-        place = _Place(command.id, f"the message {name}", types[name], StepFailed, name)
+        receiver = _Receiver(command.id, f"the message {name}", types[name], StepFailed, name)
         if isinstance(command.request, AwaitDecision):
-            value = self._decode(payload["payload"]["value"], event, place._replace(subject="the decision"))
+            value = self._decode(payload["payload"]["value"], event, receiver._replace(subject="the decision"))
             self._fulfil(command, value if isinstance(value, StepFailed) else (value, payload["payload"]["by"]))
             return
-        message = self._decode(payload["payload"], event, place)
+        message = self._decode(payload["payload"], event, receiver)
         if isinstance(message, StepFailed):
             self._misfits[event.seq] = message
             if isinstance(command.request, AwaitRequest):
@@ -407,8 +409,10 @@ class WorkflowInstance:
         assert isinstance(started.request, ChildRequest)
         if payload["status"] == "completed":
             name = started.request.workflow
-            place = _Place(started.id, f"the result of child {name}", started.request.result_type, ChildFailed, name)
-            outcome = self._decode(payload["outcome"], event, place)
+            receiver = _Receiver(
+                started.id, f"the result of child {name}", started.request.result_type, ChildFailed, name
+            )
+            outcome = self._decode(payload["outcome"], event, receiver)
         else:
             outcome = _failure_of(started.request, payload)
         self.context.add_outcome(key, outcome)
@@ -500,8 +504,8 @@ class WorkflowInstance:
                     self.child_waits.add(command, (key,))
                 case AwaitGroup(keys=keys):
                     known = self.context.arrivals_of(keys)
-                    ended = {place for place, _ in known}
-                    self.child_waits.add(command, (key for place, key in enumerate(keys) if place not in ended), known)
+                    ended = {index for index, _ in known}
+                    self.child_waits.add(command, (key for index, key in enumerate(keys) if index not in ended), known)
         self._indexed = len(new_commands)
 
     def _locate(self, id: str, type_name: str | None, event: Event) -> Command:
@@ -554,7 +558,7 @@ _PARSED = frozenset(
 """Kinds whose payload is parsed. The worker or the store wrote it. Payloads of the application's events never are."""
 
 
-class _Place(NamedTuple):
+class _Receiver(NamedTuple):
     """The place in the workflow function where a value arrives, and the error that it gets for one that doesn't fit."""
 
     id: str

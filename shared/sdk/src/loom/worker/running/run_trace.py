@@ -30,25 +30,25 @@ class RunTrace:
         self.log = log
         self._seen_before = log.events
         self._has_begun = False
-        self._tally = tracing.Tally(since=Instant(0))
+        self._event_count = tracing.EventCount(since=Instant(0))
 
     def observe(self, event: Event) -> None:
         """Count an event that the workflow function gets, whether it is replayed or new."""
         if not self._is_on:
             return
         if self._has_begun:
-            self._tally.events += 1
+            self._event_count.events += 1
         else:
             self.log.observe(event, link=self._link)
 
     @contextmanager
     def anticipate(self, events: int) -> Iterator[None]:
         """Count events during the call that writes them, because that call passes on the length of the trace."""
-        self._tally.events += events
+        self._event_count.events += events
         try:
             yield
         finally:
-            self._tally.events -= events
+            self._event_count.events -= events
 
     def begin(self, now: Instant) -> None:
         """Begin the segment. Call this after the replay, with `now` on the store's clock."""
@@ -57,17 +57,17 @@ class RunTrace:
         origin = self.log.decide_origin(now, tracing.threshold_ms())
         replayed = self.log.events - self._seen_before
         links = origin.links if replayed else (("cause", self._cause),)
-        self._tally = tracing.Tally(since=origin.since, events=origin.events)
-        self._segment.begin(origin.parent, links, self._tally, claimed_ns=self._claimed_ns, replayed=replayed)
-        self.log.continue_with(tracing.current(), self._tally)
+        self._event_count = tracing.EventCount(since=origin.since, events=origin.events)
+        self._segment.begin(origin.parent, links, self._event_count, claimed_ns=self._claimed_ns, replayed=replayed)
+        self.log.continue_with(tracing.current(), self._event_count)
         self._has_begun = True
 
     def rotate_if_full(self, now: Instant) -> None:
         """Continue in a new trace if this one is full or too old. Call this before each further action."""
-        if self._is_on and is_over(self._tally, now):
-            self._tally = tracing.Tally(since=now)
-            self._segment.renew(self._tally)
-            self.log.continue_with(tracing.current(), self._tally)
+        if self._is_on and is_over(self._event_count, now):
+            self._event_count = tracing.EventCount(since=now)
+            self._segment.renew(self._event_count)
+            self.log.continue_with(tracing.current(), self._event_count)
 
     def end(self, result: str, loss: OwnershipLost | None) -> None:
         """End the segment with the run's result."""

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from loom.ids import Instant
 from loom.kernel.model.events import Event, EventKind
-from loom.tracing import Tally, trace_of
+from loom.tracing import EventCount, trace_of
 
 SPANS_MAX = 1_000
 AGE_MAX_MS = 3_600_000
@@ -54,7 +54,7 @@ class TraceLog:
         self._park: _At | None = None  # the park that the trigger ended
         self._suspended: _At | None = None
         self._continued = False
-        self._traces: dict[str, Tally] = {}
+        self._traces: dict[str, EventCount] = {}
         self.events = 0
 
     def observe(self, event: Event, *, link: int) -> None:
@@ -69,13 +69,13 @@ class TraceLog:
         if event.traceparent is not None:
             trace = trace_of(event.traceparent)
             if trace not in self._traces:
-                self._traces[trace] = _tally_before(event)
+                self._traces[trace] = _count_before(event)
             self._traces[trace].events += 1
 
-    def continue_with(self, traceparent: str | None, tally: Tally) -> None:
-        """Count the events of this trace by `tally`, which a segment keeps for the events that it writes."""
+    def continue_with(self, traceparent: str | None, event_count: EventCount) -> None:
+        """Count the events of this trace by `event_count`, which a segment keeps for the events that it writes."""
         if traceparent is not None:
-            self._traces[trace_of(traceparent)] = tally
+            self._traces[trace_of(traceparent)] = event_count
 
     def decide_origin(self, now: Instant, continue_ms: int) -> Origin:
         """Return the origin of a segment that begins at `now`, on the store's clock.
@@ -86,11 +86,13 @@ class TraceLog:
         trigger = self._trigger
         if trigger is None or trigger.traceparent is None:
             return Origin(parent=None, links=self._links(None), since=now)
-        tally = self._traces[trace_of(trigger.traceparent)]
+        event_count = self._traces[trace_of(trigger.traceparent)]
         is_late = now - trigger.at > continue_ms or self._parked_ms(trigger) > continue_ms
-        if is_late or self._continued or is_over(tally, now):
+        if is_late or self._continued or is_over(event_count, now):
             return Origin(parent=None, links=self._links(None), since=now)
-        return Origin(parent=trigger.traceparent, links=self._links(trigger), events=tally.events, since=tally.since)
+        return Origin(
+            parent=trigger.traceparent, links=self._links(trigger), events=event_count.events, since=event_count.since
+        )
 
     def _parked_ms(self, trigger: _At) -> int:
         """Return how long the execution was parked within the trigger's trace; 0 if that trace began after the park."""
@@ -110,12 +112,16 @@ class TraceLog:
         )
 
 
-def _tally_before(event: Event) -> Tally:
-    """Return the tally of a trace before `event`, its first in this log. STARTED has that of the starting execution."""
+def _count_before(event: Event) -> EventCount:
+    """Return the count of a trace before `event`, its first in this log. STARTED has that of the starting execution."""
     trace = event.payload.parse().get("trace") if event.kind == EventKind.EXECUTION_STARTED else None
-    return Tally(event.recorded_at) if trace is None else Tally(Instant(trace["since"]), trace["events"] + START_EVENTS)
+    return (
+        EventCount(event.recorded_at)
+        if trace is None
+        else EventCount(Instant(trace["since"]), trace["events"] + START_EVENTS)
+    )
 
 
-def is_over(tally: Tally, now: Instant) -> bool:
+def is_over(event_count: EventCount, now: Instant) -> bool:
     """Return whether a trace is too large or too old for another segment."""
-    return tally.events * SPANS_PER_EVENT >= SPANS_MAX or now - tally.since >= AGE_MAX_MS
+    return event_count.events * SPANS_PER_EVENT >= SPANS_MAX or now - event_count.since >= AGE_MAX_MS

@@ -21,28 +21,28 @@ class Places:
     @property
     def is_wanted(self) -> bool:
         """True if a step or a claim is waiting for a place."""
-        return any(not turn.done() for turn in self._queue)
+        return any(not waiter.done() for waiter in self._queue)
 
     async def take(self) -> None:
         """Take a place. Waits until one is free and all earlier requests have theirs."""
         if self.free:
             self.free -= 1
             return self._count()
-        turn: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-        self._queue.append(turn)
+        waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        self._queue.append(waiter)
         try:
-            await turn
+            await waiter
         except asyncio.CancelledError:
-            if not turn.cancelled():  # it got the place at the same moment
+            if not waiter.cancelled():  # it got the place at the same moment
                 self.put_back()
             raise
 
     def put_back(self) -> None:
         """Return a place. The next request in the queue gets it."""
         while self._queue:
-            turn = self._queue.popleft()
-            if not turn.done():
-                return turn.set_result(None)
+            waiter = self._queue.popleft()
+            if not waiter.done():
+                return waiter.set_result(None)
         self.free += 1
         self._count()
 

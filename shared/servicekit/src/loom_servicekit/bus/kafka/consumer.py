@@ -26,7 +26,7 @@ from loom_servicekit.bus.kafka.groups import count_free
 from loom_servicekit.bus.kafka.member import Member
 from loom_servicekit.bus.kafka.topics import TopicsCheck
 from loom_servicekit.bus.kafka.watchdog import REBUILDS_MAX, Rebuilds, is_long_unassigned, why_rebuild
-from loom_servicekit.bus.key_queues import Lanes
+from loom_servicekit.bus.key_queues import KeyQueues
 from loom_servicekit.bus.port import Handler
 from loom_servicekit.bus.settings import KafkaSettings
 
@@ -34,7 +34,7 @@ log = logging.getLogger(__name__)
 
 WATCH_EVERY_S = 1.0
 START_CAP_MS = 5_000
-LANES_STOP_MS = 1_000
+QUEUES_STOP_MS = 1_000
 FIRST_JOIN_S = 10.0
 """A new process is unready for at most this long while it joins its group, so a rollout never empties the group."""
 
@@ -73,7 +73,7 @@ class GroupSubscription:
         self._dead_letters = dead_letters
         self._rng = rng or Random()
         self._exhausted = exhausted
-        self._lanes = Lanes(handler, name=group, coalesce=coalesce, rng=self._rng)
+        self._queues = KeyQueues(handler, name=group, coalesce=coalesce, rng=self._rng)
         self._stopping = asyncio.Event()
         self._member: Member | None = None
         self._rebuilds = Rebuilds()
@@ -84,13 +84,13 @@ class GroupSubscription:
     async def stop(self) -> None:
         self._stopping.set()
         await self._task
-        await self._lanes.stop(LANES_STOP_MS)
+        await self._queues.stop(QUEUES_STOP_MS)
 
     def why_unready(self) -> str | None:
         """Return a reason while the handler can't reach the store. Faults of Kafka don't count: sweeps replace it."""
         if time.monotonic() < self._joining_until:
             return f"{self._group}: not in its group yet"
-        return self._lanes.why_unready()
+        return self._queues.why_unready()
 
     async def _run(self) -> None:
         with suppress(Stopped):
@@ -186,7 +186,7 @@ class GroupSubscription:
             self._service,
             topics=self._topics,
             group=self._group,
-            lanes=self._lanes,
+            queues=self._queues,
             dead_letters=self._dead_letters,
         )
 

@@ -28,7 +28,7 @@ from loom_servicekit.bus.kafka.leftovers import cancel_and_wait, metadata_task_o
 from loom_servicekit.bus.kafka.records import envelope_of
 from loom_servicekit.bus.kafka.security import connection_of
 from loom_servicekit.bus.kafka.watchdog import SESSIONS, ConsumerHealth
-from loom_servicekit.bus.key_queues import ContractViolation, Lanes
+from loom_servicekit.bus.key_queues import ContractViolation, KeyQueues
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import addressee
 
@@ -47,12 +47,12 @@ METADATA_MS = 30_000
 UNREADABLE = (ValueError, UnsupportedCodecError, CorruptRecordException)
 """Raised by the library for a record with invalid UTF-8 (a UnicodeDecodeError), an unknown codec, a wrong checksum."""
 PASSED_OVER_MAX = 10_000
-"""How many records may be in the lanes, including those that are never handled because a newer one replaces them."""
+"""How many records may be in the key queues, including those that a newer one replaces before they are handled."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Received:
-    """A record on its way through a lane."""
+    """A record on its way through a key queue."""
 
     record: ConsumerRecord
     content: Envelope | ContractViolation
@@ -105,14 +105,14 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
         *,
         topics: Collection[str],
         group: str,
-        lanes: Lanes,
+        queues: KeyQueues,
         dead_letters: DeadLetters,
         monotonic: Callable[[], float] = time.monotonic,
     ) -> None:
         self._settings = settings
         self._topics = topics
         self._group = group
-        self._lanes = lanes
+        self._queues = queues
         self._dead_letters = dead_letters
         self._monotonic = monotonic
         self._consumer = consumer_of(settings, service, group)
@@ -196,7 +196,7 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
 
     async def _poll(self) -> None:
         while not self._closing:
-            room = max(1, self._settings.in_flight_max - self._lanes.waiting)
+            room = max(1, self._settings.in_flight_max - self._queues.waiting)
             try:
                 self._throttle()
                 batches = await self._consumer.getmany(timeout_ms=POLL_MS, max_records=min(BATCH, room))
@@ -213,7 +213,7 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
                 self._take(self._assigned.get(partition), records)
 
     def _take(self, assignment: Assignment | None, records: Iterable[ConsumerRecord]) -> None:
-        """Put the records into lanes. Those of a partition that is being given up are left to its next owner."""
+        """Put the records into key queues. Those of a partition that is being given up are left to its next owner."""
         for record in records:
             if assignment is None or assignment.draining.is_set() or self._leaving:
                 return
@@ -226,16 +226,16 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
                 )
                 return
             content = _content(record)
-            self._lanes.put(Received(record, content, assignment, self._group, self._dead_letters))
+            self._queues.put(Received(record, content, assignment, self._group, self._dead_letters))
 
     def _throttle(self) -> None:
-        """Pause all partitions if the lanes are full, otherwise those whose records wait for the store."""
+        """Pause all partitions if the key queues are full, otherwise those whose records wait for the store."""
         most = self._settings.in_flight_max
-        self._full = self._has_backlog() or self._lanes.waiting >= (most / 2 if self._full else most)
+        self._full = self._has_backlog() or self._queues.waiting >= (most / 2 if self._full else most)
         held = self._consumer.assignment() & self._assigned.keys()
         blocked_on_store = {
             delivery.assignment.partition
-            for delivery in self._lanes.blocked_on_store()
+            for delivery in self._queues.blocked_on_store()
             if isinstance(delivery, Received)
         }
         wanted = held if self._full else held & blocked_on_store

@@ -10,7 +10,7 @@ from loom.kernel.text.times import show_duration
 from loom.retention.policies import ENDINGS, RetentionPolicy
 from loom_cli.commands.doctor.checks.findings import Finding, skip, warn
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_retention.policy import Place, Policies, list_warnings
+from loom_retention.policy import Policies, Target, list_warnings
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
 from loom_servicekit.database.postgres import open_pool
@@ -48,7 +48,7 @@ def _check_built_in(policies: Policies) -> Iterator[Finding]:
     for place in (place for place in policies.own if place.is_namespace):
         for ending in ENDINGS:
             ms = policies.rule_of(place, ending).ms or 0
-            if ms == RetentionPolicy().ms_of(ending) and ms < (policies.rule_of(Place(), ending).ms or 0):
+            if ms == RetentionPolicy().ms_of(ending) and ms < (policies.rule_of(Target(), ending).ms or 0):
                 found = f"{place} keeps {ending.value} executions for {show_duration(ms)}"
                 fix = f"if it should follow LOOM_KEEP_{ending.name}, set it again without `{ending.value}`"
                 yield warn("retention", f"{found}, less than the default", fix)

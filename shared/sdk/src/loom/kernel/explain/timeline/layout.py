@@ -21,7 +21,7 @@ _NUMBER = re.compile(r"\d+")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Group:
+class RowGroup:
     """Rows that share a line, with their failures first."""
 
     kind: str
@@ -48,7 +48,7 @@ class Group:
         return format_counts(self.rows)
 
 
-def arrange(rows: Sequence[Row]) -> list[Row | Group]:
+def arrange(rows: Sequence[Row]) -> list[Row | RowGroup]:
     """Return at most `LINES_MAX` lines. Each row is one of them, or in one of them."""
     if len(rows) <= UNFOLDED_MAX:
         return list(sort_by_task(rows))
@@ -56,7 +56,7 @@ def arrange(rows: Sequence[Row]) -> list[Row | Group]:
     for row in rows:
         named.setdefault((row.kind, name_group(row)), []).append(row)
     groups = {
-        id(members[0]): Group(kind=kind, name=_name_common(name, members), rows=put_failures_first(members))
+        id(members[0]): RowGroup(kind=kind, name=_name_common(name, members), rows=put_failures_first(members))
         for (kind, name), members in named.items()
         if len(members) >= GROUP_MIN
     }
@@ -73,12 +73,12 @@ def _name_common(name: str, rows: Sequence[Row]) -> str:
     return rows[0].name if all(row.name == rows[0].name for row in rows) else name
 
 
-def _fold_middle(lines: list[Row | Group]) -> list[Row | Group]:
+def _fold_middle(lines: list[Row | RowGroup]) -> list[Row | RowGroup]:
     if len(lines) <= LINES_MAX:
         return lines
     first, last = LINES_MAX // 3, LINES_MAX // 3 + 1 - LINES_MAX
-    rows = (row for line in lines[first:last] for row in (line.rows if isinstance(line, Group) else (line,)))
-    return [*lines[:first], Group(kind=OTHERS, name="more rows", rows=put_failures_first(rows)), *lines[last:]]
+    rows = (row for line in lines[first:last] for row in (line.rows if isinstance(line, RowGroup) else (line,)))
+    return [*lines[:first], RowGroup(kind=OTHERS, name="more rows", rows=put_failures_first(rows)), *lines[last:]]
 
 
 def sort_by_task(rows: Sequence[Row]) -> list[Row]:

@@ -21,7 +21,7 @@ LOOK_MS = 30_000
 LEADER_TTL_MS = 60_000
 
 
-class SweepSchedule:
+class SweepLoop:
     """Runs a sweep every `every_ms` in one replica, at once if one is overdue at the start, and on request.
 
     With `has_default_file` it refuses to sweep an event store on Postgres, because it wouldn't know the policies there.
