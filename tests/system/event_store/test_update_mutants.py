@@ -22,9 +22,9 @@ def on_a_server(test, **given):
     return run
 
 
-async def go_to_newest(self, place):
+async def go_to_newest(self, cursor):
     """Don't search for earlier runs that are kept."""
-    return runs.Place.before(await runs.read_next_run(self._store, self._ref(place), place.chain))
+    return runs.Cursor.before(await runs.read_next_run(self._store, self._ref(cursor), cursor.chain))
 
 
 resumes = partial(on_a_server, t.test_a_stream_resumes_after_each_message_with_exactly_the_rest)

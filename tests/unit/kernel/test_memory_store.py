@@ -1,17 +1,18 @@
 """The memory store, with which other stores are compared."""
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, get_args
 
 from loom.clock import SystemClock
 from loom.errors import LoomError, NotFound, Stale
 from loom.ids import ExecutionId, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.calls import PORT_VERSION
+from loom.kernel.decide import AnyWrite
 from loom.kernel.explain.queries import POLL_SEEN_MS
 from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS
 from loom.kernel.model.heads import Status
-from loom.kernel.store.change import ROWS_KEPT
+from loom.kernel.store.change import ROWS_KEPT, Write
 from loom.stores.event_store import EventStore, Outbox
 from loom.stores.event_store import TestHook as Hook
 from loom.stores.memory import MemoryEventStore
@@ -405,3 +406,8 @@ def test_store_reports_its_version_and_limits():
     info = StoreHarness(event_bytes=7).do(c.ReadStore())
 
     assert (info.port_version, info.epoch, info.limits.event_bytes) == (PORT_VERSION, 1, 7)
+
+
+def test_every_write_is_listed_for_the_stores():
+    """The type checker only finds a store that lacks a write if `AnyWrite` has it."""
+    assert {write.__name__ for write in get_args(AnyWrite)} == {write.__name__ for write in Write.__subclasses__()}

@@ -16,7 +16,7 @@ from loom.retention.sweeps import ReadSweeps, Report, Reports, SweepNow
 from loom.stores.event_store import EventStore
 from loom_retention.catalogue import Catalogue
 from loom_retention.effects import count_effect, read_keeping
-from loom_retention.policy import Place, Policies, Times, list_warnings, read_times
+from loom_retention.policy import Policies, Target, Times, list_warnings, read_times
 from loom_retention.sweep_loop import SweepLoop
 from loom_servicekit.api.routes import Route, routes_of
 from loom_servicekit.api.schemas import schemas_of
@@ -80,29 +80,29 @@ class _Handlers:
         return _tabulate((await self._read()).within(call.namespace))
 
     async def write_policy(self, call: p.WritePolicy) -> PolicyTable:
-        return await self._change(Place(call.namespace), read_times(call.keep), call.dry_run)
+        return await self._change(Target(call.namespace), read_times(call.keep), call.dry_run)
 
     async def remove_policy(self, call: p.RemovePolicy) -> PolicyTable:
-        return await self._change(Place(call.namespace), None, call.dry_run)
+        return await self._change(Target(call.namespace), None, call.dry_run)
 
     async def write_workflow_policy(self, call: p.WriteWorkflowPolicy) -> PolicyTable:
-        return await self._change(Place(call.namespace, call.workflow), read_times(call.keep) or None, call.dry_run)
+        return await self._change(Target(call.namespace, call.workflow), read_times(call.keep) or None, call.dry_run)
 
     async def write_default_policy(self, call: p.WriteDefaultPolicy) -> PolicyTable:
-        return await self._change(Place(), read_times(call.keep) or None, call.dry_run)
+        return await self._change(Target(), read_times(call.keep) or None, call.dry_run)
 
-    async def _change(self, place: Place, times: Times | None, dry_run: bool) -> PolicyTable:
+    async def _change(self, target: Target, times: Times | None, dry_run: bool) -> PolicyTable:
         before = await self._read()
-        after = before.change(place, times)
-        table = _tabulate(after.within(place.namespace) if place.namespace and place.workflow else after)
+        after = before.change(target, times)
+        table = _tabulate(after.within(target.namespace) if target.namespace and target.workflow else after)
         if dry_run:
-            return replace(table, effect=await count_effect(self._store, before, after, place))
-        if times and not place.is_namespace and POLICIES not in (await self._store.ask(ReadStore())).features:
+            return replace(table, effect=await count_effect(self._store, before, after, target))
+        if times and not target.is_namespace and POLICIES not in (await self._store.ask(ReadStore())).features:
             raise FleetBehind(
-                f"{place} can't be set, because an older retention service wouldn't know it: "
+                f"{target} can't be set, because an older retention service wouldn't know it: "
                 f"finish the upgrade, then run `loom features on {POLICIES}`"
             )
-        await self._catalogue.write_policy(after, place)
+        await self._catalogue.write_policy(after, target)
         for warning in table.warnings:
             log.warning(warning)
         return table
@@ -122,15 +122,15 @@ class _Handlers:
 
 def _tabulate(policies: Policies) -> PolicyTable:
     table = PolicyTable(
-        default=policies.of(Place()),
-        own_default=policies.own.get(Place(), {}),
+        default=policies.of(Target()),
+        own_default=policies.own.get(Target(), {}),
         namespaces={},
         warnings=tuple(list_warnings(policies)),
     )
-    for place, times in policies.own.items():
-        if place.namespace and place.workflow:
-            table.workflows.setdefault(place.namespace, {})[place.workflow] = times
-        elif place.namespace:
-            table.namespaces[place.namespace] = policies.of(place)
-            table.inherited[place.namespace] = tuple(ending.value for ending in ENDINGS if ending.value not in times)
+    for target, times in policies.own.items():
+        if target.namespace and target.workflow:
+            table.workflows.setdefault(target.namespace, {})[target.workflow] = times
+        elif target.namespace:
+            table.namespaces[target.namespace] = policies.of(target)
+            table.inherited[target.namespace] = tuple(ending.value for ending in ENDINGS if ending.value not in times)
     return table

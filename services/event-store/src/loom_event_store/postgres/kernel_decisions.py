@@ -14,7 +14,7 @@ import asyncpg
 from loom.errors import Busy
 from loom.ids import Credential, ExecutionId, Incarnation
 from loom.kernel import calls as c
-from loom.kernel.decide import decide
+from loom.kernel.decide import StoreView, decide
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge, Wait, children_of
@@ -31,7 +31,6 @@ from loom.kernel.store.change import (
     WriteTombstones,
 )
 from loom.kernel.store.digests import child_id
-from loom.kernel.store.view import View
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations, Unnumbered
 from loom_event_store.postgres.view import LockedView, Name, Unlocked, Unread
@@ -44,7 +43,7 @@ LOCK_ROUNDS_MAX = 5
 """How often a call takes its locks before it fails with Busy, because others changed its rows during each wait."""
 
 Heads = Mapping[Name, Head | None]
-Decide = Callable[[View, TxContext], Change | Refusal]
+Decide = Callable[[StoreView, TxContext], Change | Refusal]
 
 
 @dataclass(frozen=True, slots=True)
@@ -261,7 +260,7 @@ def _check_locked(writes: tuple[Write, ...], locks: Locks, view: LockedView, con
         raise RetryWithLocks(replace(locks, edges=locks.edges | edges))
 
 
-def _edges_written(writes: Iterable[Write], view: View) -> frozenset[EdgeKey]:
+def _edges_written(writes: Iterable[Write], view: StoreView) -> frozenset[EdgeKey]:
     """Return the edges that these writes change, move or remove, by the parents they have before."""
     edges: list[Edge] = []
     made: set[Incarnation] = set()

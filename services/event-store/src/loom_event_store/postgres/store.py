@@ -14,7 +14,7 @@ from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
 from loom.kernel.audit.rows import Noted
-from loom.kernel.decide import answer
+from loom.kernel.decide import StoreView, answer
 from loom.kernel.failures.rows import Trouble
 from loom.kernel.model.heads import RefusalRow
 from loom.kernel.model.hints import Envelope
@@ -22,7 +22,6 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
-from loom.kernel.store.view import View
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
@@ -138,7 +137,7 @@ class PostgresEventStore(SqlEventStore):
             return found
         return await self._read_view(lambda view: answer(view, call, self._limits), alone=type(call) in ONE_STATEMENT)
 
-    async def _read_view(self, read: Callable[[View], A], *, alone: bool = False) -> A:
+    async def _read_view(self, read: Callable[[StoreView], A], *, alone: bool = False) -> A:
         """Call `read`, fetch what was missing, and call it again until nothing is. `alone`: it needs one statement."""
 
         async def work(connection: Connection) -> A:

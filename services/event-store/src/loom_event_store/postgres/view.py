@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
@@ -16,7 +16,7 @@ from loom.kernel.model.parks import Edge
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta
 from loom.kernel.store.flow_control import Capacity, QueueRef
-from loom.kernel.store.view import PendingItems, Ts, View
+from loom.kernel.store.view import PendingItems, Ts
 from loom_event_store.postgres.statements import From, Statements
 from loom_event_store.storage import rows
 from loom_event_store.storage.flow_control import capacity_from, name_queue
@@ -63,7 +63,7 @@ class PostgresView(SqlView):
         if question.statement == "due_closes":
             await self._read_parents(answer, statements)
 
-    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+    def once(self, part: Callable[[Self, *Ts], T], *arguments: *Ts) -> T:
         key = (part, *arguments)
         if key not in self._read:
             self._read[key] = part(self, *arguments)

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
-from typing import Any, assert_never
+from typing import Any, assert_never, cast
 
+from loom.kernel.audit.rows import WriteAudit, WriteRepair
+from loom.kernel.decide import JsonWrite
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
 from loom.kernel.store.flow_control import WriteLimits, WriteQueue
@@ -23,12 +25,10 @@ def encode_writes(writes: Iterable[k.Write]) -> str:
 
     Transcripts and large values are left out: JSON can't hold their bytes.
     """
-    return json.dumps(
-        [_encode_write(write) for write in writes if not isinstance(write, k.WriteTranscript | k.WriteValue)]
-    )
+    return json.dumps([_encode_write(cast(JsonWrite, write)) for write in writes if type(write) not in BYTES])
 
 
-def _encode_write(write: k.JsonWrite) -> _Form:
+def _encode_write(write: JsonWrite) -> _Form:
     match write:
         case k.WriteHead(head=head):
             row = rows.head_row(head)
@@ -75,9 +75,9 @@ def _encode_write(write: k.JsonWrite) -> _Form:
             return _row("pin", {"head": head, **rows.plain_row(pin)})
         case k.RemovePinRow(head=head, owner=owner):
             return _row("remove_pin", {"head": head, "owner": owner})
-        case k.WriteAudit(row=audit):
+        case WriteAudit(row=audit):
             return _row("audit", audit_row(audit))
-        case k.WriteRepair():
+        case WriteRepair():
             return _row("repair", repair_row(write))
         case k.RemoveRows(head=head):
             return _row("remove_rows", {"head": head})

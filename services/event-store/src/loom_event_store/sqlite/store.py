@@ -15,7 +15,7 @@ from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
 from loom.kernel.audit.rows import Noted
-from loom.kernel.decide import answer, decide
+from loom.kernel.decide import StoreView, answer, decide
 from loom.kernel.failures.rows import Trouble
 from loom.kernel.model.heads import RefusalRow
 from loom.kernel.model.hints import Envelope
@@ -24,7 +24,6 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
-from loom.kernel.store.view import View
 from loom.tracing import current, current_length
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
@@ -98,7 +97,7 @@ class SqliteEventStore(SqlEventStore):
     async def _answer(self, call: c.Query[A]) -> A:
         return await self._read(lambda at: answer(at.view, call, self._limits))
 
-    async def _read_view(self, read: Callable[[View], A]) -> A:
+    async def _read_view(self, read: Callable[[StoreView], A]) -> A:
         return await self._read(lambda at: read(at.view))
 
     async def _write(self, work: Callable[[Snapshot], A], *, flush: bool = True) -> A:

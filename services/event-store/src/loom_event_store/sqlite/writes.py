@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
-from typing import assert_never
+from typing import assert_never, cast
 
-from loom.kernel.audit.rows import AuditRow
+from loom.kernel.audit.rows import AuditRow, WriteAudit, WriteRepair
+from loom.kernel.decide import AnyWrite
 from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
@@ -21,10 +22,10 @@ from loom_event_store.storage.audit import audit_row, repair_row
 def apply(statements: Statements, writes: Iterable[k.Write]) -> None:
     """Write the rows of a Change, in their order."""
     for write in writes:
-        _apply_one(statements, write)
+        _apply_one(statements, cast(AnyWrite, write))
 
 
-def _apply_one(statements: Statements, write: k.Write) -> None:
+def _apply_one(statements: Statements, write: AnyWrite) -> None:
     match write:
         case k.WriteHead(head=head):
             row = rows.head_row(head)
@@ -90,9 +91,9 @@ def _apply_one(statements: Statements, write: k.Write) -> None:
             statements.run("write_pin", head=head, **rows.plain_row(pin))
         case k.RemovePinRow(head=head, owner=owner):
             statements.run("remove_pin", head=head, owner=owner)
-        case k.WriteAudit(row=audit):
+        case WriteAudit(row=audit):
             write_audit(statements, audit, is_forced=True)
-        case k.WriteRepair():
+        case WriteRepair():
             statements.run("write_repair", **repair_row(write))
         case k.RemoveRows():
             _remove_rows(statements, write)

@@ -12,14 +12,23 @@ from pydantic import TypeAdapter
 
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditedHead, AuditRow, ParentEdge, Progress, Seal, SequenceSum, Wanted
+from loom.kernel.audit.rows import (
+    REPAIRS_SHOWN,
+    AuditedHead,
+    AuditRow,
+    ParentEdge,
+    Progress,
+    Seal,
+    SequenceSum,
+    Wanted,
+    WriteRepair,
+)
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
 from loom.kernel.model.pages import size_of_event
 from loom.kernel.model.parks import stored_form
 from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.model.raw_json import Encoders, RawJson, encode
-from loom.kernel.store.change import WriteRepair
 from loom.kernel.store.digests import digest_of_text
 from loom_event_store.storage import rows
 from loom_event_store.storage.rows import Parameters, Row

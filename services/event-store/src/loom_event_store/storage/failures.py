@@ -1,4 +1,4 @@
-"""The kernel's `TroubleView` over the statements of `failures.sql`, and the rows of the table `troubles`."""
+"""The kernel's `FailureView` over the statements of `failures.sql`, and the rows of the table `troubles`."""
 
 from __future__ import annotations
 

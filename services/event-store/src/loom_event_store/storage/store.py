@@ -12,13 +12,13 @@ from typing import Any, TypeVar, cast
 from loom.errors import Busy, Contended, LoomError, ResumeContended
 from loom.kernel import calls as c
 from loom.kernel.audit.rows import Noted
+from loom.kernel.decide import StoreView
 from loom.kernel.failures.rows import SORTED_AT_ONCE, Sorted, Trouble, sort_troubles
 from loom.kernel.model.heads import RefusalRow
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.store.change import Change, Refusal, RemoveRows, Write, WriteTombstones
 from loom.kernel.store.validation import check_wellformed
-from loom.kernel.store.view import View
 from loom.stores.event_store import EventStore
 from loom_event_store.storage.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
 from loom_event_store.storage.stats import Stats
@@ -54,7 +54,7 @@ class SqlEventStore:
         """Answer a query from one consistent snapshot of the store."""
 
     @abstractmethod
-    async def _read_view(self, read: Callable[[View], A]) -> A:
+    async def _read_view(self, read: Callable[[StoreView], A]) -> A:
         """Call `read` with one consistent snapshot of the store. It may be called more than once."""
 
     @abstractmethod

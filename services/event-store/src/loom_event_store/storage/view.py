@@ -1,11 +1,11 @@
-"""The kernel's `View` over the statements of `sql/`, common to SQLite and Postgres."""
+"""The kernel's `StoreView` over the statements of `sql/`, common to SQLite and Postgres."""
 
 from __future__ import annotations
 
 import json
 from abc import abstractmethod
 from collections.abc import Callable, Iterable
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
@@ -20,7 +20,7 @@ from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.rules.lists import choose_index
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.rates import RateRow
-from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge, View
+from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge
 from loom_event_store.storage import rows
 from loom_event_store.storage.failures import SqlFailureView, range_of
 from loom_event_store.storage.flow_control import SqlFlowControlView
@@ -51,7 +51,7 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
     def _number(self, name: str, /, **parameters: Any) -> int:
         return self._first(name, _number_from, **parameters) or 0
 
-    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+    def once(self, part: Callable[[Self, *Ts], T], *arguments: *Ts) -> T:
         return part(self, *arguments)
 
     # Heads.

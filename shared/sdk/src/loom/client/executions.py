@@ -474,10 +474,10 @@ class Client(ScheduleMethods, QueueMethods):
         if wait_for_start:
             await runs.await_start()
         head = await self.get(execution_id)
-        place = Cursor.before_chain(head) if all_runs else replace(Cursor.before(head), seq=from_seq - 1)
-        follower = Follower(place.run)
-        async for page in runs.follow(place):
-            follower = follower if follower.run == page.place.run else Follower(page.place.run)
+        cursor = Cursor.before_chain(head) if all_runs else replace(Cursor.before(head), seq=from_seq - 1)
+        follower = Follower(cursor.run)
+        async for page in runs.follow(cursor):
+            follower = follower if follower.run == page.cursor.run else Follower(page.cursor.run)
             events = [await self._values.read_event(event) for event in page.log.events]
             reports = [replace(report, values=self._values.read_reports(report.values)) for report in page.log.reports]
             for update in follower.read(events, reports):
@@ -497,7 +497,7 @@ class Client(ScheduleMethods, QueueMethods):
         if all_runs:
             async for page in Runs(self.store, self.namespace, head.execution_id).read_up_to(head):
                 for event in page.log.events:
-                    yield await self._read_event(event, page.place.run)
+                    yield await self._read_event(event, page.cursor.run)
         else:
             async for event in read_between(self.store, head.ref, from_seq, head.last_seq):
                 yield await self._read_event(event, head.link)

@@ -19,7 +19,7 @@ from loom.stores.event_store import EventStore
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cursor:
-    """The place of a reader in a chain. It has the events of this run up to `seq`, and its reports up to `report`."""
+    """The cursor of a reader in a chain. It has the events of this run up to `seq`, and its reports up to `report`."""
 
     chain: Chain
     run: int  # from 1; the head calls it `link`
@@ -29,12 +29,12 @@ class Cursor:
 
     @classmethod
     def before(cls, head: Head) -> Cursor:
-        """Return the place before the first event of this run."""
+        """Return the cursor before the first event of this run."""
         return cls(chain=head.chain, run=head.link, incarnation=head.incarnation)
 
     @classmethod
     def before_chain(cls, head: Head) -> Cursor:
-        """Return the place before the first run of the chain. An ended run, named by its own id, stands alone."""
+        """Return the cursor before the first run of the chain. An ended run, named by its own id, stands alone."""
         if head.status is Status.CONTINUED or head.rerun_as is not None:
             return cls.before(head)
         return cls(chain=head.chain, run=1, incarnation=Incarnation(head.chain))
@@ -42,9 +42,9 @@ class Cursor:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Page:
-    """A part of one run's log, which follows `place`. `is_newest`: the run still has the execution's id."""
+    """A part of one run's log, which follows `cursor`. `is_newest`: the run still has the execution's id."""
 
-    place: Cursor
+    cursor: Cursor
     log: c.Log
     is_newest: bool
 
@@ -60,13 +60,13 @@ class Page:
 
     @property
     def end(self) -> Cursor:
-        """The place that the next page follows."""
+        """The cursor that the next page follows."""
         for event in self.log.events if self._is_whole and not self.is_newest else ():
             if event.kind == EventKind.EXECUTION_CONTINUED:
                 incarnation = Incarnation.parse(event.payload.parse()["next"]["incarnation"])
-                return Cursor(chain=self.place.chain, run=self.place.run + 1, incarnation=incarnation)
-        report = self.log.reports[-1].number if self.log.reports else self.place.report
-        return replace(self.place, seq=self._last_seq, report=report)
+                return Cursor(chain=self.cursor.chain, run=self.cursor.run + 1, incarnation=incarnation)
+        report = self.log.reports[-1].number if self.log.reports else self.cursor.report
+        return replace(self.cursor, seq=self._last_seq, report=report)
 
     @property
     def _is_whole(self) -> bool:
@@ -74,7 +74,7 @@ class Page:
 
     @property
     def _last_seq(self) -> int:
-        return self.log.events[-1].seq if self.log.events else self.place.seq
+        return self.log.events[-1].seq if self.log.events else self.cursor.seq
 
 
 class Runs:
@@ -100,53 +100,53 @@ class Runs:
                     return
             await asyncio.sleep(PAUSE_CAP_S)
 
-    async def follow(self, place: Cursor) -> AsyncIterator[Page]:
-        """Yield each page after `place` as soon as there is one, until the execution has ended."""
+    async def follow(self, cursor: Cursor) -> AsyncIterator[Page]:
+        """Yield each page after `cursor` as soon as there is one, until the execution has ended."""
         while True:
             try:
-                page = await self.read(place, wait_ms=POLL_WAIT_MS)
+                page = await self.read(cursor, wait_ms=POLL_WAIT_MS)
             except Contended:
                 await asyncio.sleep(PAUSE_CAP_S)
                 continue
             yield page
             if page.is_last:
                 return
-            if page.end == place:
+            if page.end == cursor:
                 await asyncio.sleep(PAUSE_S)
-            place = page.end
+            cursor = page.end
 
     async def read_up_to(self, head: Head) -> AsyncIterator[Page]:
         """Yield the pages of the head's chain, from its first run to the head's last event."""
-        place = Cursor.before_chain(head)
-        while (place.run, place.seq) < (head.link, head.last_seq):
-            page = await self.read(place)
+        cursor = Cursor.before_chain(head)
+        while (cursor.run, cursor.seq) < (head.link, head.last_seq):
+            page = await self.read(cursor)
             yield page
-            place = page.end
+            cursor = page.end
 
-    async def read(self, place: Cursor, *, limit: int = PAGE, wait_ms: int = 0) -> Page:
-        """Return the page after `place`. If that run was deleted, begin the next one that is kept."""
+    async def read(self, cursor: Cursor, *, limit: int = PAGE, wait_ms: int = 0) -> Page:
+        """Return the page after `cursor`. If that run was deleted, begin the next one that is kept."""
         while True:
             with suppress(Gone):
-                return Page(place=place, log=await self._read_log(self._id, place, limit, wait_ms), is_newest=True)
-            if not self._skips and (log := await self._read_ended_run(place, limit)):
-                return Page(place=place, log=log, is_newest=False)
-            place = await self._locate_run_after(place)
+                return Page(cursor=cursor, log=await self._read_log(self._id, cursor, limit, wait_ms), is_newest=True)
+            if not self._skips and (log := await self._read_ended_run(cursor, limit)):
+                return Page(cursor=cursor, log=log, is_newest=False)
+            cursor = await self._locate_run_after(cursor)
 
-    async def _read_ended_run(self, place: Cursor, limit: int) -> c.Log | None:
+    async def _read_ended_run(self, cursor: Cursor, limit: int) -> c.Log | None:
         """Return the next events of a run that has continued, or None if it has no more or was deleted."""
         try:
-            log = await self._read_log(ended_link_id(self._ref(place)), place, limit)
+            log = await self._read_log(ended_link_id(self._ref(cursor)), cursor, limit)
         except (ExecutionGone, NotFound):
             return None
         return log if log.events else None
 
-    async def _read_log(self, execution_id: ExecutionId, place: Cursor, limit: int, wait_ms: int = 0) -> c.Log:
+    async def _read_log(self, execution_id: ExecutionId, cursor: Cursor, limit: int, wait_ms: int = 0) -> c.Log:
         call = c.ReadEvents(
             namespace=self._namespace,
             execution_id=execution_id,
-            incarnation=place.incarnation,
-            from_seq=Sequence(place.seq + 1),
-            after_report=place.report,
+            incarnation=cursor.incarnation,
+            from_seq=Sequence(cursor.seq + 1),
+            after_report=cursor.report,
             limit=limit,
             wait_ms=wait_ms,
         )
@@ -155,12 +155,12 @@ class Runs:
             raise NotFound(f"no execution has the id {execution_id} any more", execution_id=execution_id)
         return log
 
-    async def _locate_run_after(self, place: Cursor) -> Cursor:
+    async def _locate_run_after(self, cursor: Cursor) -> Cursor:
         """Search for the next run. Only the log of a run names the next one, and it may have been deleted."""
-        found = await read_next_run(self._store, self._ref(place), place.chain)
+        found = await read_next_run(self._store, self._ref(cursor), cursor.chain)
         if not self._skips:
             async for head in self._list_ended_runs():
-                if head.chain == place.chain and place.run < head.link < found.link:
+                if head.chain == cursor.chain and cursor.run < head.link < found.link:
                     found = head
         return Cursor.before(found)
 
@@ -177,5 +177,5 @@ class Runs:
                 return
             call = replace(call, cursor=page.cursor)
 
-    def _ref(self, place: Cursor) -> ExecutionRef:
-        return ExecutionRef(namespace=self._namespace, execution_id=self._id, incarnation=place.incarnation)
+    def _ref(self, cursor: Cursor) -> ExecutionRef:
+        return ExecutionRef(namespace=self._namespace, execution_id=self._id, incarnation=cursor.incarnation)

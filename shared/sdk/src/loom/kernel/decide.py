@@ -7,17 +7,19 @@ conformance tests check that all stores behave the same.
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from loom.errors import LoomError, Superseded
 from loom.ids import Credential
 from loom.kernel import calls as c
 from loom.kernel.audit import queries as audit_queries
 from loom.kernel.audit import repair
-from loom.kernel.explain import flow_control as flow_control_explain
+from loom.kernel.audit.rows import AuditView, WriteAudit, WriteRepair
+from loom.kernel.explain import flow_control as queue_queries
 from loom.kernel.explain import queries as explain_queries
 from loom.kernel.failures import attention
 from loom.kernel.failures import queries as failure_queries
+from loom.kernel.failures.rows import FailureView
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import rules as rerun_rules
 from loom.kernel.retention import exports
@@ -45,16 +47,22 @@ from loom.kernel.rules import (
     versions,
     workers,
 )
-from loom.kernel.rules.change_builder import Decision
 from loom.kernel.rules.fence import SURFACE_OF
 from loom.kernel.schedules import queries as schedule_queries
 from loom.kernel.schedules import rules as schedule_rules
+from loom.kernel.schedules.rows import RemoveSchedule, ScheduleView, WriteSchedule
+from loom.kernel.store import change
 from loom.kernel.store.change import Change, Refusal, TxContext
-from loom.kernel.store.view import View
+from loom.kernel.store.flow_control import WriteLimits, WriteQueue
 
 A = TypeVar("A")
 
-DECISIONS: dict[type, Decision] = {
+
+class StoreView(AuditView, ScheduleView, FailureView, Protocol):
+    """All reads that a store implements: those of the core, and those of the features."""
+
+
+DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.Start: start.start,
     c.StartChild: children.start_child,
     c.StartChildren: children.start_children,
@@ -118,7 +126,7 @@ DECISIONS: dict[type, Decision] = {
 }
 
 
-ANSWERS: dict[type, Callable[[View, Any, Limits], Any]] = {
+ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ReadHead: reads.read_head,
     c.ReadEvents: reads.read_events,
     c.ReadPark: reads.read_park,
@@ -143,7 +151,7 @@ ANSWERS: dict[type, Callable[[View, Any, Limits], Any]] = {
     c.ListWorkflows: workers.list_workflows,
     c.ListWorkers: workers.list_workers,
     c.ListLimits: flow_control.list_limits,
-    c.ListQueues: flow_control_explain.list_queues,
+    c.ListQueues: queue_queries.list_queues,
     c.ExportExecutions: exports.export_executions,
     c.ListExecutions: lists.list_executions,
     c.CountExecutions: reads.count_executions,
@@ -168,7 +176,49 @@ ANSWERS: dict[type, Callable[[View, Any, Limits], Any]] = {
 }
 
 
-def decide(view: View, call: c.Call[Any], tx: TxContext) -> Change | Refusal:
+JsonWrite = (
+    change.WriteHead
+    | change.WriteEvents
+    | change.WriteEdge
+    | change.MoveEdge
+    | change.MoveMessages
+    | change.WriteMessage
+    | change.WriteApproval
+    | change.WriteMeta
+    | change.RemoveTranscript
+    | change.WriteReport
+    | change.RemoveReports
+    | change.UseValues
+    | change.ReleaseValues
+    | WriteSchedule
+    | RemoveSchedule
+    | change.ForgetValues
+    | change.WriteHint
+    | change.WriteGrant
+    | change.WritePin
+    | change.RemovePinRow
+    | WriteAudit
+    | WriteRepair
+    | change.RemoveRows
+    | change.WriteTombstones
+    | change.WriteDescription
+    | change.WriteRate
+    | change.ForgetRates
+    | WriteLimits
+    | WriteQueue
+    | change.WriteLeaderLease
+    | change.WriteNode
+    | change.ForgetNodes
+    | change.ForgetTombstones
+    | change.WriteFeatures
+)
+"""Writes that fit into JSON."""
+
+AnyWrite = JsonWrite | change.WriteTranscript | change.WriteValue
+"""All writes. Stores match on them, so the type checker finds a store that lacks a new one."""
+
+
+def decide(view: StoreView, call: c.Call[Any], tx: TxContext) -> Change | Refusal:
     """Return the rows to write and the call's result, or a refusal that changes nothing."""
     try:
         return DECISIONS[type(call)](view, call, tx)
@@ -176,13 +226,13 @@ def decide(view: View, call: c.Call[Any], tx: TxContext) -> Change | Refusal:
         return _build_refusal(view, call, error, tx)
 
 
-def answer(view: View, call: c.Query[A], limits: Limits) -> A:
+def answer(view: StoreView, call: c.Query[A], limits: Limits) -> A:
     """Return the result of a call that only reads. Raises LoomError."""
     found: A = ANSWERS[type(call)](view, call, limits)
     return found
 
 
-def _build_refusal(view: View, call: Any, error: LoomError, tx: TxContext) -> Refusal:
+def _build_refusal(view: StoreView, call: Any, error: LoomError, tx: TxContext) -> Refusal:
     surface = SURFACE_OF.get(type(call), "")
     credential = _find_credential(call, error)
     head = view.head_named(credential.namespace, credential.execution_id) if credential else None

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMappin
 from dataclasses import replace
 from itertools import islice
 from random import Random, SystemRandom
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar, assert_never, cast
 
 from loom import acting
 from loom.clock import Clock, SystemClock
@@ -15,8 +15,8 @@ from loom.errors import LoomError
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
-from loom.kernel.audit.rows import Noted
-from loom.kernel.decide import answer, decide
+from loom.kernel.audit.rows import Noted, WriteAudit, WriteRepair
+from loom.kernel.decide import AnyWrite, answer, decide
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.gates import FEATURES
@@ -52,7 +52,6 @@ from loom.kernel.store.change import (
     UseValues,
     Write,
     WriteApproval,
-    WriteAudit,
     WriteDescription,
     WriteEdge,
     WriteEvents,
@@ -66,7 +65,6 @@ from loom.kernel.store.change import (
     WriteNode,
     WritePin,
     WriteRate,
-    WriteRepair,
     WriteReport,
     WriteTombstones,
     WriteTranscript,
@@ -74,9 +72,9 @@ from loom.kernel.store.change import (
 )
 from loom.kernel.store.flow_control import QueueRef, Waiter, WriteLimits, WriteQueue, is_laned
 from loom.kernel.store.validation import check_wellformed
-from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge, View
+from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge
 from loom.stores.flow_control import LanedClaim
-from loom.stores.memory_failures import TroubleRows
+from loom.stores.memory_failures import FailureRows
 from loom.stores.memory_flow_control import is_free
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
@@ -86,8 +84,8 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(RateRows, ScheduleRows, TroubleRows):
-    """The tables as dicts, with the methods of the kernel's `View`."""
+class Rows(RateRows, ScheduleRows, FailureRows):
+    """The tables as dicts, with the methods of the kernel's `StoreView`."""
 
     def __init__(self, clock: Clock) -> None:
         super().__init__()
@@ -453,7 +451,7 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
         free = (head for head in self._list_in_queue(QueueRef(namespace, queue)) if is_free(head, now))
         return tuple(Waiter.of(head) for head in free if not self.is_limited(head, now))[:limit]
 
-    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+    def once(self, part: Callable[[Self, *Ts], T], *arguments: *Ts) -> T:
         return part(self, *arguments)
 
     def list_for_polls(self) -> Iterable[Head]:
@@ -466,7 +464,7 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
 
     def apply(self, write: Write) -> None:
         """Apply one write of a change."""
-        match write:
+        match write := cast(AnyWrite, write):
             case WriteHead(head):
                 self._write_head(head)
             case WriteEvents(head, events):
@@ -548,6 +546,8 @@ class Rows(RateRows, ScheduleRows, TroubleRows):
                         self._forget(head)
             case WriteFeatures(features):
                 self.features_on = features
+            case _:
+                assert_never(write)
 
     def _move_edge(self, edge: Edge, parent: ExecutionRef) -> None:
         """Replace the edge in place. Removing and adding it would change the order of the children."""

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable
 from itertools import islice
+from typing import cast
 
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace
 from loom.kernel.explain.origins import EVENTS_SEARCHED, FAILURES_READ
-from loom.kernel.failures.rows import InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
+from loom.kernel.failures.rows import FailureView, InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
 from loom.kernel.model.approvals import list_wanted
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head, Status
@@ -17,8 +18,8 @@ from loom.stores.memory_audit import AuditRows
 from loom.stores.memory_flow_control import LaneRows
 
 
-class TroubleRows(LaneRows, AuditRows):
-    """The methods of `TroubleView`. `Rows` inherits them."""
+class FailureRows(LaneRows, AuditRows):
+    """The methods of `FailureView`. `Rows` inherits them."""
 
     def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]:
         return {each: self.heads[self.incarnations[each]] for each in incarnations if each in self.incarnations}
@@ -76,7 +77,7 @@ class TroubleRows(LaneRows, AuditRows):
         """Return the rows by cause, oldest first."""
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and is_troubled(head))
         groups = defaultdict(list)
-        for row in sorted(sort_troubles(self, heads), key=lambda row: (row.at, row.head)):
+        for row in sorted(sort_troubles(cast(FailureView, self), heads), key=lambda row: (row.at, row.head)):
             groups[row.cause].append(row)
         return groups
 

@@ -28,7 +28,7 @@ IDLE_S = 30.0  # between the reads of an execution that is parked or doesn't exi
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Options:
-    """The options of a stream. `after`: the place that its reader has reached. `unwanted`: the types to leave out."""
+    """The options of a stream. `after`: the cursor that its reader has reached. `unwanted`: the types to leave out."""
 
     after: Cursor | None
     all_runs: bool
@@ -48,15 +48,15 @@ class Feed:
         self._request = request
         self._options = options
         self._reader = Reader(backend, request.namespace, request.execution_id)
-        self._place: Cursor | None = None  # until the execution is found
-        self._sent_place = options.after
+        self._cursor: Cursor | None = None  # until the execution is found
+        self._sent_cursor = options.after
         self._sent_status: m.StatusMessage | None = None
         self._changed = asyncio.Event()
 
     async def locate(self) -> None:
         """Find the execution. Raises NotFound unless the stream may wait for it, and Deleted or Gone."""
         try:
-            self._place = await self._reader.locate(self._options.after, all_runs=self._options.all_runs)
+            self._cursor = await self._reader.locate(self._options.after, all_runs=self._options.all_runs)
         except NotFound:
             if self._options.after or not self._options.wait_for_start:
                 raise
@@ -83,14 +83,14 @@ class Feed:
         deadline, pause_s = min(latest, clock() + self._options.wait_s), GAP_S
         while not self._backend.polls.stopping and clock() < latest:
             self._changed.clear()
-            before, page = self._place, await self._send_next_page(connection)
+            before, page = self._cursor, await self._send_next_page(connection)
             if page and page.is_last:
                 return
             if page and may_have_more(page):
                 continue
             if clock() >= deadline:
                 return
-            pause_s = min(2 * (pause_s if self._place == before else GAP_S), LOOK_AGAIN_S)
+            pause_s = min(2 * (pause_s if self._cursor == before else GAP_S), LOOK_AGAIN_S)
             is_idle = page is None or page.log.status is Status.PARKED
             until, page = min(deadline, clock() + (IDLE_S if is_idle else pause_s)), None  # free it during the wait
             await asyncio.sleep(GAP_S)
@@ -98,39 +98,39 @@ class Feed:
 
     async def _send_next_page(self, connection: Connection) -> Page | None:
         """Return the page that was sent, or None if the execution doesn't exist yet."""
-        if self._place is None:
+        if self._cursor is None:
             await self.locate()
-        if self._place is None:
+        if self._cursor is None:
             await connection.flush()
             return None
-        page = await self._reader.read_page(self._place)
+        page = await self._reader.read_page(self._cursor)
         with Share(self._backend.capacity.memory) as share:
             if (size := size_of_page(page)) > SMALL_BYTES:
                 share.take(size)
             status = await self._reader.read_status(page)
-            for message, place in list_messages(page, self._place):
-                await self._send(connection, message, place)
+            for message, cursor in list_messages(page, self._cursor):
+                await self._send(connection, message, cursor)
             if status is not None and status != self._sent_status:
                 await self._send(connection, status, page.end)
-            await (self._send_end if page.is_last else self._send_place)(connection, page.end)
+            await (self._send_end if page.is_last else self._send_cursor)(connection, page.end)
             await connection.flush()
-        self._place, self._sent_status = page.end, status or self._sent_status
+        self._cursor, self._sent_status = page.end, status or self._sent_status
         return page
 
-    async def _send(self, connection: Connection, message: m.Message, place: Cursor) -> None:
+    async def _send(self, connection: Connection, message: m.Message, cursor: Cursor) -> None:
         if (name := m.type_of(type(message))) not in self._options.unwanted:
             with Share(self._backend.capacity.memory) as share:
                 message = await self._reader.resolve(message, share)
-                await connection.add(m.format_message(name, message, m.format_id(place)))
-            self._sent_place = place
+                await connection.add(m.format_message(name, message, m.format_id(cursor)))
+            self._sent_cursor = cursor
 
-    async def _send_place(self, connection: Connection, place: Cursor) -> None:
+    async def _send_cursor(self, connection: Connection, cursor: Cursor) -> None:
         """Send an id without a message, so that the next connection doesn't read the same events again."""
-        if place != self._sent_place:
-            await connection.add(f"id: {m.format_id(place)}\n\n".encode())
-            self._sent_place = place
+        if cursor != self._sent_cursor:
+            await connection.add(f"id: {m.format_id(cursor)}\n\n".encode())
+            self._sent_cursor = cursor
 
-    async def _send_end(self, connection: Connection, place: Cursor) -> None:
-        end = await self._reader.read_end(place)
+    async def _send_end(self, connection: Connection, cursor: Cursor) -> None:
+        end = await self._reader.read_end(cursor)
         document = await describe_end(self._backend, self._request, self._request.execution_id, end)
         await connection.add(m.format_message("end", document, m.LAST_ID))

@@ -12,7 +12,7 @@ from loom.kernel.store.validation import GREATEST
 from loom_event_store.api.streams import ONE_LINE
 
 LAST_ID = "end"
-PLACE_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}"
+CURSOR_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}"
 
 
 @lenient_dataclass
@@ -21,7 +21,7 @@ class ReportMessage:
 
     `step`: the id of the step, which no other step has in any run. `name`: the name of the step.
 
-    `start`: the place of the first value among those of this step. Drop the values that you have from this place on,
+    `start`: the cursor of the first value among those of this step. Drop the values that you have from this cursor on,
     then add the new ones. `values`: the new values, as a list.
     """
 
@@ -143,12 +143,12 @@ def format_message(type: str, data: object, id: str | None = None) -> bytes:
     return (f"event: {type}\n" + (f"id: {id}\n" if id else "") + f"data: {line}\n\n").encode(errors="replace")
 
 
-def format_id(place: Cursor) -> str:
-    """Return the id of a message, after which a reader is at this place."""
-    return ".".join(str(int(number)) for number in astuple(place))
+def format_id(cursor: Cursor) -> str:
+    """Return the id of a message, after which a reader is at this cursor."""
+    return ".".join(str(int(number)) for number in astuple(cursor))
 
 
 def parse_id(id: str) -> Cursor:
-    """Return the place that an id of the form PLACE_ID stands for."""
+    """Return the cursor that an id of the form CURSOR_ID stands for."""
     chain, run, incarnation, seq, report = (min(int(part), GREATEST) for part in id.split("."))
     return Cursor(chain=Chain(chain), run=run, incarnation=Incarnation(incarnation), seq=seq, report=report)

@@ -35,10 +35,10 @@ def size_of_page(page: Page) -> int:
 
 
 def list_messages(page: Page, asked: Cursor) -> Iterator[tuple[m.Message, Cursor]]:
-    """Yield each message with the place after it. `asked` is the place for which the page was read."""
-    run = page.place.run
+    """Yield each message with the cursor after it. `asked` is the cursor for which the page was read."""
+    run = page.cursor.run
     if run > asked.run:
-        yield m.SkippedMessage(first_run=asked.run, last_run=run - 1), page.place
+        yield m.SkippedMessage(first_run=asked.run, last_run=run - 1), page.cursor
     for event in page.log.events:
         if message := _describe_event(event, run):
             yield message, replace(page, log=replace(page.log, events=(event,), reports=())).end

@@ -48,17 +48,17 @@ class Reader:
         return await self._backend.capacity.read(self._backend.store, call)
 
     async def locate(self, after: Cursor | None, *, all_runs: bool) -> Cursor:
-        """Return the first place of the stream. Raises NotFound, Deleted, or Gone if `after` is in another chain."""
+        """Return the first cursor of the stream. Raises NotFound, Deleted, or Gone if `after` is in another chain."""
         head = of_chain(await self._read_head(), after.chain if after else ANY)
         return after or (Cursor.before_chain(head) if all_runs else Cursor.before(head))
 
-    async def read_page(self, place: Cursor) -> Page:
+    async def read_page(self, cursor: Cursor) -> Page:
         """Return the next page. Most streams watch a parked execution, so first ask cheaply whether it has moved."""
         if self._is_parked:
             log = await self._read_last(ANY)
-            if (log.incarnation, log.last_seq, log.status) == (place.incarnation, place.seq, Status.PARKED):
-                return Page(place=place, log=log, is_newest=True)
-        page = trim_page(await Runs(self, self._namespace, self._id).read(place, limit=PAGE_EVENTS))
+            if (log.incarnation, log.last_seq, log.status) == (cursor.incarnation, cursor.seq, Status.PARKED):
+                return Page(cursor=cursor, log=log, is_newest=True)
+        page = trim_page(await Runs(self, self._namespace, self._id).read(cursor, limit=PAGE_EVENTS))
         self._is_parked = page.log.status is Status.PARKED and not may_have_more(page)
         return page
 
@@ -70,11 +70,11 @@ class Reader:
         is_blocked = status is Status.PARKED and (await self._read_head()).display_status == "blocked"
         meta = await self.ask(c.ReadMeta(namespace=self._namespace, execution_id=self._id))
         value = split_members(meta.meta or NULL)["status"]
-        return m.StatusMessage(run=page.place.run, status="blocked" if is_blocked else str(status), value=value)
+        return m.StatusMessage(run=page.cursor.run, status="blocked" if is_blocked else str(status), value=value)
 
-    async def read_end(self, place: Cursor) -> Event:
-        """Return the terminal event of the run that has ended at this place."""
-        end = (await self._read_last(place.incarnation)).end
+    async def read_end(self, cursor: Cursor) -> Event:
+        """Return the terminal event of the run that has ended at this cursor."""
+        end = (await self._read_last(cursor.incarnation)).end
         assert end is not None
         return end
 

@@ -22,7 +22,7 @@ from loom_servicekit.api.schemas import schema_of
 
 _MESSAGES = get_args(m.Message)
 _TYPES = [m.type_of(message) for message in _MESSAGES]
-_ID = TextForm(rule="must be the id of a message of this stream", pattern=f"{m.LAST_ID}|{m.PLACE_ID}")
+_ID = TextForm(rule="must be the id of a message of this stream", pattern=f"{m.LAST_ID}|{m.CURSOR_ID}")
 _SOME_TYPES = TextForm(
     rule=f"must be some of {', '.join(_TYPES)}, with commas between them",
     pattern="({0})(,({0}))*".format("|".join(_TYPES)),

@@ -13,10 +13,9 @@ from loom.kernel.audit.checks import Difference, Facts, compare, list_log_faults
 from loom.kernel.audit.deadlocks import find_circles
 from loom.kernel.audit.flow_control import find_lost_lanes
 from loom.kernel.audit.log_reader import NOTHING_READ, SHOWN_MAX, advance, choose_beginning, renew_seal
-from loom.kernel.audit.rows import AuditedHead, AuditRow, Progress, Wanted
+from loom.kernel.audit.rows import AuditedHead, AuditRow, AuditView, Progress, Wanted
 from loom.kernel.model.heads import ENDED, Head, Status
 from loom.kernel.model.parks import MessageWait
-from loom.kernel.store.view import View
 
 EVENTS_MAX = 10_000
 """The limit of events that one call reads. With more, it would delay the server's other requests for too long."""
@@ -75,7 +74,7 @@ def read_row(subject: AuditedHead) -> AuditRow:
     return AuditRow(head=subject.number, version=stored.version, incarnation=incarnation)
 
 
-def examine(view: View, readings: Sequence[Reading], *, events_max: int = EVENTS_MAX) -> list[Examined]:
+def examine(view: AuditView, readings: Sequence[Reading], *, events_max: int = EVENTS_MAX) -> list[Examined]:
     """Audit these executions, and read up to `events_max` events for it. The first that has new ones makes progress.
 
     All reads come before the work on their rows, because Postgres begins again after each read.

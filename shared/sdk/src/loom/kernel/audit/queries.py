@@ -12,11 +12,10 @@ from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audit.examination import Examined, Reading, examine, read_row
 from loom.kernel.audit.log_reader import NOTHING_READ
-from loom.kernel.audit.rows import AuditedHead, Noted
+from loom.kernel.audit.rows import AuditedHead, AuditView, Noted
 from loom.kernel.model.heads import Status
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules.fence import require_not_deleted
-from loom.kernel.store.view import View
 
 NEW_MS = 60_000
 """The age at which the lane `new` visits an execution. Most have ended by then, and need no second visit."""
@@ -29,7 +28,7 @@ ROWS_FOR_EVENT = 20
 A = TypeVar("A")
 
 
-def read_audit(view: View, call: c.ReadAudit, limits: Limits) -> Noted[c.AuditReport]:
+def read_audit(view: AuditView, call: c.ReadAudit, limits: Limits) -> Noted[c.AuditReport]:
     """Audit one execution. Raises NotFound, and Deleted for a tombstone that has no events."""
     subject = read_subject(view, call.namespace, call.execution_id)
     if _is_gone(subject):
@@ -39,7 +38,7 @@ def read_audit(view: View, call: c.ReadAudit, limits: Limits) -> Noted[c.AuditRe
     return _note(replace(_build_report(examined), repairs=repairs), [examined])
 
 
-def read_subject(view: View, namespace: Namespace, execution_id: ExecutionId) -> AuditedHead:
+def read_subject(view: AuditView, namespace: Namespace, execution_id: ExecutionId) -> AuditedHead:
     """Return the execution with this id, even if its head can't be read. Raises NotFound."""
     number = view.number_named(namespace, execution_id)
     if number is None:
@@ -51,7 +50,7 @@ def _is_gone(subject: AuditedHead) -> bool:
     return subject.head is not None and subject.head.status is Status.DELETED and not subject.log_end
 
 
-def audit(view: View, call: c.Audit, limits: Limits) -> Noted[c.Audited]:
+def audit(view: AuditView, call: c.Audit, limits: Limits) -> Noted[c.Audited]:
     """Audit a set of executions. Raises TooLarge if there are too many."""
     if len(call.incarnations) > TOGETHER_MAX:
         raise TooLarge(f"{len(call.incarnations)} executions, at most {TOGETHER_MAX} per call: split them")
@@ -82,7 +81,7 @@ def _note(answer: A, examined: Sequence[Examined]) -> Noted[A]:
 # --- pages ------------------------------------------------------------------------------------------------------------
 
 
-def audit_page(view: View, call: c.AuditNamespace | c.AuditStore, limits: Limits) -> Noted[c.AuditPage]:
+def audit_page(view: AuditView, call: c.AuditNamespace | c.AuditStore, limits: Limits) -> Noted[c.AuditPage]:
     """Audit the executions after the cursor, up to the first whose log is too long to finish.
 
     The cursor is twice the last number that was finished, plus one if the next is begun, so that `full` continues it.
@@ -121,7 +120,7 @@ def _up_to_unfinished(examined: Iterable[Examined]) -> Iterator[Examined]:
 # --- the continuous audit ---------------------------------------------------------------------------------------------
 
 
-def audit_next(view: View, call: c.AuditNext, limits: Limits) -> Noted[c.AuditRound]:
+def audit_next(view: AuditView, call: c.AuditNext, limits: Limits) -> Noted[c.AuditRound]:
     """Audit the next executions of a lane, at least one, and move its cursor. All lanes but `new` begin again."""
     after, limit = view.lane_cursor(call.lane), max(1, call.limit // EVENTS_FOR_HEAD // 2)
     subjects = view.subjects(view.numbers_in_lane(call.lane, after, limit))
@@ -159,7 +158,7 @@ def _cost_of(examined: Examined) -> int:
 # --- findings ---------------------------------------------------------------------------------------------------------
 
 
-def list_findings(view: View, call: c.ListFindings | c.ListAllFindings, limits: Limits) -> c.AuditFindings:
+def list_findings(view: AuditView, call: c.ListFindings | c.ListAllFindings, limits: Limits) -> c.AuditFindings:
     """Return a page of the open findings. The cursor is the `row_id` of the last execution."""
     namespace = call.namespace if isinstance(call, c.ListFindings) else None
     numbers = view.numbers_with_findings(namespace, int(call.cursor or 0), call.limit + 1)

@@ -13,7 +13,7 @@ from loom.kernel.audit.checks import Facts, greatest_token, list_corrections, li
 from loom.kernel.audit.examination import EVENTS_MAX, Examined, Reading, examine, read_row
 from loom.kernel.audit.log_reader import format_changed
 from loom.kernel.audit.queries import read_subject
-from loom.kernel.audit.rows import AuditedHead, AuditRow, Seal, summarize
+from loom.kernel.audit.rows import AuditedHead, AuditRow, AuditView, Seal, WriteAudit, WriteRepair, summarize
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
@@ -22,8 +22,7 @@ from loom.kernel.rules.end import tell_parent
 from loom.kernel.rules.fence import matches_seen, require_live
 from loom.kernel.rules.park import hint_parked
 from loom.kernel.rules.resume import is_held, reopen
-from loom.kernel.store.change import Change, TxContext, WriteAudit, WriteEdge, WriteHead, WriteRepair
-from loom.kernel.store.view import View
+from loom.kernel.store.change import Change, TxContext, WriteEdge, WriteHead
 
 RULE = "repair"
 """The name of a repair in grants and hints."""
@@ -31,7 +30,7 @@ RULE = "repair"
 _SECRET = frozenset({"grant_hash"})
 
 
-def repair(view: View, call: c.Repair, tx: TxContext) -> Change:
+def repair(view: AuditView, call: c.Repair, tx: TxContext) -> Change:
     """Audit the execution again under its lock, and correct what its log proves to be wrong (I8).
 
     It takes no lease, and only raises a token that is behind (ADR 18). Raises NotFound, Deleted or Gone.
@@ -53,7 +52,7 @@ def repair(view: View, call: c.Repair, tx: TxContext) -> Change:
     return changes.change(replace(result, status=changes.head.display_status))
 
 
-def _examine_again(view: View, head: Head) -> Examined:
+def _examine_again(view: AuditView, head: Head) -> Examined:
     """Read the whole log again. If it is too long for one call, continue the earlier audits instead."""
     (subject,) = view.subjects((head.row_id,))
     if subject.log_end <= EVENTS_MAX:
@@ -171,7 +170,7 @@ def _announce_park(changes: ChangeBuilder) -> None:
 # --- acceptance -------------------------------------------------------------------------------------------------------
 
 
-def accept_findings(view: View, call: c.AcceptFindings, tx: TxContext) -> Change:
+def accept_findings(view: AuditView, call: c.AcceptFindings, tx: TxContext) -> Change:
     """Close the suspect findings of an execution. Raises NotFound, and Gone if its id has another incarnation."""
     subject = read_subject(view, call.namespace, call.execution_id)
     if subject.head is not None and not matches_seen(subject.head, call.incarnation):
@@ -179,7 +178,7 @@ def accept_findings(view: View, call: c.AcceptFindings, tx: TxContext) -> Change
     return _accept(subject, call.reason, tx)
 
 
-def accept_row(view: View, call: c.AcceptRow, tx: TxContext) -> Change:
+def accept_row(view: AuditView, call: c.AcceptRow, tx: TxContext) -> Change:
     """Close the suspect findings of the rows with this number. Do nothing if there are none."""
     (subject,) = view.subjects((call.row,))
     return _accept(subject, call.reason, tx)
@@ -212,7 +211,7 @@ def _reseal(row: AuditRow) -> AuditRow:
     )
 
 
-def overwrite(view: View, execution: ExecutionRef, head: Mapping[str, Any], edges: Mapping[str, Any]) -> Change:
+def overwrite(view: AuditView, execution: ExecutionRef, head: Mapping[str, Any], edges: Mapping[str, Any]) -> Change:
     """Set fields of a head and of the edges to its parents, as manual SQL would. For tests."""
     before = require_live(view.head_named(execution.namespace, execution.execution_id), execution.incarnation)
     written = (WriteEdge(replace(edge, **edges)) for edge in view.edges_of_child(execution))

@@ -13,6 +13,8 @@ from loom.kernel.model.heads import Head, Pin
 from loom.kernel.model.log_digests import EMPTY_LOG
 from loom.kernel.model.parks import EdgeStatus
 from loom.kernel.model.pins import AUDIT_OWNER
+from loom.kernel.store.change import Write
+from loom.kernel.store.view import View
 
 REPAIRS_SHOWN = 100
 
@@ -143,8 +145,21 @@ class Noted(Generic[A]):
     cursor: tuple[c.AuditLane, int] | None = None
 
 
-class AuditView(Protocol):
-    """The part of a `View` that audits read. Heads are named by their `row_id`, and each method is a single read."""
+@dataclass(frozen=True, slots=True)
+class WriteAudit(Write):
+    """Insert the row, or replace it under the next version. Set or remove the pin of its findings."""
+
+    row: AuditRow
+
+
+@dataclass(frozen=True, slots=True)
+class WriteRepair(Write):
+    head: int
+    record: c.RepairRecord
+
+
+class AuditView(View, Protocol):
+    """A view with the reads of audits. Heads are named by their `row_id`, and each method is a single read."""
 
     def number_named(self, namespace: Namespace, execution_id: ExecutionId) -> int | None: ...
 

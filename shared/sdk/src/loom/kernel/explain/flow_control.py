@@ -7,18 +7,18 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.explain.origins import OriginView
 from loom.kernel.explain.queries import explain_alone
 from loom.kernel.explain.why import claimable_since
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.flow_control import QueueRef, Waiter
-from loom.kernel.store.view import View
 
 QUEUES_MAX = 200
 COUNTED_MAX = 1_000
 HELD_MAX = 10  # groups of a queue
 
 
-def list_queues(view: View, call: c.ListQueues, limits: Limits) -> c.Queues:
+def list_queues(view: OriginView, call: c.ListQueues, limits: Limits) -> c.Queues:
     """Return for each queue how many executions wait, and why the oldest one does."""
     now = view.now()
     paused = {QueueRef(state.namespace, state.queue): state for state in view.paused_queues(QUEUES_MAX)}
@@ -27,7 +27,9 @@ def list_queues(view: View, call: c.ListQueues, limits: Limits) -> c.Queues:
     return c.Queues(now=now, items=tuple(backlogs), hint_since=view.oldest_hint())
 
 
-def _backlog(view: View, queue_ref: QueueRef, pause: c.QueueState | None, now: Instant, limits: Limits) -> c.Backlog:
+def _backlog(
+    view: OriginView, queue_ref: QueueRef, pause: c.QueueState | None, now: Instant, limits: Limits
+) -> c.Backlog:
     backlog, first = view.once(_count, queue_ref, pause, now)
     if first is None or (oldest := view.head_of(first.incarnation)) is None:
         return backlog
@@ -36,7 +38,7 @@ def _backlog(view: View, queue_ref: QueueRef, pause: c.QueueState | None, now: I
 
 
 def _count(
-    view: View, queue_ref: QueueRef, pause: c.QueueState | None, now: Instant
+    view: OriginView, queue_ref: QueueRef, pause: c.QueueState | None, now: Instant
 ) -> tuple[c.Backlog, Waiter | None]:
     """Return the numbers of a queue, and the execution that has waited longest for a worker."""
     waiting, limited = view.list_unclaimed(*queue_ref, now, COUNTED_MAX), view.list_limited(queue_ref, now, COUNTED_MAX)
@@ -54,7 +56,7 @@ def _count(
     return backlog, min(waiting, key=claimable_since, default=None)
 
 
-def _count_held(view: View, queue_ref: QueueRef, limited: tuple[Waiter, ...]) -> tuple[c.HeldGroup, ...]:
+def _count_held(view: OriginView, queue_ref: QueueRef, limited: tuple[Waiter, ...]) -> tuple[c.HeldGroup, ...]:
     counts = Counter(sorted(each.group for each in limited if each.group)).most_common(HELD_MAX)
     capacities = view.capacities(queue_ref, tuple(group for group, _ in counts)) if counts else {}
     return tuple(

@@ -17,6 +17,7 @@ from loom.kernel.calls import Origin
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
+from loom.kernel.store.view import View
 from loom.kernel.text.events import format_block, shorten
 
 FAILURES_READ, EVENTS_SEARCHED = 10, 1_000
@@ -35,10 +36,8 @@ _NOT_OWN = re.compile(r"^<frozen |/(loom/(worker|client|kernel)|pydantic)/|/(pyt
 _INSTALLED = re.compile(r"/(site|dist)-packages/")
 
 
-class OriginView(Protocol):
-    """The part of `View` that origins are read from."""
-
-    def heads_of(self, incarnations: Iterable[Incarnation]) -> dict[Incarnation, Head]: ...
+class OriginView(View, Protocol):
+    """A view that also reads the failures in logs."""
 
     def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         """Return the last FAILURES_READ failures of each head, newest first: its own, those of steps and children."""

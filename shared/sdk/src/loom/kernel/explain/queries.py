@@ -8,7 +8,7 @@ from dataclasses import replace
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.explain.missed_messages import list_missed
-from loom.kernel.explain.origins import trace_origins
+from loom.kernel.explain.origins import OriginView, trace_origins
 from loom.kernel.explain.ownership import list_token_records
 from loom.kernel.explain.text import format_next, format_origin, format_why
 from loom.kernel.explain.why import CHILDREN_SHOWN, Diagnostics, locate_culprit, why
@@ -23,7 +23,6 @@ from loom.kernel.rules.fence import require_found
 from loom.kernel.rules.flow_control import why_limited
 from loom.kernel.rules.reads import read_ownership
 from loom.kernel.store import blocked_steps, map_progress
-from loom.kernel.store.view import View
 from loom.kernel.text.events import format_event, list_running_steps, shorten
 
 POLL_SEEN_MS = 60_000  # a worker that polled this recently counts as polling
@@ -34,7 +33,7 @@ ERROR_CHARS = 300
 EVENTS_READ = 200  # to find the running steps of a cancelled execution
 
 
-def read_why(view: View, call: c.ReadWhy, limits: Limits) -> c.Why:
+def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
     """Explain why the execution and the children that it waits for do not progress. Raises NotFound."""
     now = view.now()
     head = require_found(view.head_named(call.namespace, call.execution_id), call.execution_id)
@@ -53,7 +52,7 @@ def read_why(view: View, call: c.ReadWhy, limits: Limits) -> c.Why:
     )
 
 
-def _follow(view: View, first: c.Cause, limits: Limits, now: Instant) -> Iterator[c.Cause]:
+def _follow(view: OriginView, first: c.Cause, limits: Limits, now: Instant) -> Iterator[c.Cause]:
     """Yield `first` and the children that it waits for, each below its parent; at most `CAUSES_MAX`."""
     pending = [first]
     seen = {first.head.incarnation}
@@ -69,12 +68,14 @@ def _follow(view: View, first: c.Cause, limits: Limits, now: Instant) -> Iterato
         pending = [*below, *pending]
 
 
-def explain_alone(view: View, head: Head, limits: Limits) -> c.Reason:
+def explain_alone(view: OriginView, head: Head, limits: Limits) -> c.Reason:
     """Return the first reason why this execution does not progress, without looking at its children."""
     return locate_culprit([_cause(view, 0, head, view.now(), limits)])[1]
 
 
-def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits, events: tuple[Event, ...] = ()) -> c.Cause:
+def _cause(
+    view: OriginView, depth: int, head: Head, now: Instant, limits: Limits, events: tuple[Event, ...] = ()
+) -> c.Cause:
     """Explain one execution. Only with its last `events`, also mention its maps and the messages that it has missed."""
     is_owned = head.status is Status.RUNNING and head.holds_lease(now)
     noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token) if is_owned else ()
@@ -102,7 +103,7 @@ def _cause(view: View, depth: int, head: Head, now: Instant, limits: Limits, eve
     return c.Cause(depth=depth, head=head, reasons=why(head, diagnostics))
 
 
-def _read_error(view: View, head: Head) -> str | None:
+def _read_error(view: OriginView, head: Head) -> str | None:
     """Return the error of a failed execution with the line that raised it, also if that is in a step or child.
 
     For a cancelled one, return who has ended it and why.
@@ -117,12 +118,12 @@ def _read_error(view: View, head: Head) -> str | None:
     return shorten(": ".join(filter(None, (" › ".join(origin.through), format_origin(origin)))), ERROR_CHARS)
 
 
-def _read_end(view: View, head: Head) -> str | None:
+def _read_end(view: OriginView, head: Head) -> str | None:
     end = view.terminal_event(head.row_id)
     return None if end is None else shorten(" ".join(format_event(end).split()), ERROR_CHARS) or None
 
 
-def count_outdated(view: View, head: Head, now: Instant) -> int:
+def count_outdated(view: OriginView, head: Head, now: Instant) -> int:
     """Count the workers that poll for the head's workflow, if all of them are too old for its replay rules. Else 0."""
     since = Instant(now - POLL_SEEN_MS)
     if head.status not in (Status.PENDING, Status.RUNNING) or view.pollers(head, since):
@@ -130,17 +131,17 @@ def count_outdated(view: View, head: Head, now: Instant) -> int:
     return view.pollers(replace(head, replay=1), since)
 
 
-def _read_blocked_steps(view: View, head: Head, limit: int) -> tuple[c.Reason, ...]:
+def _read_blocked_steps(view: OriginView, head: Head, limit: int) -> tuple[c.Reason, ...]:
     note = view.transcript_bytes(head.row_id, blocked_steps.REF) if head.status in LIVE else None
     return blocked_steps.read_reasons(note, head, limit)
 
 
-def _read_running_steps(view: View, head: Head) -> tuple[str, ...]:
+def _read_running_steps(view: OriginView, head: Head) -> tuple[str, ...]:
     is_ending = head.cancel_seq is not None and head.owner is not None
     return list_running_steps(view.last_events(head.row_id, EVENTS_READ)) if is_ending else ()
 
 
-def read_story(view: View, call: c.ReadStory, limits: Limits) -> c.Story:
+def read_story(view: OriginView, call: c.ReadStory, limits: Limits) -> c.Story:
     """Return everything about the execution. For a deleted one only `why` is left. Raises NotFound."""
     explanation = read_why(view, c.ReadWhy(namespace=call.namespace, execution_id=call.execution_id), limits)
     head = explanation.head
@@ -158,13 +159,13 @@ def read_story(view: View, call: c.ReadStory, limits: Limits) -> c.Story:
     )
 
 
-def _read_owners(view: View, head: Head) -> tuple[c.TokenRecord, ...]:
+def _read_owners(view: OriginView, head: Head) -> tuple[c.TokenRecord, ...]:
     grants, refusals = view.grants(head.row_id), view.refusals(head.row_id)
     ownership = c.Ownership(token=head.token, owner=None, lease_until=None, grants=grants, refusals=refusals, writes=())
     return list_token_records(ownership, {})
 
 
-def _read_token_records(view: View, call: c.ReadStory, limits: Limits) -> tuple[c.TokenRecord, ...]:
+def _read_token_records(view: OriginView, call: c.ReadStory, limits: Limits) -> tuple[c.TokenRecord, ...]:
     ownership = read_ownership(view, c.ReadOwnership(namespace=call.namespace, execution_id=call.execution_id), limits)
     granted = {grant.token for grant in ownership.grants}
     firsts = [write.first_seq for write in ownership.writes if write.token not in granted]

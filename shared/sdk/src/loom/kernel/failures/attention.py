@@ -4,24 +4,25 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from loom.ids import ExecutionRef, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audit.examination import read_row
+from loom.kernel.audit.rows import AuditView
 from loom.kernel.explain.queries import POLL_SEEN_MS, count_outdated
 from loom.kernel.explain.why import explain_approval
 from loom.kernel.failures.queries import OLDEST_SHOWN, add_sorted, make_need, read_failures
-from loom.kernel.failures.rows import InProgress, Sorted, is_troubled
+from loom.kernel.failures.rows import FailureView, InProgress, Sorted, is_troubled
 from loom.kernel.failures.text import format_holds, format_need, format_others, format_paused
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.schedules.queries import list_schedule_needs
+from loom.kernel.schedules.rows import ScheduleView
 from loom.kernel.store.flow_control import QueueRef, Waiter
 from loom.kernel.store.rates import list_holds
-from loom.kernel.store.view import View
 
 LOOKED_MAX = 500
 """How many heads are read for each kind of need, and for each queue."""
@@ -32,6 +33,10 @@ GROUPS_MAX = 50  # of failures, and of all other needs
 GRACE_MS = 10_000  # a timer that should have fired longer ago than this is overdue
 FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
 """A group of failures is a need for this long after its latest one, which covers a weekend. Blocks don't expire."""
+
+
+class AttentionView(FailureView, AuditView, ScheduleView, Protocol):
+    """A view of all features that may need attention."""
 
 
 class NeedyExecution(NamedTuple):
@@ -53,10 +58,12 @@ class NeedyExecution(NamedTuple):
         return ExecutionRef(namespace=self.like.namespace, execution_id=id, incarnation=incarnation)
 
 
-Finder = Callable[[View, Namespace | None, Instant], Iterator[NeedyExecution]]
+Finder = Callable[[AttentionView, Namespace | None, Instant], Iterator[NeedyExecution]]
 
 
-def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Limits) -> c.Needs | Sorted[c.Needs]:
+def list_needs(
+    view: AttentionView, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Limits
+) -> c.Needs | Sorted[c.Needs]:
     """Group the executions by the action that they need. Findings of the audit come first, then blocks and failures."""
     now, namespace = view.now(), call.namespace if isinstance(call, c.ListNamespaceNeeds) else None
     failures = view.once(read_failures, namespace, None, GROUPS_MAX)
@@ -76,7 +83,7 @@ def list_needs(view: View, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Lim
     return add_sorted(view, namespace, needs)
 
 
-def _group_all(view: View, namespace: Namespace | None, now: Instant) -> tuple[list[list[c.Need]], set[int]]:
+def _group_all(view: AttentionView, namespace: Namespace | None, now: Instant) -> tuple[list[list[c.Need]], set[int]]:
     """Return the needs of each kind, and the row ids of their executions."""
     finders = (_find_audited, _find_without_worker, _find_overdue, _find_without_decision)
     kinds = [view.once(_find, finder, namespace, now) for finder in finders]
@@ -84,7 +91,7 @@ def _group_all(view: View, namespace: Namespace | None, now: Instant) -> tuple[l
     return [list(_group(kind, seen)) for kind in kinds], seen
 
 
-def _find(view: View, finder: Finder, namespace: Namespace | None, now: Instant) -> list[NeedyExecution]:
+def _find(view: AttentionView, finder: Finder, namespace: Namespace | None, now: Instant) -> list[NeedyExecution]:
     return list(finder(view, namespace, now))
 
 
@@ -92,7 +99,7 @@ def _is_need(group: c.FailureGroup, now: Instant) -> bool:
     return group.status == "blocked" or (not group.is_child and now - group.last_at < FAILURE_NEEDS_MS)
 
 
-def _list_paused(view: View, namespace: Namespace | None, now: Instant) -> Iterator[c.Need]:
+def _list_paused(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[c.Need]:
     """Yield a need for each paused queue, also an empty one, because somebody has to resume it."""
     paused = [state for state in view.paused_queues(PAUSED_SEARCHED) if namespace in (None, state.namespace)]
     for state in paused[:QUEUES_MAX]:
@@ -109,7 +116,7 @@ def _list_paused(view: View, namespace: Namespace | None, now: Instant) -> Itera
         )
 
 
-def _describe_holds(view: View, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:
+def _describe_holds(view: AttentionView, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:
     """Return a sentence for each rate that holds executions which are in no need. They continue by themselves."""
     heads = view.held_heads(namespace, LOOKED_MAX)
     holds = [hold for head in heads if head.row_id not in seen for hold in list_holds(head.waits, None, now)]
@@ -117,7 +124,7 @@ def _describe_holds(view: View, namespace: Namespace | None, now: Instant, seen:
 
 
 def _count_others(
-    view: View, namespace: Namespace | None, now: Instant, seen: set[int], needs: Iterable[c.Need]
+    view: AttentionView, namespace: Namespace | None, now: Instant, seen: set[int], needs: Iterable[c.Need]
 ) -> dict[str, tuple[int, bool]]:
     """Count by kind the executions that are in no need, and return with each number whether there may be more."""
     namespaces = view.namespaces() if namespace is None else (namespace,)
@@ -177,14 +184,14 @@ def _need(group: list[NeedyExecution], *, more: bool) -> c.Need:
     )
 
 
-def _find_audited(view: View, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
+def _find_audited(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     for subject in view.subjects(view.numbers_with_findings(namespace, 0, LOOKED_MAX)):
         if subject.head is not None and (findings := read_row(subject).findings):
             reason = c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
             yield NeedyExecution.of(subject.head, reason)
 
 
-def _find_without_decision(view: View, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
+def _find_without_decision(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     """Yield each execution with an open approval once, whether it is parked or runs a step in another branch."""
     approvals = view.oldest_approvals(namespace, LOOKED_MAX, now)
     if not approvals:
@@ -198,7 +205,7 @@ def _find_without_decision(view: View, namespace: Namespace | None, now: Instant
             yield NeedyExecution(approval.head, approval, approval.requested_at, like, explain_approval(approval))
 
 
-def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
+def _find_overdue(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     before = Instant(now - GRACE_MS)
     for head in view.due("overdue", 0, LOOKED_MAX, before):
         if namespace not in (None, head.namespace) or is_troubled(head):
@@ -207,12 +214,12 @@ def _find_overdue(view: View, namespace: Namespace | None, now: Instant) -> Iter
             yield NeedyExecution.of(head, c.Reason(code="timer-overdue", since=head.wake_at))
 
 
-def _is_full(view: View, head: Head, now: Instant) -> bool:
+def _is_full(view: AttentionView, head: Head, now: Instant) -> bool:
     """Return whether workers could run the execution, but have stopped polling because they have no room."""
     return head.quarantined_at is None and view.busy(head, now) > 0
 
 
-def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
+def _find_without_worker(view: AttentionView, wanted: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
     """Yield executions that no worker polls for. They gather at the front of their queue, because others are claimed.
 
     Quarantined ones need a worker that asks for such executions, so they have another code.
@@ -221,7 +228,7 @@ def _find_without_worker(view: View, wanted: Namespace | None, now: Instant) -> 
         yield from view.once(_list_unpolled, namespace, queue, now)
 
 
-def _list_unpolled(view: View, namespace: Namespace, queue: str, now: Instant) -> list[NeedyExecution]:
+def _list_unpolled(view: AttentionView, namespace: Namespace, queue: str, now: Instant) -> list[NeedyExecution]:
     lists = view.once(_sort_waiters, namespace, queue, now)
     heads = view.heads_of(alike[0].incarnation for alike in lists) if lists else {}
     reasons = {incarnation: _why_without_worker(view, head, now) for incarnation, head in heads.items()}
@@ -233,7 +240,7 @@ def _list_unpolled(view: View, namespace: Namespace, queue: str, now: Instant) -
     ]
 
 
-def _sort_waiters(view: View, namespace: Namespace, queue: str, now: Instant) -> list[list[Waiter]]:
+def _sort_waiters(view: AttentionView, namespace: Namespace, queue: str, now: Instant) -> list[list[Waiter]]:
     """Return the front of a queue, sorted into lists of executions that the same workers can run."""
     lists: defaultdict[object, list[Waiter]] = defaultdict(list)
     for each in view.list_unclaimed(namespace, queue, now, LOOKED_MAX):
@@ -241,7 +248,7 @@ def _sort_waiters(view: View, namespace: Namespace, queue: str, now: Instant) ->
     return list(lists.values())
 
 
-def _why_without_worker(view: View, head: Head, now: Instant) -> c.Reason | None:
+def _why_without_worker(view: AttentionView, head: Head, now: Instant) -> c.Reason | None:
     if view.pollers(head, since=Instant(now - POLL_SEEN_MS)) > 0 or _is_full(view, head, now):
         return None
     if head.quarantined_at is not None:

@@ -6,11 +6,10 @@ from typing import TypeVar
 
 from loom.ids import ExecutionRef, Namespace
 from loom.kernel import calls as c
-from loom.kernel.failures.rows import SORTED_AT_ONCE, Sorted, TroubleGroup, sort_troubles
+from loom.kernel.failures.rows import SORTED_AT_ONCE, FailureView, Sorted, TroubleGroup, sort_troubles
 from loom.kernel.failures.text import format_failures
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import GREATEST
-from loom.kernel.store.view import View
 
 COUNTED_MAX = 1_000
 OLDEST_SHOWN = 5
@@ -18,12 +17,12 @@ OLDEST_SHOWN = 5
 A = TypeVar("A")
 
 
-def list_failures(view: View, call: c.ListFailures, limits: Limits) -> c.Failures | Sorted[c.Failures]:
+def list_failures(view: FailureView, call: c.ListFailures, limits: Limits) -> c.Failures | Sorted[c.Failures]:
     """Return the groups of a namespace."""
     return add_sorted(view, call.namespace, read_failures(view, call.namespace, call.workflow, call.limit))
 
 
-def list_failed(view: View, call: c.ListFailed, limits: Limits) -> c.Executions | Sorted[c.Executions]:
+def list_failed(view: FailureView, call: c.ListFailed, limits: Limits) -> c.Executions | Sorted[c.Executions]:
     """Return a page of heads with their metas. The cursor is the `row_id` of the last one."""
     found = view.troubled(call.namespace, call.cause, int(call.cursor) if call.cursor else GREATEST, call.limit + 1)
     page = found[: call.limit]
@@ -33,7 +32,7 @@ def list_failed(view: View, call: c.ListFailed, limits: Limits) -> c.Executions 
     return add_sorted(view, call.namespace, listed)
 
 
-def read_failures(view: View, namespace: Namespace | None, workflow: str | None, limit: int) -> c.Failures:
+def read_failures(view: FailureView, namespace: Namespace | None, workflow: str | None, limit: int) -> c.Failures:
     """Return the groups of the rows that are sorted, in one namespace or with None in all."""
     groups = view.trouble_groups(namespace, workflow, COUNTED_MAX + 1, limit)
     keys = tuple((group.newest.namespace, group.newest.cause) for group in groups)
@@ -42,7 +41,7 @@ def read_failures(view: View, namespace: Namespace | None, workflow: str | None,
     return c.Failures(now=view.now(), items=tuple(items), is_partial=bool(view.unsorted(namespace, SORTED_AT_ONCE)))
 
 
-def add_sorted(view: View, namespace: Namespace | None, answer: A) -> A | Sorted[A]:
+def add_sorted(view: FailureView, namespace: Namespace | None, answer: A) -> A | Sorted[A]:
     """Return the answer, with some newly sorted rows if it lacks any."""
     heads = view.unsorted(namespace, SORTED_AT_ONCE)
     return Sorted(answer, sort_troubles(view, heads)) if heads else answer

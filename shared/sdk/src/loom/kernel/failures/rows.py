@@ -70,8 +70,8 @@ class Sorted(Generic[A]):
     rows: tuple[Trouble, ...]
 
 
-class TroubleView(OriginView, Protocol):
-    """The part of `View` that reads troubles. The namespace None stands for all."""
+class FailureView(OriginView, Protocol):
+    """A view that also reads troubles. The namespace None stands for all."""
 
     def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return the heads of unsorted rows, newest first."""
@@ -109,7 +109,7 @@ def is_troubled(head: Head) -> bool:
     return head.display_status == "blocked" or (head.status is Status.FAILED and head.rerun_as is None)
 
 
-def sort_troubles(view: TroubleView, heads: Iterable[Head]) -> tuple[Trouble, ...]:
+def sort_troubles(view: FailureView, heads: Iterable[Head]) -> tuple[Trouble, ...]:
     """Return the row of each troubled head."""
     heads = tuple(heads)
     children = tuple(h.incarnation for h in heads if h.status is Status.FAILED and h.parent_incarnation is not None)

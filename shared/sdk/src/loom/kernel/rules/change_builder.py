@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
@@ -253,6 +253,3 @@ class ChangeBuilder:
 def merge_changes(builders: Iterable[ChangeBuilder], answer: Any) -> Change:
     """Merge changes of several heads into one transaction, in the order given."""
     return Change(tuple(write for changes in builders for write in changes.writes), answer)
-
-
-Decision = Callable[[View, Any, TxContext], Change]

@@ -14,9 +14,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.schedules.cron import read_calendar
-from loom.kernel.schedules.rows import LATE_MS, offset_of
+from loom.kernel.schedules.rows import LATE_MS, ScheduleView, offset_of
 from loom.kernel.schedules.text import explain_trouble, format_fate, format_timing
-from loom.kernel.store.view import View
 
 UPCOMING = 5
 TROUBLED_MAX = 100  # schedules that are read for the needs
@@ -29,7 +28,7 @@ class _Named(Protocol):
     def name(self) -> str: ...
 
 
-def require_schedule(view: View, call: _Named) -> c.ScheduleState:
+def require_schedule(view: ScheduleView, call: _Named) -> c.ScheduleState:
     """Return the schedule that a call names. Raises NotFound."""
     schedule = view.schedule(call.namespace, call.name)
     if schedule is None:
@@ -37,17 +36,17 @@ def require_schedule(view: View, call: _Named) -> c.ScheduleState:
     return schedule
 
 
-def read_schedule(view: View, call: c.ReadSchedule, limits: Limits) -> c.ShownSchedule:
+def read_schedule(view: ScheduleView, call: c.ReadSchedule, limits: Limits) -> c.ShownSchedule:
     """Raises NotFound."""
     return show_schedule(view, require_schedule(view, call), view.now())
 
 
-def show_schedule(view: View, schedule: c.ScheduleState, now: Instant) -> c.ShownSchedule:
+def show_schedule(view: ScheduleView, schedule: c.ScheduleState, now: Instant) -> c.ShownSchedule:
     """Return a schedule with its next times and its trouble."""
     return _show(schedule, _read_last(view, [schedule]).get(schedule.name), now, UPCOMING)
 
 
-def list_schedules(view: View, call: c.ListSchedules, limits: Limits) -> c.Schedules:
+def list_schedules(view: ScheduleView, call: c.ListSchedules, limits: Limits) -> c.Schedules:
     """Return a page, in which each schedule has one upcoming time."""
     now, found = view.now(), view.schedules(call.namespace, call.prefix or "", call.after or "", call.limit + 1)
     page = found[: call.limit]
@@ -56,7 +55,7 @@ def list_schedules(view: View, call: c.ListSchedules, limits: Limits) -> c.Sched
     return c.Schedules(items=items, after=page[-1].name if len(found) > len(page) else None)
 
 
-def _read_last(view: View, schedules: Sequence[c.ScheduleState]) -> dict[str, Head]:
+def _read_last(view: ScheduleView, schedules: Sequence[c.ScheduleState]) -> dict[str, Head]:
     """Return the last executions of these schedules of one namespace, by the names of the schedules."""
     names = {each.last_id: each.name for each in schedules if each.last_id is not None}
     heads = view.heads_with_ids(schedules[0].namespace, names) if names else {}
@@ -86,7 +85,7 @@ def _list_times(schedule: c.ScheduleState) -> Iterator[Instant]:
         return
 
 
-def list_firings(view: View, call: c.ListFirings, limits: Limits) -> c.Firings:
+def list_firings(view: ScheduleView, call: c.ListFirings, limits: Limits) -> c.Firings:
     """Return a page. The cursor is the number of its last firing. Raises NotFound."""
     now, schedule = view.now(), require_schedule(view, call)
     found = view.firings(schedule.incarnation, int(call.cursor or schedule.last_firing + 1), call.limit + 1)
@@ -102,7 +101,7 @@ def list_firings(view: View, call: c.ListFirings, limits: Limits) -> c.Firings:
     )
 
 
-def list_due_schedules(view: View, call: c.ListDueSchedules, limits: Limits) -> c.DueSchedules:
+def list_due_schedules(view: ScheduleView, call: c.ListDueSchedules, limits: Limits) -> c.DueSchedules:
     """Read one schedule first, because usually none is due."""
     now = view.now()
     until = Instant(now + call.within_ms)
@@ -116,7 +115,7 @@ def _is_due(schedule: c.ScheduleState, now: Instant) -> bool:
     return schedule.look_at is not None and schedule.look_at <= now
 
 
-def list_schedule_needs(view: View, namespace: Namespace | None, now: Instant) -> Iterator[c.Need]:
+def list_schedule_needs(view: ScheduleView, namespace: Namespace | None, now: Instant) -> Iterator[c.Need]:
     """Yield a need for each namespace and kind of trouble. It names the schedule that has had it longest."""
     found = view.troubled_schedules(namespace, now, Instant(now + LATE_MS), TROUBLED_MAX)
     namespaces: defaultdict[Namespace, dict[str, c.ScheduleState]] = defaultdict(dict)
@@ -126,7 +125,9 @@ def list_schedule_needs(view: View, namespace: Namespace | None, now: Instant) -
         yield from _group_troubles(view, list(schedules.values()), now, more=len(found) >= TROUBLED_MAX)
 
 
-def _group_troubles(view: View, schedules: list[c.ScheduleState], now: Instant, *, more: bool) -> Iterator[c.Need]:
+def _group_troubles(
+    view: ScheduleView, schedules: list[c.ScheduleState], now: Instant, *, more: bool
+) -> Iterator[c.Need]:
     last = _read_last(view, schedules)
     groups: defaultdict[str, list[tuple[c.ScheduleTrouble, c.ScheduleState]]] = defaultdict(list)
     for schedule in schedules:

@@ -11,7 +11,9 @@ from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import NULL
+from loom.kernel.store.change import Write
 from loom.kernel.store.digests import digest_of_text
+from loom.kernel.store.view import View
 
 FIRINGS_KEPT = 1_000  # of each schedule; a store deletes the oldest
 LATE_MS = 60_000  # a time that has waited longer for the timers service counts as missed
@@ -21,7 +23,7 @@ HINT_KIND = "schedule"  # the only wait kind of the ExecutionParked that announc
 
 
 @dataclass(frozen=True, slots=True)
-class WriteSchedule:
+class WriteSchedule(Write):
     """Insert the schedule, or replace the one with the same name. Add these firings, and keep only FIRINGS_KEPT."""
 
     schedule: c.ScheduleState
@@ -29,14 +31,14 @@ class WriteSchedule:
 
 
 @dataclass(frozen=True, slots=True)
-class RemoveSchedule:
+class RemoveSchedule(Write):
     """Delete the schedule and its firings."""
 
     schedule: c.ScheduleState
 
 
-class ScheduleView(Protocol):
-    """The reads of schedules. Those that return several leave out their inputs."""
+class ScheduleView(View, Protocol):
+    """A view that also reads schedules. Those that return several leave out their inputs."""
 
     def schedule(self, namespace: Namespace, name: str) -> c.ScheduleState | None: ...
 

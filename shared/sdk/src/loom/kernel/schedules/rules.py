@@ -31,6 +31,7 @@ from loom.kernel.schedules.rows import (
     HINT_KIND,
     LATE_MS,
     RemoveSchedule,
+    ScheduleView,
     WriteSchedule,
     due_at,
     firing_id,
@@ -42,7 +43,6 @@ from loom.kernel.schedules.rows import (
 from loom.kernel.schedules.text import format_backfill, format_holder
 from loom.kernel.store.change import Change, ReleaseValues, TxContext, UseValues, Write, WriteHead, WriteHint
 from loom.kernel.store.flow_control import PRIORITY_MAX
-from loom.kernel.store.view import View
 
 HELD_LOOK_MS = (1_000, 30_000)  # a time that waits looks again after a tenth of its wait, within these bounds
 
@@ -50,7 +50,7 @@ HELD_LOOK_MS = (1_000, 30_000)  # a time that waits looks again after a tenth of
 class _Draft:
     """The new state of a schedule, its new firings, and the rows of the executions that it starts or cancels."""
 
-    def __init__(self, view: View, tx: TxContext, schedule: c.ScheduleState) -> None:
+    def __init__(self, view: ScheduleView, tx: TxContext, schedule: c.ScheduleState) -> None:
         self.view = view
         self.tx = tx
         self.schedule = schedule
@@ -102,7 +102,7 @@ def _choose_look(schedule: c.ScheduleState, now: Instant) -> Instant | None:
 # Definitions.
 
 
-def set_schedule(view: View, call: c.SetSchedule, tx: TxContext) -> Change:
+def set_schedule(view: ScheduleView, call: c.SetSchedule, tx: TxContext) -> Change:
     """Create or redefine a schedule, which workers can't change from then on. Raises as `_define`."""
     _check_gate(tx)
     before = view.schedule(call.namespace, call.name)
@@ -114,7 +114,7 @@ def set_schedule(view: View, call: c.SetSchedule, tx: TxContext) -> Change:
     return draft.show(draft.announce())
 
 
-def declare_schedules(view: View, call: c.DeclareSchedules, tx: TxContext) -> Change:
+def declare_schedules(view: ScheduleView, call: c.DeclareSchedules, tx: TxContext) -> Change:
     """Accept each declaration that wins against those of other workers. Raises as `_define`."""
     _check_gate(tx)
     if len(call.items) > c.DECLARATIONS_MAX:
@@ -128,7 +128,11 @@ def declare_schedules(view: View, call: c.DeclareSchedules, tx: TxContext) -> Ch
 
 
 def _declare(
-    view: View, call: c.DeclareSchedules, item: c.DeclaredSchedule, before: c.ScheduleState | None, tx: TxContext
+    view: ScheduleView,
+    call: c.DeclareSchedules,
+    item: c.DeclaredSchedule,
+    before: c.ScheduleState | None,
+    tx: TxContext,
 ) -> tuple[Write, ...]:
     since, until = Instant(tx.now - call.running_ms), Instant(tx.now + call.valid_ms)
     rival_since = None if before is None else _locate_declarer(before, until, tx.now)
@@ -148,7 +152,7 @@ def _locate_declarer(schedule: c.ScheduleState, until: Instant, now: Instant) ->
     return schedule.declared_since if is_valid else None
 
 
-def _is_outdated(view: View, call: c.DeclareSchedules, start: c.StartIfAbsent, now: Instant) -> bool:
+def _is_outdated(view: ScheduleView, call: c.DeclareSchedules, start: c.StartIfAbsent, now: Instant) -> bool:
     """Return whether starts get another version. One for which no worker has polled yet is about to be the newest."""
     if start.code_version in (None, choose_version(view, call.namespace, start.queue, start.workflow, None, now)):
         return False
@@ -224,7 +228,7 @@ def _begin_from_now(draft: _Draft) -> None:
 # Operators.
 
 
-def pause_schedule(view: View, call: c.PauseSchedule, tx: TxContext) -> Change:
+def pause_schedule(view: ScheduleView, call: c.PauseSchedule, tx: TxContext) -> Change:
     """Pause a schedule. Only `resume_schedule` ends this pause, also if Loom had paused it for a fault."""
     draft = _Draft(view, tx, require_schedule(view, call))
     note = call.reason or draft.schedule.note
@@ -235,7 +239,7 @@ def pause_schedule(view: View, call: c.PauseSchedule, tx: TxContext) -> Change:
     return draft.show(draft.finish())
 
 
-def resume_schedule(view: View, call: c.ResumeSchedule, tx: TxContext) -> Change:
+def resume_schedule(view: ScheduleView, call: c.ResumeSchedule, tx: TxContext) -> Change:
     """Continue from now on. An active schedule keeps the times that are due. Raises Invalid for an unreadable one."""
     draft = _Draft(view, tx, require_schedule(view, call))
     if not draft.schedule.paused and draft.schedule.decided_at <= tx.now + LATE_MS:
@@ -245,14 +249,14 @@ def resume_schedule(view: View, call: c.ResumeSchedule, tx: TxContext) -> Change
     return draft.show(draft.announce())
 
 
-def delete_schedule(view: View, call: c.DeleteSchedule, tx: TxContext) -> Change:
+def delete_schedule(view: ScheduleView, call: c.DeleteSchedule, tx: TxContext) -> Change:
     """Delete a schedule. Its executions keep the large values that they use."""
     schedule = view.schedule(call.namespace, call.name)
     writes = () if schedule is None else (ReleaseValues(holder_of(schedule), tx.now), RemoveSchedule(schedule))
     return Change(writes, c.ScheduleDeleted(existed=schedule is not None))
 
 
-def run_schedule(view: View, call: c.RunSchedule, tx: TxContext) -> Change:
+def run_schedule(view: ScheduleView, call: c.RunSchedule, tx: TxContext) -> Change:
     """Start an execution by hand. A retry finds it by its id. Raises IllegalTransition for an overlap or a fault."""
     draft = _Draft(view, tx, require_schedule(view, call))
     _check_sound(draft.schedule)
@@ -279,7 +283,7 @@ def _build_started(head: Head) -> c.Started:
     return c.Started(execution=head.ref, chain=head.chain, token=head.token, status=head.status, created=True)
 
 
-def backfill_schedule(view: View, call: c.BackfillSchedule, tx: TxContext) -> Change:
+def backfill_schedule(view: ScheduleView, call: c.BackfillSchedule, tx: TxContext) -> Change:
     """Begin a backfill. Raises Invalid without past times, TooLarge for too many, IllegalTransition during another."""
     draft = _Draft(view, tx, require_schedule(view, call))
     schedule, calendar = draft.schedule, read_calendar(draft.schedule.timing)
@@ -301,7 +305,7 @@ def backfill_schedule(view: View, call: c.BackfillSchedule, tx: TxContext) -> Ch
     return draft.show(draft.announce())
 
 
-def stop_backfill(view: View, call: c.StopBackfill, tx: TxContext) -> Change:
+def stop_backfill(view: ScheduleView, call: c.StopBackfill, tx: TxContext) -> Change:
     """End the backfill, if there is one."""
     draft = _Draft(view, tx, require_schedule(view, call))
     if draft.schedule.backfill_at is None:
@@ -313,7 +317,7 @@ def stop_backfill(view: View, call: c.StopBackfill, tx: TxContext) -> Change:
 # Firings.
 
 
-def fire_schedule(view: View, call: c.FireSchedule, tx: TxContext) -> Change:
+def fire_schedule(view: ScheduleView, call: c.FireSchedule, tx: TxContext) -> Change:
     """Decide one time. Each change has a new revision, so of all calls that were planned from one, a single one counts.
 
     Raises NotYet for a time that hasn't come by the store's clock, and Invalid for times that don't advance.

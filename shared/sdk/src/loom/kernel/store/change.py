@@ -8,8 +8,6 @@ from typing import Any
 
 from loom.errors import LoomError
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Token
-from loom.kernel.audit.rows import AuditRow
-from loom.kernel.calls import RepairRecord
 from loom.kernel.calls.workers import WorkflowDescription
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event, TraceLength
@@ -19,8 +17,6 @@ from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
-from loom.kernel.store.flow_control import WriteLimits, WriteQueue
 from loom.kernel.store.rates import RateRow
 
 
@@ -48,28 +44,34 @@ ROWS_KEPT = 1000
 """How many grants, and how many refusals, a store keeps of each execution. It deletes the oldest."""
 
 
+class Write:
+    """A change of rows. `loom.kernel.decide.AnyWrite` lists all kinds, also those of features."""
+
+    __slots__ = ()
+
+
 @dataclass(frozen=True, slots=True)
-class WriteHead:
+class WriteHead(Write):
     """Insert the head, or replace the one with the same `row_id`."""
 
     head: Head
 
 
 @dataclass(frozen=True, slots=True)
-class WriteEvents:
+class WriteEvents(Write):
     head: int
     events: tuple[Event, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class WriteEdge:
+class WriteEdge(Write):
     """Insert the edge, or replace the one with the same parent incarnation and key."""
 
     edge: Edge
 
 
 @dataclass(frozen=True, slots=True)
-class MoveEdge:
+class MoveEdge(Write):
     """Change the edge's parent to `parent`, the next link of its chain.
 
     Update the row in place, so that a child that ends at the same time finds the new parent (I41).
@@ -80,7 +82,7 @@ class MoveEdge:
 
 
 @dataclass(frozen=True, slots=True)
-class MoveMessages:
+class MoveMessages(Write):
     """Move messages to the next link of a chain: the unread ones, and those consumed since `consumed_since`.
 
     The next link needs the ids of the latter to recognise a message that is sent again.
@@ -92,7 +94,7 @@ class MoveMessages:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteMessage:
+class WriteMessage(Write):
     """Insert the message, or replace the one with the same id."""
 
     head: int
@@ -100,7 +102,7 @@ class WriteMessage:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteApproval:
+class WriteApproval(Write):
     """Insert an open approval under the next number in place of any with the same chain and key, or close that one.
 
     The end of a run needs no such writes: a store that writes an ended head closes its open approvals as `ended`.
@@ -110,7 +112,7 @@ class WriteApproval:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteMeta:
+class WriteMeta(Write):
     """Insert the execution's meta, or replace it."""
 
     head: int
@@ -118,7 +120,7 @@ class WriteMeta:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteTranscript:
+class WriteTranscript(Write):
     """Insert the transcript, or replace the one with the same name. `digest` is that of its bytes."""
 
     head: int
@@ -129,7 +131,7 @@ class WriteTranscript:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteValue:
+class WriteValue(Write):
     """Insert a large value, or note that the existing one was stored again at `at`."""
 
     namespace: Namespace
@@ -139,7 +141,7 @@ class WriteValue:
 
 
 @dataclass(frozen=True, slots=True)
-class UseValues:
+class UseValues(Write):
     """Keep these values as long as the execution has its rows."""
 
     head: int
@@ -148,7 +150,7 @@ class UseValues:
 
 
 @dataclass(frozen=True, slots=True)
-class ReleaseValues:
+class ReleaseValues(Write):
     """Undo all UseValues of this `head`. Values that nothing else uses are unused since `at`."""
 
     head: int
@@ -156,7 +158,7 @@ class ReleaseValues:
 
 
 @dataclass(frozen=True, slots=True)
-class ForgetValues:
+class ForgetValues(Write):
     """Delete up to `limit` values that no execution has used since `before`."""
 
     before: Instant
@@ -164,7 +166,7 @@ class ForgetValues:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteReport:
+class WriteReport(Write):
     """Insert the report under the next number. Delete those of the same step that it replaces."""
 
     head: int
@@ -175,7 +177,7 @@ class WriteReport:
 
 
 @dataclass(frozen=True, slots=True)
-class RemoveReports:
+class RemoveReports(Write):
     """Delete the reports of this step."""
 
     head: int
@@ -183,13 +185,13 @@ class RemoveReports:
 
 
 @dataclass(frozen=True, slots=True)
-class RemoveTranscript:
+class RemoveTranscript(Write):
     head: int
     ref: str
 
 
 @dataclass(frozen=True, slots=True)
-class WriteHint:
+class WriteHint(Write):
     """Put a hint into the outbox."""
 
     head: int
@@ -197,38 +199,25 @@ class WriteHint:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteGrant:
+class WriteGrant(Write):
     head: int
     grant: GrantRow
 
 
 @dataclass(frozen=True, slots=True)
-class WritePin:
+class WritePin(Write):
     head: int
     pin: Pin
 
 
 @dataclass(frozen=True, slots=True)
-class RemovePinRow:
+class RemovePinRow(Write):
     head: int
     owner: str
 
 
 @dataclass(frozen=True, slots=True)
-class WriteAudit:
-    """Insert the row, or replace it under the next version. Set or remove the pin of its findings."""
-
-    row: AuditRow
-
-
-@dataclass(frozen=True, slots=True)
-class WriteRepair:
-    head: int
-    record: RepairRecord
-
-
-@dataclass(frozen=True, slots=True)
-class RemoveRows:
+class RemoveRows(Write):
     """Delete every row of the execution except its head.
 
     These are events, meta, transcripts, reports, inbox, approvals, grants, refusals, pins, and the edges to its
@@ -241,7 +230,7 @@ class RemoveRows:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteTombstones:
+class WriteTombstones(Write):
     """Write these tombstones, and remove their rows as RemoveRows does. `edges`: those to their children.
 
     All have the same `status_at` and `deletion`.
@@ -252,7 +241,7 @@ class WriteTombstones:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteDescription:
+class WriteDescription(Write):
     """Insert the description, or replace that of the same version. Write nothing if it is the same."""
 
     namespace: Namespace
@@ -261,14 +250,14 @@ class WriteDescription:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteRate:
+class WriteRate(Write):
     """Insert the row, or replace that of the same rate and key."""
 
     row: RateRow
 
 
 @dataclass(frozen=True, slots=True)
-class ForgetRates:
+class ForgetRates(Write):
     """Delete up to `limit` rows of rates that expired before `before`."""
 
     before: Instant
@@ -276,26 +265,26 @@ class ForgetRates:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteLeaderLease:
+class WriteLeaderLease(Write):
     leader_lease: LeaderLease
 
 
 @dataclass(frozen=True, slots=True)
-class WriteNode:
+class WriteNode(Write):
     """Insert the node, or replace the one with the same instance."""
 
     node: Node
 
 
 @dataclass(frozen=True, slots=True)
-class ForgetNodes:
+class ForgetNodes(Write):
     """Delete the nodes whose last heartbeat is older than `since`."""
 
     since: Instant
 
 
 @dataclass(frozen=True, slots=True)
-class ForgetTombstones:
+class ForgetTombstones(Write):
     """Delete up to `limit` tombstones of executions that were deleted before `before`."""
 
     before: Instant
@@ -303,51 +292,10 @@ class ForgetTombstones:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteFeatures:
+class WriteFeatures(Write):
     """Turn on these feature gates and turn off all others."""
 
     features: tuple[str, ...]
-
-
-JsonWrite = (
-    WriteHead
-    | WriteEvents
-    | WriteEdge
-    | MoveEdge
-    | MoveMessages
-    | WriteMessage
-    | WriteApproval
-    | WriteMeta
-    | RemoveTranscript
-    | WriteReport
-    | RemoveReports
-    | UseValues
-    | ReleaseValues
-    | WriteSchedule
-    | RemoveSchedule
-    | ForgetValues
-    | WriteHint
-    | WriteGrant
-    | WritePin
-    | RemovePinRow
-    | WriteAudit
-    | WriteRepair
-    | RemoveRows
-    | WriteTombstones
-    | WriteDescription
-    | WriteRate
-    | ForgetRates
-    | WriteLimits
-    | WriteQueue
-    | WriteLeaderLease
-    | WriteNode
-    | ForgetNodes
-    | ForgetTombstones
-    | WriteFeatures
-)
-"""Writes that fit into JSON."""
-
-Write = JsonWrite | WriteTranscript | WriteValue
 
 
 @dataclass(slots=True)

@@ -15,6 +15,7 @@ from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FLOW_CONTROL
 from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.store.change import Write
 
 Slot = Literal["running", "open"]
 
@@ -126,7 +127,7 @@ def track_of(head: Head) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteLimits:
+class WriteLimits(Write):
     """Replace an operator's limits of `group`, or with None all that code declares for the queue.
 
     Also write a change at `at` for each of the `changed` groups that has a held lane. `*` stands for all of them.
@@ -140,7 +141,7 @@ class WriteLimits:
 
 
 @dataclass(frozen=True, slots=True)
-class WriteQueue:
+class WriteQueue(Write):
     state: c.QueueState
 
 

@@ -4,19 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Protocol, TypeVar, TypeVarTuple
+from typing import Protocol, Self, TypeVar, TypeVarTuple
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.audit.rows import AuditView
-from loom.kernel.failures.rows import TroubleView
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.parks import Edge, EdgeStatus
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta, StepReport, Transcript
-from loom.kernel.schedules.rows import ScheduleView
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.flow_control import FlowControlView, Waiter
 from loom.kernel.store.rates import RateRow
@@ -52,8 +49,8 @@ class StoreRow:
     database: str | None = None  # `postgres` or `sqlite`
 
 
-class View(FlowControlView, AuditView, ScheduleView, TroubleView, Protocol):
-    """Read access to a store, without waiting.
+class View(FlowControlView, Protocol):
+    """Read access to a store, without waiting. Features extend it with reads of their own.
 
     Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take
     a `head` want its `row_id`.
@@ -280,7 +277,7 @@ class View(FlowControlView, AuditView, ScheduleView, TroubleView, Protocol):
     def list_unclaimed(self, namespace: Namespace, queue: str, now: Instant, limit: int) -> tuple[Waiter, ...]:
         """Return those of the queue that could be claimed at `now`, without those that a limit or a pause holds."""
 
-    def once(self, part: Callable[[View, *Ts], T], *arguments: *Ts) -> T:
+    def once(self, part: Callable[[Self, *Ts], T], *arguments: *Ts) -> T:
         """Return `part(self, *arguments)`, which the caller must not change.
 
         Postgres starts a decision again after each read. It keeps this result, so that costly parts aren't repeated.
