@@ -1,10 +1,13 @@
 import json
 import subprocess
 from pathlib import Path
+from pkgutil import iter_modules
 
 import pytest
 
+from loom_cli import commands
 from loom_cli.__main__ import COMMANDS, parser_of
+from loom_cli.commands import services
 from loom_cli.exits import Exit
 from tests.fixtures.cli.processes import LOOM, loom
 from tests.fixtures.cli.shell import Shell
@@ -21,6 +24,23 @@ async def test_help_lists_every_command_and_exit_code(shell: Shell) -> None:
     for exit in Exit:
         assert f"  {exit:d}  {exit.meaning}" in result.out
     assert (await shell()).out == result.out
+
+
+async def test_help_lists_the_commands_under_headings_with_the_everyday_ones_first(shell: Shell) -> None:
+    """Each command is under one heading."""
+    _, _, *sections, _ = (await shell("--help")).out.split("\n\n")
+    names = [[line.split()[0] for line in section.splitlines()[1:]] for section in sections]
+
+    assert sections[0].startswith("Everyday commands:\n")
+    assert {"new", "dev", "start", "list", "why"} <= set(names[0])
+    assert sorted(name for section in names for name in section) == sorted({command.name for command in COMMANDS})
+
+
+def test_each_command_is_in_the_module_of_its_name() -> None:
+    """A newcomer can guess the file, and no module is missing from the help."""
+    modules = {module.name for module in iter_modules(commands.__path__)} - {"services"}
+
+    assert modules == {command.name.replace("-", "_") for command in COMMANDS if command not in services.COMMANDS}
 
 
 async def test_an_unknown_command_exits_with_2_and_a_suggestion(shell: Shell) -> None:

@@ -48,10 +48,18 @@ async def test_a_paused_queue_is_listed_until_it_is_resumed(shell):
     ("words", "remedy"),
     [
         ("limit set default app.py README.md --running 1", "'*' in quotes"),
-        ("limit set default --running 1", "needs a queue and a group"),
+        pytest.param(
+            "limit set default --running 1",
+            "write `loom limit set QUEUE GROUP`",
+            id="limit set default --running 1-needs a queue and a group",
+        ),
         ("limit set default acme", "needs a number"),
-        ("limit unset default acme --open 1", "takes no number"),
-        ("queues pause", "needs a queue"),
+        pytest.param(
+            "limit unset default acme --open 1",
+            "doesn't take --open, which is for `loom limit set`",
+            id="limit unset default acme --open 1-takes no number",
+        ),
+        pytest.param("queues pause", "write `loom queues pause QUEUE`", id="queues pause-needs a queue"),
         ("send e-1 go --priority 0", "add --start"),
     ],
 )

@@ -57,7 +57,7 @@ async def test_each_act_reaches_the_schedule(shell):
         (("set", "a", "w"), "either --cron"),
         (("set", "a", "w", "--every", "1h", "--zone", "UTC"), "has no zone"),
         (("pause", "a", "--priority", "0"), "doesn't take --priority"),
-        (("show",), "needs the name"),
+        pytest.param(("show",), "needs NAME (name of the schedule)", id="words3-needs the name"),
         (("backfill", "a", "--from", "2023-01-01"), "needs --from and --to"),
     ],
 )

@@ -86,7 +86,7 @@ def _begin(words: Sequence[str], connect: Connect, output: Output) -> Coroutine[
         args = _read_arguments(command, words[1:], output)
         with ExitStack() as stack:
             stack.enter_context(_trace_command(command))
-            work = command.run(args, Session(output=output, connect=connect))
+            work = command.choose_run(args)(args, Session(output=output, connect=connect))
             return _finish(work, stack.pop_all(), partial(_report, command, args, output))
     except SystemExit as stop:  # argparse has printed the help or the error
         return int(stop.code or 0)

@@ -75,4 +75,5 @@ def _format_decide(approval: Approval, commands: Commands) -> str:
     return commands.format("decide", approval.execution_id, approval.key, "DECISION")
 
 
-COMMAND = Command("approvals", "list the approvals that wait for a decision", _declare, _approvals)
+DETAILS = "The oldest is first. With an ID, the command also prints their schemas and deadlines."
+COMMAND = Command("approvals", "list the approvals that wait for a decision", _declare, _approvals, details=DETAILS)

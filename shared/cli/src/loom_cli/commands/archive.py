@@ -6,7 +6,7 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import AsyncIterator
 from dataclasses import replace
 
-from loom.errors import Invalid, NotFound
+from loom.errors import NotFound
 from loom.ids import ExecutionId, ExecutionRef, Incarnation
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, Status
@@ -16,18 +16,19 @@ from loom.retention.archives import Manifest, ReadArchives
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.archived import ArchivedExecution, locate_head, locate_manifest, read_pages, warn_of_reuse
-from loom_cli.frame.arguments import declare_execution
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.output import Output, TableBlock
 
 
-def _declare(parser: ArgumentParser) -> None:
-    parser.add_argument("act", metavar="ACT", choices=("get", "list"), help="get or list")
-    declare_execution(parser)
-    parser.add_argument(
-        "--incarnation", type=_incarnation, metavar="N", help="this execution of a reused ID (default: the last known)"
-    )
-    parser.add_argument("--links", action="store_true", help="get: all archived runs of its chain, oldest first")
+def _declare_list(parser: ArgumentParser) -> None:
+    parser.add_argument("execution", metavar="ID", help="execution ID")
+    parser.add_argument("--incarnation", type=_incarnation, metavar="N", help="only this execution of a reused ID")
+
+
+def _declare_get(parser: ArgumentParser) -> None:
+    _declare_list(parser)
+    parser.add_argument("--links", action="store_true", help="all archived runs of its chain, oldest first")
 
 
 def _incarnation(text: str) -> Incarnation:
@@ -37,14 +38,7 @@ def _incarnation(text: str) -> Incarnation:
         raise ArgumentTypeError(f"{text!r} is not an incarnation; `loom archive list ID` prints them") from None
 
 
-async def _archive(args: Namespace, session: Session) -> Exit:
-    async with session.connect(args.url) as server:
-        return await {"get": _get, "list": _list}[args.act](server.store, args, session.output)
-
-
 async def _list(store: EventStore, args: Namespace, output: Output) -> Exit:
-    if args.links:
-        raise Invalid("--links is for `loom archive get`: leave it out")
     call = ReadArchives(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
     found = await store.ask(call)
     rows = tuple(
@@ -126,4 +120,14 @@ async def _list_links(store: EventStore, last: Head, output: Output) -> AsyncIte
         run = replace(run, incarnation=Incarnation.parse(end.payload.parse()["next"]["incarnation"]))
 
 
-COMMAND = Command("archive", "list an ID's archived executions, or write one as JSON lines", _declare, _archive)
+ACTS = (
+    Act("get", "write the last known execution of an ID as JSON lines", _declare_get, with_store(_get)),
+    Act("list", "list the archived executions of an ID", _declare_list, with_store(_list)),
+)
+COMMAND = Command(
+    "archive",
+    "list an ID's archived executions, or write one as JSON lines",
+    declare_server,
+    details="The exit code is 6 if the archive doesn't have the execution.",
+    acts=ACTS,
+)

@@ -214,4 +214,11 @@ def _format_findings(count: int) -> str:
     return f"{count:,} finding{'' if count == 1 else 's'}"
 
 
-COMMAND = Command("audit", "compare heads with their event logs, and repair them", _declare, _audit)
+DETAILS = """
+The command prints a line for each finding, and exits with code 0 only if none is left. Without an ID, --namespace and
+`LOOM_NAMESPACE`, it audits all namespaces. The API key needs the scope `operate`.
+
+    loom audit order-17 --repair
+    loom audit order-17 --accept "restored without its last events"
+"""
+COMMAND = Command("audit", "compare heads with their event logs, and repair them", _declare, _audit, details=DETAILS)

@@ -43,4 +43,7 @@ async def _cancel(args: Namespace, session: Session) -> Exit:
     return Exit.COMPLETED
 
 
-COMMAND = Command("cancel", "ask an execution to stop, and let it clean up", _declare, _cancel)
+DETAILS = """
+The workflow function gets a `CancelledError`. An execution that no worker has claimed yet is cancelled immediately.
+"""
+COMMAND = Command("cancel", "ask an execution to stop, and let it clean up", _declare, _cancel, details=DETAILS)

@@ -135,4 +135,19 @@ def _row(row: Row) -> dict[str, object]:
     return {"input": row.input.title, **fields, "passed": row.passed}
 
 
-COMMAND = Command("conformance", "run the conformance tests against a server", _declare, _conformance)
+DETAILS = """
+The tests check that an event store keeps Loom's guarantees. They take minutes, because they wait for real timeouts.
+Cases that can't run over a URL are listed and counted separately. With access control, you need a key with all scopes.
+The exit code is 1 if a case or row fails.
+
+The supervisor and timers would interfere, so the command refuses to start if they are active. Run an event store on its
+own:
+
+    loom dev --only event-store --data conformance --port 7400
+    loom conformance --url http://127.0.0.1:7400
+
+Three suites also run against a complete installation: `append` checks the event log in a few seconds, `fleet` checks
+heartbeats, and `door` sends invalid input. No case switches anything in `loom features`, but `fleet` leaves two made-up
+services there for ten minutes.
+"""
+COMMAND = Command("conformance", "run the conformance tests against a server", _declare, _conformance, details=DETAILS)

@@ -38,4 +38,5 @@ async def _decide(args: Namespace, session: Session) -> Exit:
     return Exit.COMPLETED
 
 
-COMMAND = Command("decide", "decide an approval", _declare, _decide)
+DETAILS = "No worker has to run. Only the first decision counts."
+COMMAND = Command("decide", "decide an approval", _declare, _decide, details=DETAILS)

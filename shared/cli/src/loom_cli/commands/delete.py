@@ -35,4 +35,8 @@ async def _delete(args: Namespace, session: Session) -> Exit:
     return Exit.COMPLETED
 
 
-COMMAND = Command("delete", "delete the event log of an execution that has ended", _declare, _delete)
+DETAILS = """
+This fails while a parent still waits for the result, or if the execution is pinned. Loom keeps the ID and the final
+status. To use the ID again, run `loom start --recreate`.
+"""
+COMMAND = Command("delete", "delete the event log of an execution that has ended", _declare, _delete, details=DETAILS)

@@ -46,4 +46,8 @@ def read_token(text: str) -> Token:
     return Token.parse(str((int(epoch) << 32) | int(counter))) if dot else Token.parse(text)
 
 
-COMMAND = Command("evict", "take a running execution away from its worker", _declare, _evict)
+DETAILS = """
+Use this if the worker hangs. Loom rejects anything that it still writes, and another worker can continue immediately.
+The command prints the new token.
+"""
+COMMAND = Command("evict", "take a running execution away from its worker", _declare, _evict, details=DETAILS)

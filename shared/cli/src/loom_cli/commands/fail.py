@@ -38,4 +38,5 @@ async def _fail(args: Namespace, session: Session) -> Exit:
         return report_ended(session, await server.store.ask(call))
 
 
-COMMAND = Command("fail", "end an execution as failed", _declare, _fail)
+DETAILS = "Use this if it can't continue, even with fixed code."
+COMMAND = Command("fail", "end an execution as failed", _declare, _fail, details=DETAILS)

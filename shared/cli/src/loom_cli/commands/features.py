@@ -8,35 +8,24 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
 from loom.kernel.model.heads import Node
 from loom.kernel.text.times import show_instant
-from loom_cli.exits import Exit
+from loom.stores.event_store import EventStore
 from loom_cli.frame.arguments import declare_server
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.output import Output, TableBlock
 
 
-def _declare(parser: ArgumentParser) -> None:
-    parser.add_argument("act", metavar="ACT", nargs="?", choices=("on", "off"), help="on or off; leave it out to list")
-    parser.add_argument("name", metavar="NAME", nargs="?", help="feature gate to turn on or off")
-    declare_server(parser)
+def _declare_gate(parser: ArgumentParser) -> None:
+    parser.add_argument("name", metavar="NAME", help="name of the feature gate")
 
 
-async def _features(args: Namespace, session: Session) -> Exit:
-    if (args.act is None) is not (args.name is None):
-        command = session.output.commands.format("features", args.act or "on", "NAME")
-        session.output.note(f"loom: name the feature gate: {command}")
-        return Exit.USAGE
-    async with session.connect(args.url) as server:
-        if args.act is not None:
-            call = c.SwitchFeature(name=args.name, on=args.act == "on")
-            switched = await server.store.ask(call)
-            session.output.value(switched, f"{args.name} is {args.act}")
-            return Exit.COMPLETED
-        _show_fleet(await server.store.ask(c.ReadStore()), session.output)
-    return Exit.COMPLETED
+async def _switch(store: EventStore, args: Namespace, output: Output) -> None:
+    switched = await store.ask(c.SwitchFeature(name=args.name, on=args.act == "on"))
+    output.value(switched, f"{args.name} is {args.act}")
 
 
-def _show_fleet(info: c.StoreInfo, output: Output) -> None:
+async def _list(store: EventStore, args: Namespace, output: Output) -> None:
     """Print the feature gates, then the processes. Silent ones don't stop a gate from being turned on."""
+    info = await store.ask(c.ReadStore())
     known = sorted({*FEATURES, *info.features, *(name for node in info.fleet for name in node.features)})
     features = tuple((name, "on" if name in info.features else "off") for name in known)
     now = max((node.seen_at for node in info.fleet), default=0)
@@ -55,4 +44,21 @@ def _row(node: Node, now: int) -> tuple[str, ...]:
     return node.instance, node.role, node.version, supported, show_instant(node.seen_at), silent
 
 
-COMMAND = Command("features", "list running services and feature gates, or turn a gate on or off", _declare, _features)
+DETAILS = """
+Without an act, the command lists them. A feature gate protects data that older versions of Loom would damage. All gates
+are on in a new database. After an upgrade, turn on the new ones yourself.
+"""
+_ON = "This fails with `fleet-behind` if a service that was active in the last 30 seconds doesn't support the feature."
+_OFF = "You can always turn a gate off. Work that needs it then waits."
+ACTS = (
+    Act("on", "turn a feature gate on", _declare_gate, with_store(_switch), details=_ON),
+    Act("off", "turn a feature gate off", _declare_gate, with_store(_switch), details=_OFF),
+)
+COMMAND = Command(
+    "features",
+    "list running services and feature gates, or turn a gate on or off",
+    declare_server,
+    with_store(_list),
+    details=DETAILS,
+    acts=ACTS,
+)

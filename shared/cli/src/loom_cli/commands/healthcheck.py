@@ -46,4 +46,10 @@ def service_url(service: str, environ: os._Environ[str] | dict[str, str]) -> str
     return f"http://[{address}]:{port}" if address.version == 6 else f"http://{address}:{port}"
 
 
-COMMAND = Command("healthcheck", "check whether a service on this machine is ready", _declare, _healthcheck)
+DETAILS = """
+Use it as the health check of a container. The port is `LOOM_PORT`, or the service's default. The exit code is 0 or 1,
+and the reason is on stderr.
+"""
+COMMAND = Command(
+    "healthcheck", "check whether a service on this machine is ready", _declare, _healthcheck, details=DETAILS
+)

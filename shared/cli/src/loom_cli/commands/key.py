@@ -5,14 +5,15 @@ from __future__ import annotations
 import os
 import time
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from collections.abc import Callable
 from pathlib import Path
 
 from loom.ids import Instant
 from loom.kernel.store.validation import NEW_ID
 from loom.kernel.text.times import show_instant
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import duration
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.arguments import declare_nothing, duration
+from loom_cli.frame.command import Act, Command, Run, Session
 from loom_cli.frame.output import Output, TableBlock
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import Key, change_keys, new_key, read_key_file
@@ -20,8 +21,6 @@ from loom_servicekit.access.keys import Key, change_keys, new_key, read_key_file
 
 def _declare(parser: ArgumentParser) -> None:
     file = os.environ.get("LOOM_ACCESS_KEYS") or None
-    parser.add_argument("act", metavar="ACT", choices=("create", "list", "remove"), help="create, list or remove")
-    parser.add_argument("name", metavar="NAME", nargs="?", help="create: name of the caller; remove: ID of the key")
     parser.add_argument(
         "--file",
         type=Path,
@@ -30,6 +29,10 @@ def _declare(parser: ArgumentParser) -> None:
         required=file is None,
         help="file with the keys (default: LOOM_ACCESS_KEYS)",
     )
+
+
+def _declare_create(parser: ArgumentParser) -> None:
+    parser.add_argument("name", metavar="NAME", help="name of the caller")
     parser.add_argument(
         "--scope",
         type=allowance,
@@ -44,6 +47,10 @@ def _declare(parser: ArgumentParser) -> None:
         "--rate", type=_positive, metavar="N", help="requests per second (default: the service's limit)"
     )
     parser.add_argument("--out", type=Path, metavar="FILE", help="write the key to this file; if it exists, do nothing")
+
+
+def _declare_remove(parser: ArgumentParser) -> None:
+    parser.add_argument("name", metavar="ID", help="ID of the key, as `loom key list` prints it")
 
 
 def allowance(text: str) -> Allowance:
@@ -66,16 +73,17 @@ def _positive(text: str) -> int:
     return int(text)
 
 
-async def _key(args: Namespace, session: Session) -> Exit:
-    output = session.output
-    if (args.name is None) is not (args.act == "list"):
-        output.note("loom: use `loom key create NAME`, `loom key list` or `loom key remove ID`")
-        return Exit.USAGE
-    try:
-        return {"create": _create, "list": _list, "remove": _remove}[args.act](args, output)
-    except (OSError, ValueError) as error:
-        output.note(f"loom: keys: {args.file}: {error}")
-        return Exit.FAILED
+def _with_file(work: Callable[[Namespace, Output], Exit]) -> Run:
+    """Return a function that calls `work`, and reports a file that can't be read or written."""
+
+    async def run(args: Namespace, session: Session) -> Exit:
+        try:
+            return work(args, session.output)
+        except (OSError, ValueError) as error:
+            session.output.note(f"loom: keys: {args.file}: {error}")
+            return Exit.FAILED
+
+    return run
 
 
 def _create(args: Namespace, output: Output) -> Exit:
@@ -125,4 +133,15 @@ def _remove(args: Namespace, output: Output) -> Exit:
     return Exit.COMPLETED
 
 
-COMMAND = Command("key", "create, list or remove API keys", _declare, _key)
+_CREATE = """
+The command prints the key once, and adds a line with its hash to the file. For several namespaces, repeat the option:
+
+    loom key create shop --scope read,start:orders --scope read:billing
+"""
+_OF_CREATE = ("--scope", "--expires", "--rate", "--out")
+ACTS = (
+    Act("create", "create a key", _declare_create, _with_file(_create), details=_CREATE),
+    Act("list", "list the IDs, names and scopes of the keys", declare_nothing, _with_file(_list), ignores=_OF_CREATE),
+    Act("remove", "remove a key", _declare_remove, _with_file(_remove), ignores=_OF_CREATE),
+)
+COMMAND = Command("key", "create, list or remove API keys", _declare, acts=ACTS)

@@ -138,4 +138,8 @@ def format_lifetime(head: Head) -> str:
     return show_duration((head.ended_at or head.created_at) - head.created_at)
 
 
-COMMAND = Command("list", "list executions, newest first", _declare, _list)
+DETAILS = """
+--counts includes runnable executions in `running`, and blocked ones in `parked`. A run that a rerun has replaced isn't
+counted, and --status doesn't list it.
+"""
+COMMAND = Command("list", "list executions, newest first", _declare, _list, details=DETAILS)

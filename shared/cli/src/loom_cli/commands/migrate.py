@@ -86,4 +86,19 @@ async def _migrate(args: Namespace, session: Session) -> int:
     return Exit.COMPLETED
 
 
-COMMAND = Command("migrate", "create or upgrade Loom's tables in a Postgres database", _declare, _migrate)
+DETAILS = """
+This also updates Loom's functions, permissions and the settings of the services' role. Connect as the owner of the
+database, and not through a connection pooler. You can run several migrations at the same time. The services never
+migrate, but check that it was done.
+
+The command has exit codes of its own:
+
+- 1: the owner lacks a right, or a statement failed and its migration was rolled back
+- 7: the database can't be reached, or refuses the connection
+- 8: another migration is still running, or a table was locked for too long
+- 10: an applied migration differs from the one in this version
+- 11: the database was migrated by a newer version of Loom
+"""
+COMMAND = Command(
+    "migrate", "create or upgrade Loom's tables in a Postgres database", _declare, _migrate, details=DETAILS
+)

@@ -44,4 +44,8 @@ def _show(need: c.Need, now: Instant, commands: Commands) -> Iterator[Block]:
     yield from (TextBlock(f"  {line}") for line in commands.list_for_need(need))
 
 
-COMMAND = Command("needs", "list what needs attention", _declare, _list)
+DETAILS = """
+The list is that of the console's first page: failed and blocked executions by error and line, open approvals, missing
+workers and findings of the audit. Each entry ends with the commands to run next.
+"""
+COMMAND = Command("needs", "list what needs attention", _declare, _list, details=DETAILS)

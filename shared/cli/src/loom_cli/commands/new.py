@@ -68,4 +68,5 @@ def _name(text: str) -> str:
     return name
 
 
-COMMAND = Command("new", "create a file with a first workflow", _declare, _new)
+DETAILS = "The workflow's steps are retried for an hour. The command never overwrites a file."
+COMMAND = Command("new", "create a file with a first workflow", _declare, _new, details=DETAILS)

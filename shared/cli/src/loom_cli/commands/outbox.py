@@ -12,8 +12,8 @@ from loom.outbox.relay import Relay, explain_failure
 from loom.outbox.table import CREATE
 from loom_cli.commands.migrate import declare_database
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import declare_server, start_logging
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.arguments import declare_nothing, declare_server, start_logging
+from loom_cli.frame.command import Act, Command, Session
 from loom_cli.frame.output import TableBlock, TextBlock
 
 LISTED_MAX = 100
@@ -28,26 +28,22 @@ SELECT id, created_at::text, kind, execution_id, error FROM loom_outbox
 
 
 def _declare(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "act",
-        metavar="ACT",
-        choices=("sql", "relay", "list"),
-        help="sql: print the table; relay: deliver its rows until SIGTERM; list: show the rejected ones",
-    )
     declare_database(parser, "LOOM_OUTBOX_URL", "URL of your application's database", required=False)
     declare_server(parser)
 
 
-async def _outbox(args: Namespace, session: Session) -> Exit:
-    if args.act == "sql":
-        session.output.result({"sql": CREATE}, TextBlock(CREATE.rstrip()))
-        return Exit.COMPLETED
+def _check_database(args: Namespace) -> None:
     if not args.database:
         raise Invalid(f"`loom outbox {args.act}` needs your application's database: pass --database URL")
-    return await (_relay if args.act == "relay" else _list)(args, session)
+
+
+async def _sql(args: Namespace, session: Session) -> Exit:
+    session.output.result({"sql": CREATE}, TextBlock(CREATE.rstrip()))
+    return Exit.COMPLETED
 
 
 async def _relay(args: Namespace, session: Session) -> Exit:
+    _check_database(args)
     from loom_servicekit.database.connecting import make_lone_pool
 
     start_logging(None)
@@ -61,6 +57,7 @@ async def _relay(args: Namespace, session: Session) -> Exit:
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
+    _check_database(args)
     from loom_servicekit.database.connecting import FAULTS, make_lone_pool
 
     try:
@@ -75,4 +72,17 @@ async def _list(args: Namespace, session: Session) -> Exit:
     return Exit.FAILED if rejected else Exit.COMPLETED
 
 
-COMMAND = Command("outbox", "start workflows from your own database's transactions", _declare, _outbox, "outbox")
+_OF_OTHERS = ("--database", "--url", "--namespace")
+ACTS = (
+    Act("sql", "print the SQL that creates the table", declare_nothing, _sql, ignores=_OF_OTHERS),
+    Act("relay", "deliver the table's rows until SIGTERM", _declare, _relay),
+    Act("list", f"show the first {LISTED_MAX} rejected rows, and exit with code 1 if there is one", _declare, _list),
+)
+COMMAND = Command(
+    "outbox",
+    "start workflows from your own database's transactions",
+    declare_nothing,
+    details="`relay` and `list` need the extra `server`.",
+    service="outbox",
+    acts=ACTS,
+)

@@ -85,4 +85,5 @@ def format_pins(pins: c.Pins) -> Block:
     return TableBlock(("pinned by", "until", "reason"), rows) if rows else TextBlock("no pins")
 
 
-COMMAND = Command("pin", "keep an execution beyond its retention time", _declare, _pin)
+DETAILS = "The command prints the execution's pins. A second pin of the same owner replaces the first."
+COMMAND = Command("pin", "keep an execution beyond its retention time", _declare, _pin, details=DETAILS)

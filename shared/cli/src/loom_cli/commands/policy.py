@@ -8,6 +8,7 @@ from argparse import SUPPRESS, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import asdict, replace
+from functools import partial
 
 from loom.errors import Forbidden, Invalid, LeaseHeld
 from loom.kernel import calls as c
@@ -18,7 +19,7 @@ from loom.retention.sweeps import Report, SweepNow
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 
 SWEEP_ATTEMPTS = 20
@@ -28,29 +29,30 @@ Times = Mapping[str, int | str | None]
 Change = p.WritePolicy | p.RemovePolicy | p.WriteWorkflowPolicy | p.WriteDefaultPolicy
 
 
-def _declare(parser: ArgumentParser) -> None:
-    acts = ("list", "set", "remove", "sweep")
+def _declare_list(parser: ArgumentParser) -> None:
     parser.add_argument(
-        "act", metavar="ACT", nargs="?", default="list", choices=acts, help="list (default), set, remove or sweep"
+        "--workflow", type=filled_text, metavar="NAME", help="leave out the policies of other workflows"
     )
-    place = parser.add_mutually_exclusive_group()
-    place.add_argument(
+
+
+def _declare_change(parser: ArgumentParser) -> None:
+    parser.add_argument(
         "--workflow", type=filled_text, metavar="NAME", help="this workflow's policy, not its namespace's"
     )
-    place.add_argument("--default", action="store_true", help="the default policy of all namespaces")
+    parser.add_argument("--default", action="store_true", help="the default policy of all namespaces")
+    _declare_dry_run(parser)
+
+
+def _declare_set(parser: ArgumentParser) -> None:
+    add_time = partial(parser.add_argument, type=read_time, metavar="TIME", default=SUPPRESS)
     for name in NAMES:
-        parser.add_argument(
-            f"--{name}", type=read_time, metavar="TIME", default=SUPPRESS, help=f"how long to keep {name} executions"
-        )
-    parser.add_argument(
-        "--all",
-        type=read_time,
-        metavar="TIME",
-        default=SUPPRESS,
-        help="the same for every status: 12h, 30d, 10y, forever or inherit",
-    )
+        add_time(f"--{name}", help=f"how long to keep {name} executions")
+    add_time("--all", help="the same for every status: 12h, 30d, 10y, forever or inherit")
+    _declare_change(parser)
+
+
+def _declare_dry_run(parser: ArgumentParser) -> None:
     parser.add_argument("--dry-run", action="store_true", help="change nothing, and count what would be deleted")
-    declare_server(parser)
 
 
 def read_time(text: str) -> int | str | None:
@@ -71,29 +73,9 @@ def read_span(text: str) -> int:
     return ms
 
 
-async def _policy(args: Namespace, session: Session) -> Exit:
-    given = dict.fromkeys(NAMES, args.all) if "all" in args else {}
-    given |= {name: getattr(args, name) for name in NAMES if name in args}
-    _check_options(args, given)
-    async with session.connect(args.url) as server:
-        if args.act == "list":
-            return await _list(server.store, args, session.output)
-        if args.act == "sweep":
-            return await _sweep(server.store, args, session.output)
-        return await _change(server.store, args, given, session.output)
-
-
-def _check_options(args: Namespace, given: Times) -> None:
-    if args.act == "set" and not given:
-        raise Invalid("`loom policy set` needs a time: pass --completed, --failed, --cancelled, --continued or --all")
-    if args.act != "set" and given:
-        raise Invalid(f"`loom policy {args.act}` takes no time: use `loom policy set`")
-    if args.act == "sweep" and (args.workflow or args.default):
-        raise Invalid("a sweep covers all workflows and namespaces: leave out --workflow and --default")
-
-
 async def _list(store: EventStore, args: Namespace, output: Output) -> Exit:
     """List all policies, or those of the namespace if the key may not read all."""
+    _check_one_policy(args)
     try:
         table = await store.ask(p.ReadPolicies())
     except Forbidden:
@@ -102,10 +84,28 @@ async def _list(store: EventStore, args: Namespace, output: Output) -> Exit:
     return Exit.COMPLETED
 
 
+async def _set(store: EventStore, args: Namespace, output: Output) -> Exit:
+    given = dict.fromkeys(NAMES, args.all) if "all" in args else {}
+    given |= {name: getattr(args, name) for name in NAMES if name in args}
+    if not given:
+        raise Invalid("`loom policy set` needs a time: pass --completed, --failed, --cancelled, --continued or --all")
+    return await _change(store, args, given, output)
+
+
+async def _remove(store: EventStore, args: Namespace, output: Output) -> Exit:
+    return await _change(store, args, {}, output)
+
+
+def _check_one_policy(args: Namespace) -> None:
+    if args.workflow and args.default:
+        raise Invalid("--workflow and --default name different policies: pass one of them")
+
+
 async def _change(store: EventStore, args: Namespace, given: Times, output: Output) -> Exit:
-    """Count what the change deletes, then make it. Times that aren't given stay as they are."""
+    """Count what the change deletes, then make it. Other times stay as they are. Without times, remove it."""
+    _check_one_policy(args)
     own = _locate_own(await store.ask(p.ReadNamespacePolicies(namespace=args.namespace)), args)
-    if args.act == "remove" and own is None:
+    if not given and own is None:
         output.note("loom: there is no such policy, so nothing was removed; `loom policy list` prints those that exist")
         return Exit.NOT_FOUND
     call = _make_change(args, {**(own or {}), **given} if given else {})
@@ -202,4 +202,16 @@ async def _ask_leader(store: EventStore, call: SweepNow) -> Report:
     return await store.ask(call)
 
 
-COMMAND = Command("policy", "list or set how long ended executions are kept", _declare, _policy)
+_CHANGE = """
+Without --workflow and --default, this is the policy of the namespace. The command prints how many executions the change
+deletes.
+"""
+_SWEEP = "A sweep covers all namespaces. The exit code is 1 if it couldn't archive or delete an execution."
+_LIST = Act("list", "list the policies", _declare_list, with_store(_list), ignores=("--default", "--dry-run"))
+ACTS = (
+    _LIST,
+    Act("set", "set the times of a policy", _declare_set, with_store(_set), details=_CHANGE),
+    Act("remove", "remove a policy", _declare_change, with_store(_remove), details=_CHANGE),
+    Act("sweep", "archive and delete expired executions now", _declare_dry_run, with_store(_sweep), details=_SWEEP),
+)
+COMMAND = Command("policy", "list or set how long ended executions are kept", declare_server, _LIST.run, acts=ACTS)

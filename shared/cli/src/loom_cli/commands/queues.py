@@ -4,40 +4,28 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
 from contextlib import suppress
+from functools import partial
 
-from loom.errors import Invalid, LoomError
+from loom.errors import LoomError
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.text.flow_control import format_pause
 from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import declare_server, filled_text
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.arguments import declare_nothing, declare_server, filled_text
+from loom_cli.frame.command import Act, Command, Session
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 
 HINT_LATE_MS = 10_000
 
 
-def _declare(parser: ArgumentParser) -> None:
-    acts = ("list", "pause", "resume")
-    parser.add_argument(
-        "act", metavar="ACT", nargs="?", default="list", choices=acts, help="list (default), pause or resume"
-    )
-    parser.add_argument("queue", metavar="QUEUE", nargs="?", type=filled_text, help="queue to pause or resume")
-    declare_server(parser)
+def _declare_queue(parser: ArgumentParser) -> None:
+    parser.add_argument("queue", metavar="QUEUE", type=filled_text, help="queue, such as default")
 
 
-async def _queues(args: Namespace, session: Session) -> Exit:
-    if args.act == "list" and args.queue is not None:
-        raise Invalid("`loom queues list` lists all queues: leave out the queue")
-    if args.act != "list" and args.queue is None:
-        raise Invalid(f"`loom queues {args.act}` needs a queue, such as: loom queues {args.act} default")
-    return await (_list if args.act == "list" else _switch)(args, session)
-
-
-async def _switch(args: Namespace, session: Session) -> Exit:
-    output, call = session.output, c.PauseQueue if args.act == "pause" else c.ResumeQueue
+async def _switch(call: type[c.PauseQueue | c.ResumeQueue], args: Namespace, session: Session) -> Exit:
+    output = session.output
     async with session.connect(args.url) as server:
         state = await server.store.ask(call(namespace=args.namespace, queue=args.queue))
         await warn_if_unknown(server.store, args, output)
@@ -93,4 +81,15 @@ def _age(now: Instant, since: Instant | None) -> str:
     return "-" if since is None else show_duration(max(0, now - since))
 
 
-COMMAND = Command("queues", "list the queues and their waiting executions, or pause one", _declare, _queues)
+_LIST = """
+The list has all namespaces. `waiting` counts the executions that wait for a worker, with the age of the oldest and the
+reason. `limited` counts those that wait for a limit or a pause. The command also warns if hints aren't being published.
+"""
+ACTS = (
+    Act("list", "list the queues and their waiting executions", declare_nothing, _list, details=_LIST),
+    Act("pause", "pause a queue; executions that have a worker go on", _declare_queue, partial(_switch, c.PauseQueue)),
+    Act("resume", "end the pause of a queue", _declare_queue, partial(_switch, c.ResumeQueue)),
+)
+COMMAND = Command(
+    "queues", "list the queues and their waiting executions, or pause one", declare_server, _list, acts=ACTS
+)

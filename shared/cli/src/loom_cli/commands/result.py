@@ -181,4 +181,9 @@ def format_progress(head: Head) -> str:
     return f"{head.execution_id} {head.display_status}, {head.last_seq} events: {doing}"
 
 
-COMMAND = Command("result", "wait for an execution to end and print its result", _declare, _result)
+DETAILS = """
+In a terminal, the command shows meanwhile what the execution is waiting for. If the execution failed, was cancelled or
+is blocked, the reason is on stderr. --timeout ends only the command, not the execution. The result of a deleted
+execution is read from the archive.
+"""
+COMMAND = Command("result", "wait for an execution to end and print its result", _declare, _result, details=DETAILS)

@@ -140,4 +140,12 @@ async def _try_resume(store: EventStore, head: Head) -> str:
     return "resumed"
 
 
-COMMAND = Command("resume", "resume a blocked or parked execution", _declare, _resume)
+DETAILS = """
+The next worker that claims it runs the workflow function again, with that worker's code. If the execution leaves this
+park in the meantime, the command fails instead of resuming a later one.
+
+After you have deployed a fix, resume all blocked executions of a workflow:
+
+    loom resume --blocked --workflow order
+"""
+COMMAND = Command("resume", "resume a blocked or parked execution", _declare, _resume, details=DETAILS)

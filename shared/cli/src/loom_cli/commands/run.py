@@ -315,4 +315,19 @@ def list_parameters(workflow: AnyWorkflow) -> tuple[str, ...] | None:
     return None if is_by_name else tuple(each.name.upper() for each in required)
 
 
-COMMAND = Command("run", "run a worker for the workflows of a file or module", _declare, _run, service="worker")
+DETAILS = """
+If the server isn't there yet, the worker waits for it. It doesn't notice changed files, so restart it, or use `loom dev
+FILE`. It logs to stderr, and records of workflows and steps have the execution's ID.
+
+After SIGTERM or SIGINT, the worker claims no more work and waits for running steps. Steps that take longer than --drain
+are interrupted, and another worker runs them again.
+
+If a worker crashes, others take over when its leases expire. If something restarts it on the same machine, give it a
+--name, so that it continues immediately. Two running workers can't have the same name. The worker keeps what it needs
+for this in `~/.local/state/loom` (or in `XDG_STATE_HOME`), readable only by you.
+
+    loom run hello.py --start Ada
+"""
+COMMAND = Command(
+    "run", "run a worker for the workflows of a file or module", _declare, _run, service="worker", details=DETAILS
+)

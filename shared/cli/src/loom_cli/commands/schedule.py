@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import secrets
 from argparse import ArgumentParser, Namespace
-from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, get_args
 
 from loom.client.schedules import ask_about_schedules as ask
@@ -21,9 +20,8 @@ from loom.kernel.text.events import shorten
 from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.commands.start import report_started
-from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, duration, filled_text
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.inputs import choose_input, declare_input
 from loom_cli.frame.output import FieldsBlock, Output, TableBlock
 from loom_cli.loading.targets import declare_codec, load_codec
@@ -31,49 +29,57 @@ from loom_cli.loading.targets import declare_codec, load_codec
 FIRINGS_SHOWN = 10
 
 
-def _declare(parser: ArgumentParser) -> None:
+def _declare_name(parser: ArgumentParser) -> None:
+    parser.add_argument("name", metavar="NAME", help="name of the schedule")
+
+
+def _declare_set(parser: ArgumentParser) -> None:
     add = parser.add_argument
-    add("act", metavar="ACT", nargs="?", default="list", choices=ACTS, help=f"{', '.join(ACTS)} (default: list)")
-    add("name", metavar="NAME", nargs="?", help="name of the schedule; for list, the beginning of names")
-    add("workflow", metavar="WORKFLOW", nargs="?", help="set: name or name@version (default: the newest version)")
+    _declare_name(parser)
+    add("workflow", metavar="WORKFLOW", help="name or name@version (default: the newest version)")
     declare_input(parser)
-    add("--cron", metavar="EXPR", help="set: cron expression, such as '0 6 * * MON-FRI'")
-    add("--zone", type=filled_text, help="set: time zone of --cron, such as Europe/Berlin (default: UTC)")
-    add("--every", type=duration, metavar="DURATION", help="set: interval, instead of --cron")
-    add("--spread", type=duration, metavar="DURATION", help="set: delay each start by a fixed part of this")
-    add("--overlap", choices=get_args(c.Overlap), help="set: if the last execution still runs (default: skip)")
-    add("--catch-up", choices=get_args(c.CatchUp), help="set: which missed times start (default: latest)")
-    add("--queue", type=filled_text, help="set: queue of the executions (default: default)")
-    add("--timeout", type=duration, metavar="DURATION", help="set: cancel each execution after this time")
-    add("--subject", type=filled_text, help="set: whose data the executions hold")
-    add("--group", type=filled_text, help="set: group of the executions, such as a tenant")
-    add("--priority", type=int, metavar="N", help="set: priority from -100 to 100")
+    add("--cron", metavar="EXPR", help="cron expression, such as '0 6 * * MON-FRI'")
+    add("--zone", type=filled_text, help="time zone of --cron, such as Europe/Berlin (default: UTC)")
+    add("--every", type=duration, metavar="DURATION", help="interval, instead of --cron")
+    add("--spread", type=duration, metavar="DURATION", help="delay each start by a fixed part of this")
+    add("--overlap", choices=get_args(c.Overlap), help="what to do if the last execution still runs (default: skip)")
+    add("--catch-up", choices=get_args(c.CatchUp), help="which missed times start (default: latest)")
+    add("--queue", type=filled_text, help="queue of the executions (default: default)")
+    add("--timeout", type=duration, metavar="DURATION", help="cancel each execution after this time")
+    add("--subject", type=filled_text, help="whose data the executions hold")
+    add("--group", type=filled_text, help="group of the executions, such as a tenant")
+    add("--priority", type=int, metavar="N", help="priority from -100 to 100")
     declare_codec(parser)
-    add("--last", type=int, metavar="N", help=f"show: how many firings to print, up to 1000 (default: {FIRINGS_SHOWN})")
-    add("--reason", type=filled_text, help="pause: note for other operators")
-    add("--force", action="store_true", help="run: start although the last execution hasn't ended")
-    add("--from", metavar="TIME", help="backfill: first date or time, in the schedule's zone")
-    add("--to", metavar="TIME", help="backfill: last date or time")
-    add("--at-once", action="store_true", help="backfill: don't wait for each execution to end")
-    add("--stop", action="store_true", help="backfill: stop the one that is under way")
-    declare_server(parser)
 
 
-async def _schedule(args: Namespace, session: Session) -> Exit:
-    _check_options(args)
-    async with session.connect(args.url) as server:
-        await ACTS[args.act].run(server.store, args, session.output)
-    return Exit.COMPLETED
+def _declare_list(parser: ArgumentParser) -> None:
+    parser.add_argument("name", metavar="PREFIX", nargs="?", help="only names that start with this text")
 
 
-def _check_options(args: Namespace) -> None:
-    if args.name is None and args.act != "list":
-        raise Invalid(f"`loom schedule {args.act}` needs the name of a schedule: `loom schedule list` prints them")
-    for name, act in ACTS.items():
-        for option in act.options if name != args.act else ():
-            if not any(getattr(args, option) is unset for unset in (None, False)):
-                word = "a workflow" if option == "workflow" else f"--{option.replace('_', '-')}"
-                raise Invalid(f"`loom schedule {args.act}` doesn't take {word}, which is for `loom schedule {name}`")
+def _declare_show(parser: ArgumentParser) -> None:
+    _declare_name(parser)
+    parser.add_argument(
+        "--last", type=int, metavar="N", help=f"how many firings to print, up to 1000 (default: {FIRINGS_SHOWN})"
+    )
+
+
+def _declare_pause(parser: ArgumentParser) -> None:
+    _declare_name(parser)
+    parser.add_argument("--reason", type=filled_text, help="note for other operators")
+
+
+def _declare_run(parser: ArgumentParser) -> None:
+    _declare_name(parser)
+    parser.add_argument("--force", action="store_true", help="start although the last execution hasn't ended")
+    declare_codec(parser)
+
+
+def _declare_backfill(parser: ArgumentParser) -> None:
+    _declare_name(parser)
+    parser.add_argument("--from", metavar="TIME", help="first date or time, in the schedule's zone")
+    parser.add_argument("--to", metavar="TIME", help="last date or time")
+    parser.add_argument("--at-once", action="store_true", help="don't wait for each execution to end")
+    parser.add_argument("--stop", action="store_true", help="stop the backfill that is under way")
 
 
 def _at(args: Namespace) -> dict[str, Any]:
@@ -81,7 +87,7 @@ def _at(args: Namespace) -> dict[str, Any]:
 
 
 async def _set(store: EventStore, args: Namespace, output: Output) -> None:
-    if args.workflow is None or (args.cron is None) == (args.every is None):
+    if (args.cron is None) == (args.every is None):
         raise Invalid("write `loom schedule set NAME WORKFLOW`, with either --cron 'EXPR' or --every DURATION")
     policies = {name: value for name in ("overlap", "catch_up") if (value := getattr(args, name))}
     timing = c.Timing(cron=args.cron, zone=args.zone, every_ms=args.every, spread_ms=args.spread or 0, **policies)
@@ -205,24 +211,24 @@ async def _delete(store: EventStore, args: Namespace, output: Output) -> None:
         output.warn("a worker whose code still has this schedule declares it again within a minute: pause it instead")
 
 
-@dataclass(frozen=True, slots=True)
-class _Act:
-    run: Callable[[EventStore, Namespace, Output], Awaitable[None]]
-    options: tuple[str, ...] = ()  # that no other act takes
-
-
-_TIMING = ("cron", "zone", "every", "spread", "overlap", "catch_up")
-_START = ("workflow", "arg_file", "input", "input_file", "queue", "timeout", "subject", "group", "priority")
-
-ACTS = {
-    "set": _Act(_set, _TIMING + _START),
-    "list": _Act(_list),
-    "show": _Act(_show, ("last",)),
-    "pause": _Act(_pause, ("reason",)),
-    "resume": _Act(_resume),
-    "run": _Act(_run, ("force",)),
-    "backfill": _Act(_backfill, ("from", "to", "at_once", "stop")),
-    "delete": _Act(_delete),
-}
-
-COMMAND = Command("schedule", "start a workflow at regular times, and show what became of them", _declare, _schedule)
+_CODEC = ("--codec",)
+_LIST = Act("list", "list the schedules", _declare_list, with_store(_list), ignores=_CODEC)
+ACTS = (
+    Act(
+        "set",
+        "create or replace a schedule",
+        _declare_set,
+        with_store(_set),
+        details="    loom schedule set nightly report --cron '0 3 * * *'",
+    ),
+    _LIST,
+    Act("show", "show a schedule with its next and last times", _declare_show, with_store(_show), ignores=_CODEC),
+    Act("pause", "let a schedule's times pass without a start", _declare_pause, with_store(_pause), ignores=_CODEC),
+    Act("resume", "end the pause of a schedule", _declare_name, with_store(_resume), ignores=_CODEC),
+    Act("run", "start a schedule's workflow now", _declare_run, with_store(_run)),
+    Act("backfill", "start executions for past times", _declare_backfill, with_store(_backfill), ignores=_CODEC),
+    Act("delete", "delete a schedule; its executions go on", _declare_name, with_store(_delete), ignores=_CODEC),
+)
+COMMAND = Command(
+    "schedule", "start a workflow at regular times, and show what became of them", declare_server, _LIST.run, acts=ACTS
+)

@@ -101,4 +101,8 @@ async def _plan_start(args: Namespace, given: Packed, values: Values) -> c.Start
     )
 
 
-COMMAND = Command("send", "send a message to an execution", _declare, _send)
+DETAILS = """
+The command prints the message's ID. If the execution is waiting for the message, it resumes. Otherwise the message
+stays in its inbox until the workflow reads it. With --start, the start and the delivery are one transaction.
+"""
+COMMAND = Command("send", "send a message to an execution", _declare, _send, details=DETAILS)

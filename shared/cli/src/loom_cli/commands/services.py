@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, TypeVar
 
 from loom_cli.exits import Exit
+from loom_cli.frame.arguments import declare_nothing
 from loom_cli.frame.command import Command, Session
 
 if TYPE_CHECKING:
@@ -17,10 +18,6 @@ PORTS = {"event-store": 7300, "supervisor": 7301, "timers": 7302, "retention": 7
 
 
 Settings = TypeVar("Settings", bound="ServiceSettings")
-
-
-def _declare_service(parser: ArgumentParser) -> None:
-    """Add no arguments: all settings come from environment variables."""
 
 
 async def _event_store(args: Namespace, session: Session) -> Exit:
@@ -64,9 +61,16 @@ async def _serve(session: Session, cls: type[Settings], serve: Callable[[Setting
     return Exit.COMPLETED
 
 
+DETAILS = """
+All settings come from environment variables. If some are invalid, the command lists all of them and exits with code 2.
+After SIGTERM or SIGINT it finishes the requests that it has accepted, and exits with code 0.
+"""
+_AS_EVENT_STORE = "The command reads its settings and stops as `loom event-store` does."
+_NEEDS_STORE = f"{_AS_EVENT_STORE} It needs the event store at `LOOM_EVENT_STORE_URL`."
+_NEEDS_BOTH = f"{_NEEDS_STORE} It needs timers at `LOOM_TIMERS_URL`."
 COMMANDS = (
-    Command("event-store", "run only the event store", _declare_service, _event_store, service=None),
-    Command("supervisor", "run only the supervisor", _declare_service, _supervisor, service=None),
-    Command("timers", "run only timers", _declare_service, _timers, service=None),
-    Command("retention", "run only retention", _declare_service, _retention, service=None),
+    Command("event-store", "run only the event store", declare_nothing, _event_store, details=DETAILS, service=None),
+    Command("supervisor", "run only the supervisor", declare_nothing, _supervisor, details=_NEEDS_BOTH, service=None),
+    Command("timers", "run only timers", declare_nothing, _timers, details=_NEEDS_STORE, service=None),
+    Command("retention", "run only retention", declare_nothing, _retention, details=_NEEDS_STORE, service=None),
 )

@@ -149,4 +149,9 @@ def _format_edge(edge: Edge) -> str:
     return f"{edge.status}, outcome ignored" if edge.ignored else edge.status
 
 
-COMMAND = Command("show", "show an execution's status, children and timeline", _declare, _show)
+DETAILS = """
+The timeline covers the whole log, with a row for each step, child and wait. Many rows of one name are folded, with
+their failures below. A step that ran again because its first worker was lost is marked, since its effects may have
+happened twice. A deleted execution is read from the archive.
+"""
+COMMAND = Command("show", "show an execution's status, children and timeline", _declare, _show, details=DETAILS)

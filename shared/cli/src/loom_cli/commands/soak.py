@@ -111,4 +111,17 @@ def _print(output: Output, findings: Findings) -> None:
     output.value(form, findings.line)
 
 
-COMMAND = Command("soak", "check that lost owners can't write, with competing processes", _declare, _soak)
+DETAILS = """
+The processes claim the same execution with leases of 250 ms, let them expire, and then try every kind of write with
+their old credentials. The event store must refuse all of them. Afterwards the command compares the store's contents
+with everything that it accepted.
+
+You can run it beside all other services. It takes some minutes, and then terminates its executions in the namespace
+`conformance`. For each surface it prints how many writes were accepted, and how many were refused as stale. The exit
+code is 1 if it finds a violation, or if the server was too slow for enough writes.
+
+A Postgres database must have been prepared with `loom migrate`. An SQLite file is created if it doesn't exist.
+"""
+COMMAND = Command(
+    "soak", "check that lost owners can't write, with competing processes", _declare, _soak, details=DETAILS
+)

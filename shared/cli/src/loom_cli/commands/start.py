@@ -101,4 +101,10 @@ def make_id(workflow: str) -> ExecutionId:
     return ExecutionId(f"{name[:150]}-{secrets.token_hex(4)}")
 
 
-COMMAND = Command("start", "start an execution of a workflow", _declare, _start)
+DETAILS = """
+The command prints the execution's ID.
+
+--timeout limits the execution, not the time that --wait waits. An execution that exceeds it is cancelled, and --wait
+exits with code 4. To limit the time you wait, use `loom result ID --timeout`.
+"""
+COMMAND = Command("start", "start an execution of a workflow", _declare, _start, details=DETAILS)

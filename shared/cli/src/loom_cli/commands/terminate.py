@@ -43,4 +43,5 @@ def report_ended(session: Session, ended: c.Ended) -> Exit:
     return Exit.COMPLETED
 
 
-COMMAND = Command("terminate", "end an execution immediately, without cleanup", _declare, _terminate)
+DETAILS = "Loom rejects anything that its worker still writes."
+COMMAND = Command("terminate", "end an execution immediately, without cleanup", _declare, _terminate, details=DETAILS)

@@ -146,4 +146,11 @@ def traces_table(traces: Iterable[Trace]) -> TableBlock:
     return TableBlock(("trace", "since", "segments", "wrote", "links to"), rows)
 
 
-COMMAND = Command("trace", "list the OpenTelemetry traces of an execution", declare_execution, _show)
+DETAILS = """
+The list has the segments and events of each trace, and the traces that it links to. Look up the IDs in your tracing
+tool. There are no traces until services and workers run with `OTEL_EXPORTER_OTLP_ENDPOINT`.
+
+A segment lasts from a start or resume to the next park or end. If it begins more than a minute after its park or its
+cause, it has a trace of its own.
+"""
+COMMAND = Command("trace", "list the OpenTelemetry traces of an execution", declare_execution, _show, details=DETAILS)

@@ -25,4 +25,5 @@ async def _unpin(args: Namespace, session: Session) -> Exit:
     return Exit.COMPLETED
 
 
-COMMAND = Command("unpin", "remove a pin", declare_owner, _unpin)
+DETAILS = "The command prints the pins that remain. The exit code is 6 if only other owners have pins."
+COMMAND = Command("unpin", "remove a pin", declare_owner, _unpin, details=DETAILS)

@@ -182,4 +182,14 @@ async def _read_archive(
     return RetentionState(archive=manifest, fields=(("archive", place),))
 
 
-COMMAND = Command("why", "explain what an execution is waiting for", declare_execution, _why)
+DETAILS = """
+The first line names the cause, which may be in a child, and the second what happens next. If a command ends the wait,
+it follows. The table lists all reasons: waits, children, owner, missing workers, and timers with their next attempt.
+
+For an execution that has ended, the line `kept` shows until when it is kept. For a deleted one, the first line names
+what deleted it, and the line `archive` shows where its copy is.
+
+The command asks timers at `LOOM_TIMERS_URL`, or else at the server's URL, which is right for `loom dev`. The table
+reports if timers can't be reached.
+"""
+COMMAND = Command("why", "explain what an execution is waiting for", declare_execution, _why, details=DETAILS)

@@ -13,6 +13,10 @@ from loom.kernel.model.times import FORMS, parse_duration
 from loom_cli.frame.command import DEFAULT_URL
 
 
+def declare_nothing(parser: ArgumentParser) -> None:
+    """Add no arguments."""
+
+
 def declare_server(parser: ArgumentParser, without_namespace: str = "default") -> None:
     """Add --url and --namespace. `without_namespace`: the help's words for the default."""
     url = os.environ.get("LOOM_URL", DEFAULT_URL)

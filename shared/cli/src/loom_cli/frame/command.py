@@ -6,30 +6,65 @@ import os
 from argparse import ArgumentParser, Namespace
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
-from dataclasses import dataclass, replace
+from dataclasses import KW_ONLY, dataclass, replace
 
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import TimerRows
-from loom_cli.exits import DEFAULT_PORT
+from loom_cli.exits import DEFAULT_PORT, Exit
 from loom_cli.frame.output import Output
 
 DEFAULT_URL = f"http://127.0.0.1:{DEFAULT_PORT}"
 
 
+Declare = Callable[[ArgumentParser], None]
+"""Adds arguments to a parser."""
+
+Run = Callable[[Namespace, "Session"], Awaitable[int]]
+"""Does the work and returns the exit code. It is called before the event loop runs, so a plain function can first do
+what a loop would disturb."""
+
+
 @dataclass(frozen=True, slots=True)
 class Command:
-    """A subcommand of `loom`. `run` returns the exit code.
+    """A command of `loom`. Its help and docs/cli.md print `summary`, `details` and the arguments.
 
-    `run` is called before the event loop runs. If it is a plain function, it can do there what a loop would disturb.
+    `details`: paragraphs of Markdown without links. Indent an example by four spaces.
     `service`: the service name of its spans. None if the command configures tracing itself.
+    `acts`: its subcommands. `declare` then adds the flags that all of them have, and `run` is for the command without
+    an act, or None if it needs one.
     """
 
     name: str
     summary: str
-    declare: Callable[[ArgumentParser], None]
-    run: Callable[[Namespace, Session], Awaitable[int]]
+    declare: Declare
+    run: Run | None = None
+    _: KW_ONLY
+    details: str = ""
     service: str | None = "client"
+    acts: tuple[Act, ...] = ()
+
+    def choose_run(self, args: Namespace) -> Run:
+        """Return the function of the act that the arguments name, or else the command's own."""
+        run = next((act.run for act in self.acts if act.name == args.act), self.run)
+        assert run is not None
+        return run
+
+
+@dataclass(frozen=True, slots=True)
+class Act:
+    """A subcommand, such as `set` in `loom schedule set`. Arguments of the other acts are a usage error.
+
+    `ignores`: flags of the other acts that it accepts without effect, because scripts may pass them.
+    """
+
+    name: str
+    summary: str
+    declare: Declare
+    run: Run
+    _: KW_ONLY
+    details: str = ""
+    ignores: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,3 +115,13 @@ def point_at(commands: Commands, url: str | None, namespace: str | None = None) 
         url=None if is_implied else url,
         namespace=None if namespace == usual_namespace == "default" else namespace,
     )
+
+
+def with_store(work: Callable[[EventStore, Namespace, Output], Awaitable[int | None]]) -> Run:
+    """Return a function that connects to --url and calls `work`. If that returns None, the exit code is 0."""
+
+    async def run(args: Namespace, session: Session) -> int:
+        async with session.connect(args.url) as server:
+            return await work(server.store, args, session.output) or Exit.COMPLETED
+
+    return run

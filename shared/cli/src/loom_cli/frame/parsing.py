@@ -6,15 +6,26 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
+from loom_cli.frame.acts import ActParsers
 from loom_cli.frame.command import Command
+from loom_cli.frame.help import ParagraphFormatter, describe
 
 _MASK = "\0"
 """Hides a leading `-` from argparse, whose own handling of `--` differs between versions. No real word contains it."""
 
 
-class _Parser(ArgumentParser):
+class Parser(ArgumentParser):
+    """The parser of a command. With `acts`, it prints the help and the usage of the act in `words`."""
+
     advice = ""
     words: Sequence[str] = ()
+    acts: ActParsers | None = None
+
+    def format_help(self) -> str:
+        return self.acts.choose_help(self, self.words).format_help() if self.acts else super().format_help()
+
+    def format_usage(self) -> str:
+        return self.acts.choose_help(self, self.words).format_usage() if self.acts else super().format_usage()
 
     def error(self, message: str) -> NoReturn:
         super().error(_hide_passwords(message, self.words).replace(_MASK, "") + self.advice)
@@ -29,23 +40,38 @@ def _hide_passwords(message: str, words: Sequence[str]) -> str:
     return message
 
 
-def parser_of(command: Command) -> _Parser:
-    """Return the argument parser of one command."""
-    parser = _Parser(prog=f"loom {command.name}", description=command.summary, allow_abbrev=False)
-    command.declare(parser)
-    _declare_env_file(parser)
-    parser.add_argument("--json", action="store_true", help="print one JSON document on stdout")
+def parser_of(command: Command) -> Parser:
+    """Return the argument parser of one command. It accepts the arguments of all the command's acts."""
+    shared = ArgumentParser(add_help=False)
+    command.declare(shared)
+    _declare_env_file(shared)
+    shared.add_argument("--json", action="store_true", help="print one JSON document on stdout")
+    parser = Parser(
+        prog=f"loom {command.name}",
+        description=describe(command),
+        parents=[shared],
+        formatter_class=ParagraphFormatter,
+        allow_abbrev=False,
+    )
+    if command.acts:
+        parser.acts = ActParsers(command, shared)
+        parser.acts.declare_all(parser)
     return parser
 
 
 def parse_words(command: Command, words: Sequence[str]) -> Namespace:
-    """Return the command's arguments. Raises SystemExit after printing the help or a mistake."""
+    """Return the command's arguments. Raises SystemExit after printing the help or a mistake.
+
+    Raises Invalid for arguments that don't fit the act.
+    """
     parser, masked = parser_of(command), _mask(words)
     parser.words = words
     short = (word for word in masked if word.startswith("-") and not word.startswith("--"))  # not a mistyped option
     if any(word.partition("=")[0] not in parser._option_string_actions for word in short):
         parser.advice = "\nif a value begins with -, write --option=VALUE, or put the arguments last and after --"
     parsed = parser.parse_intermixed_args(masked)
+    if parser.acts:
+        parser.acts.check(parsed)
     return Namespace(**{name: _unmask(value) for name, value in vars(parsed).items()})
 
 

@@ -234,4 +234,22 @@ def hold_folder(data: Path, holder: str) -> Iterator[None]:
         yield
 
 
-COMMAND = Command("dev", "run all Loom services in one process", _declare, _dev, service=None)
+DETAILS = """
+You need no Docker, Kafka or database: the event store, supervisor, timers and retention keep their data in SQLite files
+in one folder. Only one process can use a folder at a time, and the file `lock` in it names that process. Stop it with
+Ctrl-C or SIGTERM. After a SIGKILL its workers end within a second, and nothing that was acknowledged is lost.
+
+Each TARGET runs in a worker process of its own:
+
+- When you change a file or a module that it imports, or add a file to a package, only its worker restarts. Open
+  executions continue at once with the new code. A step that takes longer than a second is interrupted and runs again.
+- If the file has an error, the command prints it, and starts the worker after your next change.
+- If a worker crashes, it starts again after a second.
+
+The services read their settings from the environment, such as `LOOM_KEEP_COMPLETED`. They require API keys only if
+`LOOM_ACCESS_KEYS` is set. Then set `LOOM_API_KEY` for the workers.
+
+With --postgres, the command migrates that database first, and the services connect as its owner. Only one process can
+serve it.
+"""
+COMMAND = Command("dev", "run all Loom services in one process", _declare, _dev, service=None, details=DETAILS)

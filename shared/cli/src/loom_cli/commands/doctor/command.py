@@ -85,4 +85,27 @@ def findings_table(findings: Sequence[Finding]) -> TableBlock:
     return TableBlock(("check", "result", "found", "fix"), rows)
 
 
-COMMAND = Command("doctor", "check a running installation and suggest fixes", _declare, _doctor)
+DETAILS = """
+Run it after an installation, an upgrade or a restore, or if executions make no progress. It changes nothing. Each check
+is `ok`, `warning`, `wrong` or `not checked`.
+
+- Always: the event store's clock, epoch, surfaces and features, the running services and their versions, the leader
+  leases, retention times under a minute in `LOOM_KEEP_*`, whether each workflow with runnable executions has a worker,
+  and whether the audit has open findings.
+- With --db-url: the URL, the server's version, `fsync` and `full_page_writes`, retention policies, the migrations, the
+  connection pooler, and the rights, isolation level and other settings of the services' role.
+- With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
+- With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
+- With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether they can be read and have usable keys.
+- If the event store is on another machine or behind a proxy: the limits on bodies and time. This sends 16 MiB and takes
+  10 seconds.
+
+The command can't see the settings of running services. If you changed `LOOM_DB_POOLER`, `LOOM_KEEP_*`, `LOOM_SWEEP_MS`,
+`LOOM_AUDIT_EVENTS_PER_S` or `LOOM_RETENTION_EVERY_MS` for them, set the same values here. Without `LOOM_KEEP_*`, the
+retention times are `not checked`, but `loom policy list` prints them. A leader lease is overdue after three of its
+intervals and 30 seconds.
+
+The exit code is 1 if something is wrong, but not for a warning. It is 7 if the event store can't be reached. The
+database, the brokers and the collector are checked even then.
+"""
+COMMAND = Command("doctor", "check a running installation and suggest fixes", _declare, _doctor, details=DETAILS)

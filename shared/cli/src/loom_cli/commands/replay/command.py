@@ -143,4 +143,7 @@ def _suggest(args: Namespace, report: Report, output: Output) -> None:
         output.hint(command, f"after the deploy; the code fits {blocked:,} blocked")
 
 
-COMMAND = Command("replay", "check new code against all open executions", _declare, _replay)
+DETAILS = """
+No step runs, and only --move writes. The exit code is 1 if an execution differs, hangs, wasn't checked or wasn't moved.
+"""
+COMMAND = Command("replay", "check new code against all open executions", _declare, _replay, details=DETAILS)

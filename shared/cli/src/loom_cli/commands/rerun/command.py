@@ -150,4 +150,5 @@ def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
     output.note("this is a preview, and nothing has changed; add --yes to apply it")
 
 
-COMMAND = Command("rerun", "run a failed execution again, from the step that failed", _declare, _rerun)
+DETAILS = "The execution may also be cancelled, blocked or completed. Without --yes you get a preview."
+COMMAND = Command("rerun", "run a failed execution again, from the step that failed", _declare, _rerun, details=DETAILS)
