@@ -24,13 +24,13 @@ from loom.wire.members import fields_of
 from loom.wire.paths import BY_CALL, PATHS, Path
 from loom_event_store.app import build_service
 from loom_event_store.openapi import document
-from loom_event_store.protocol import TABLES, update_tables
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.paths import ROOT
+from tools.generate.reference.protocol import TABLES, update_tables
 
 SHOP, ORDER = Namespace("shop"), ExecutionId("ord-17")
 SECRET = GrantSecret("0123456789abcdefSECRET")

@@ -8,5 +8,5 @@
 - `postgres/` and `sqlite/` are the two event stores.
 - `polls/` holds long polls and wakes them. `storage/` has what both stores share.
 
-`sql/` has the statements of both databases, a file for each noun. `openapi.py` and `protocol.py` generate documents.
+`sql/` has the statements of both databases, a file for each noun. `openapi.py` generates docs/openapi.json.
 """
