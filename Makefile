@@ -345,7 +345,7 @@ reference: $(STAMP) ## Write the generated parts of the reference pages in docs,
 openapi: $(STAMP) ## Write docs/openapi.json and the tables of docs/protocol.md
 	@$(BIN)/python -m loom_event_store.openapi > docs/openapi.json.new
 	@mv docs/openapi.json.new docs/openapi.json
-	@$(BIN)/python -m tools.generate.reference.protocol docs/protocol.md
+	@$(BIN)/python -m tools.generate.reference
 
 openapi-examples: $(STAMP) ## Record the missing examples of OpenAPI; ARGS names operations to record again, or `all`
 	@$(BIN)/python -m tools.generate.examples $(ARGS)

@@ -30,7 +30,8 @@ from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.paths import ROOT
-from tools.generate.reference.protocol import TABLES, update_tables
+from tools.generate.reference import protocol
+from tools.generate.sections import replace_sections
 
 SHOP, ORDER = Namespace("shop"), ExecutionId("ord-17")
 SECRET = GrantSecret("0123456789abcdefSECRET")
@@ -329,10 +330,9 @@ def test_openapi_json_is_up_to_date() -> None:
 
 def test_generated_tables_in_protocol_md_are_up_to_date() -> None:
     """`make openapi` writes the tables of errors, kinds and legality from the code into the docs."""
-    written = (DOCS / "protocol.md").read_text("utf-8")
+    page = DOCS / "protocol.md"
 
-    assert written == update_tables(written)
-    assert all(f"<!-- generated: {table} -->" in written for table in TABLES)
+    assert page.read_text("utf-8") == replace_sections(protocol.render_sections(), page)
 
 
 @pytest.mark.parametrize("path", PATHS, ids=lambda path: path.name)

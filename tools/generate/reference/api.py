@@ -205,7 +205,8 @@ def _as_code(lines: Iterable[str]) -> str:
 
 def _as_markdown(docstring: str) -> str:
     """Return a docstring with fences around its examples, and without the citations that are meant for contributors."""
-    return _EXAMPLE.sub(lambda example: _as_code([textwrap.dedent(example[0])]), _CITATION.sub("", docstring))
+    text = _CITATION.sub("", docstring)
+    return text if "```" in text else _EXAMPLE.sub(lambda example: _as_code([textwrap.dedent(example[0])]), text)
 
 
 def _as_item(docstring: str) -> str:

@@ -6,11 +6,12 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from tests.fixtures.paths import ROOT
-from tools.generate.reference import api, commands, metrics, settings
+from tools.generate.reference import api, commands, metrics, protocol, settings
 
 PAGES: dict[Path, Callable[[], Mapping[str, str]]] = {
     ROOT / "docs" / "api.md": api.render_sections,
     commands.PAGE: commands.render_sections,
     ROOT / "docs" / "settings.md": settings.render_sections,
     ROOT / "docs" / "metrics.md": metrics.render_sections,
+    ROOT / "docs" / "protocol.md": protocol.render_sections,
 }

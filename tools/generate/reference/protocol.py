@@ -1,12 +1,9 @@
-"""The tables of docs/protocol.md, generated from the tables that the code uses. `make openapi` updates the document."""
+"""The tables of docs/protocol.md, from the tables that the code uses."""
 
 from __future__ import annotations
 
-import re
-import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import fields
-from pathlib import Path
 
 from loom.errors import ERRORS
 from loom.kernel.model.events import EventKind
@@ -16,13 +13,12 @@ from loom.kernel.model.store_limits import Limits
 from loom.stores.surfaces import SURFACES
 from loom.wire.codec import KEY_HEADER
 from loom.wire.paths import PATHS
+from tools.generate.sections import format_table
 
-_SECTION = re.compile(r"(<!-- generated: (\w+) -->\n).*?(<!-- end -->)", re.DOTALL)
 
-
-def update_tables(text: str) -> str:
-    """Return the document with its generated sections replaced."""
-    return _SECTION.sub(lambda section: f"{section[1]}\n{TABLES[section[2]]()}\n\n{section[3]}", text)
+def render_sections() -> dict[str, str]:
+    """Return each table by the name of its function."""
+    return {table.__name__: table() for table in (resources, kinds, legality, errors, surfaces, limits)}
 
 
 def resources() -> str:
@@ -39,13 +35,15 @@ def resources() -> str:
         )
         for path in PATHS
     )
-    return _table(("method", "path under `/v1`", "summary", "call", "response", "header", "one of the scopes"), rows)
+    return format_table(
+        ("method", "path under `/v1`", "summary", "call", "response", "header", "one of the scopes"), rows
+    )
 
 
 def kinds() -> str:
     """Return a row for every kind of event: whether it answers a park, and which call writes it."""
     rows = ((f"`{kind}`", "yes" if kind.answering else "", _written_by(kind)) for kind in EventKind)
-    return _table(("kind", "answers a park", "written by"), rows)
+    return format_table(("kind", "answers a park", "written by"), rows)
 
 
 def legality() -> str:
@@ -54,30 +52,25 @@ def legality() -> str:
         (f"`{kind}`" if kind else "any other kind", *(_statuses(cell.get(writer, frozenset())) for writer in Writer))
         for kind, cell in LEGAL.items()
     )
-    return _table(("kind", *(writer.value for writer in Writer)), rows)
+    return format_table(("kind", *(writer.value for writer in Writer)), rows)
 
 
 def errors() -> str:
     """Return a row for every error: its status, code, title, and whether to retry."""
     ordered = sorted(ERRORS.values(), key=lambda cls: (cls.status, cls.code))
     rows = ((str(cls.status), f"`{cls.code}`", "yes" if cls.retryable else "", cls.title) for cls in ordered)
-    return _table(("status", "code", "retryable", "meaning"), rows)
+    return format_table(("status", "code", "retryable", "meaning"), rows)
 
 
 def surfaces() -> str:
     """Return a row for every kind of write that a credential guards."""
-    return _table(("surface", "call"), ((each.name, f"`{each.call}`") for each in SURFACES))
+    return format_table(("surface", "call"), ((each.name, f"`{each.call}`") for each in SURFACES))
 
 
 def limits() -> str:
     """Return a row for every limit: its setting and default."""
     rows = ((f"`LOOM_LIMITS_{limit.name.upper()}`", f"{limit.default:,}") for limit in fields(Limits))
-    return _table(("setting", "default"), rows)
-
-
-TABLES: dict[str, Callable[[], str]] = {
-    table.__name__: table for table in (resources, kinds, legality, errors, surfaces, limits)
-}
+    return format_table(("setting", "default"), rows)
 
 
 def _written_by(kind: EventKind) -> str:
@@ -94,13 +87,3 @@ def _statuses(statuses: Iterable[str]) -> str:
     if legal == LIVE:
         return "not terminal"
     return "terminal" if legal == ENDED else ", ".join(sorted(legal))
-
-
-def _table(head: tuple[str, ...], rows: Iterable[tuple[str, ...]]) -> str:
-    lines = [head, ("---",) * len(head), *rows]
-    return "\n".join("| " + " | ".join(line) + " |" for line in lines)
-
-
-if __name__ == "__main__":
-    document = Path(sys.argv[1])
-    document.write_text(update_tables(document.read_text("utf-8")), "utf-8")
