@@ -74,7 +74,7 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cli-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger limits record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
@@ -335,9 +335,6 @@ pictures: $(STAMP) ## Take the screenshots in docs/images
 
 invariants: $(STAMP) ## Write the tests of each invariant to docs/invariants.md
 	@$(BIN)/python -m tools.generate.invariants
-
-cli-docs: $(STAMP) ## Write the commands of docs/cli.md from their help
-	@$(BIN)/python -m tools.generate.reference.commands
 
 reference: $(STAMP) ## Write the generated parts of the reference pages in docs, from the code
 	@$(BIN)/python -m tools.generate.reference

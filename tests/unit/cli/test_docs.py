@@ -1,4 +1,4 @@
-"""docs/cli.md matches the commands. If it doesn't, run `make cli-docs`."""
+"""docs/cli.md matches the commands. If it doesn't, run `make reference`."""
 
 import re
 

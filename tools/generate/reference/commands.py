@@ -1,4 +1,4 @@
-"""The generated sections of docs/cli.md, from the help of the commands. `make cli-docs` writes only this page."""
+"""The generated sections of docs/cli.md, from the help of the commands."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from loom_cli.frame.help import EXAMPLE_INDENT, format_synopsis, list_shown
 from loom_cli.frame.parsing import parser_of
 from loom_cli.menu import COMMANDS, MENU
 from tests.fixtures.paths import ROOT
-from tools.generate.sections import format_table, write_sections
+from tools.generate.sections import format_table
 
 PAGE = ROOT / "docs" / "cli.md"
 EVERYWHERE = {"url", "namespace", "json", "env_file", "help"}  # the page explains these flags once, at the top
@@ -71,7 +71,3 @@ def _make_row(action: Action) -> tuple[str, str]:
 def _mark_flags(text: str) -> str:
     """Return the text with each flag as code. The help leaves them bare."""
     return _CODE_OR_FLAG.sub(lambda found: f"`{found[1]}`" if found[1] else found[0], text)
-
-
-if __name__ == "__main__":
-    write_sections(render_sections(), PAGE)
