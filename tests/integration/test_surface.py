@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -19,3 +21,14 @@ def test_surface_of_the_release_is_kept(record: Path, part: str) -> None:
 
     if breaks:
         pytest.fail("\n".join([f"These changes break programs of the release {record.name}:", *breaks]), pytrace=False)
+
+
+@pytest.mark.parametrize(
+    "path", ["heads.Head", "heads.Status", "calls.auditing.AuditFinding", "calls.auditing.Repaired"]
+)
+def test_path_in_an_earlier_reference_can_be_imported(path: str) -> None:
+    """These classes have moved since the API reference showed their modules."""
+    module, _, name = f"loom.kernel.{path}".rpartition(".")
+    program = f"from {module} import {name}; import {module}; assert {module}.{name} is {name}"
+
+    subprocess.run([sys.executable, "-c", program], check=True)

@@ -1,4 +1,4 @@
-"""The spellings of release ce5583b, which keep working: Python names and arguments, requests, a route and a setting.
+"""The spellings of earlier releases, which keep working: Python names and arguments, requests, a route and a setting.
 
 Nothing else in Loom knows them. The Python ones are added at run time, so type checkers, editors and the API reference
 only see today's. docs/upgrading.md lists them all.
@@ -21,6 +21,8 @@ from loom import errors
 from loom.client.executions import Client
 from loom.client.payloads.annotations import read_signature
 from loom.client.workflow_ref import WorkflowRef, as_ref
+from loom.kernel.calls import audit
+from loom.kernel.model import heads
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.store_limits import Limits
 from loom.wire import codec
@@ -55,6 +57,8 @@ PYTHON = {
     "retry.give_up_on": "retry.non_retryable",
     "loom.Worker(threads=...)": "loom.Worker(concurrency=...)",
 }
+_MOVED_MODULES = {"loom.kernel.heads": heads, "loom.kernel.calls.auditing": audit}
+"""The API reference of 0.2.0 shows public classes under these paths."""
 OPTIONS = {"close": "on_parent_close", "idempotency_key": "key"}
 MEMBERS = {
     "about": "kind",
@@ -98,6 +102,9 @@ def install(package: dict[str, Any]) -> None:
     _wrap(Client, "send", _send)
     _wrap(Retry, "__init__", _make_retry)
     _wrap(Worker, "__init__", _make_worker)
+    for path, module in _MOVED_MODULES.items():
+        parent, _, name = path.rpartition(".")
+        setattr(sys.modules[parent], name, sys.modules.setdefault(path, module))
 
 
 def show_warnings() -> None:
