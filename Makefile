@@ -310,7 +310,7 @@ bench-tallies: $(STAMP) ## Measure what the counters of the charts cost; ARGS="-
 	@$(BIN)/python -m tools.bench.tallies $(ARGS)
 
 bench-replay: $(STAMP) ## Measure `loom replay` beside running its 10,000 executions; ARGS="--executions 1000" is shorter
-	@$(BIN)/python -m tools.bench.rehearsal $(ARGS)
+	@$(BIN)/python -m tools.bench.replay_check $(ARGS)
 
 bench-warm: $(STAMP) ## Measure the cost of a wake and of a child at ten times the size; ARGS="--parked 5000" is shorter
 	@$(BIN)/python -m tools.bench.warm $(ARGS)

@@ -1,4 +1,7 @@
-"""Tests of workflows: a complete Loom in the test's process, on virtual time."""
+"""Tests of workflows: a complete Loom in the test's process, on virtual time.
+
+`virtual_time.py` is the event loop, `local_store.py` detects deadlocks, and `sweeps.py` replaces the services.
+"""
 
 from loom.testing.explorer import explore
 from loom.testing.histories import replay

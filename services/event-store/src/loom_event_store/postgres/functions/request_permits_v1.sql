@@ -1,4 +1,4 @@
--- Grant permits of rates to the owners of different executions, or book their turns. `decisions/permitting.py` has the
+-- Grant permits of rates to the owners of different executions, or book their turns. `kernel/rules/rates.py` has the
 -- same rule, and explains it. Returns a row for each call that was made, with its number from 1.
 -- Locking: leaves out the calls whose head is locked. Then waits for the keys of the rates, in the order of their locks.
 

@@ -1,1 +1,7 @@
-"""Explanations for people: `loom why`, the story and the timeline of an execution, and what waits in a queue."""
+"""Explanations for people: `loom why`, the story and the timeline of an execution, and what waits in a queue.
+
+`queries.py` answers from one snapshot, `why.py` finds the reasons, and `text.py` turns them into sentences.
+`origins.py` finds the error and the line of the user's code behind a failure.
+
+**An operator opens an execution.** `timeline/` folds its log into rows, for the console and for `loom show`.
+"""

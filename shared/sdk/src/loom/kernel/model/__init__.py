@@ -1,1 +1,5 @@
-"""The nouns of the kernel: events, heads, parks and hints, and the rules that need nothing else. It knows no call."""
+"""The nouns of the kernel: events, heads, parks and hints, and the rules that need nothing else. It knows no call.
+
+Begin with `events.py`, `heads.py` and `parks.py`. `legality.py` lists the events that may be written in each status,
+and `fold.py` computes from an event log what its head must contain.
+"""

@@ -1,4 +1,9 @@
-"""The log of a rerun: where the old log is cut, which of its events are copied, and what that means for people.
+"""Reruns and forks: a new run begins with a copy of the old log, up to a cut.
 
 A *command* is anything that a workflow function asks for, such as a step or a sleep. Its id is `branch/name/index`.
+
+**An execution is rerun.** `cuts.py` chooses the cut, and `copies.py` the events to copy. `rules.py` locks the head and
+those of its relatives, and gives a new run the copy, its own edges and inbox, and the id. The copy's first event names
+the run that began the log, from which random values derive. `previews.py` and `text.py` say what this means for people.
+A dry replay in the client (`loom/reruns.py`) finds later events to keep.
 """

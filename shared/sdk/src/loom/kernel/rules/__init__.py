@@ -1,4 +1,23 @@
-"""One module per family of calls. Each function is pure: it gets a view, a call and a TxContext, and returns a Change.
+"""The rules of the core. A module has the same name as that of its calls in `../calls/`.
 
-A rejected call raises a LoomError.
+Each function is pure: it gets a view, a call and a TxContext, and returns a Change. A rejected call raises a LoomError.
+`fence.py` decides who may write, `idempotency.py` recognises retries, and `change_builder.py` collects the rows.
+Appends and claims need the following features, so they are a part of the core.
+
+**A person decides an approval** (`approvals.py`). The owner's event has opened a row in the table `approvals`. `Decide`
+locks the head, checks the caller and the schema, closes the row, and delivers a message with an empty name, which
+nobody can send. A timeout closes the same row with an event, so only one of them wins.
+
+**A workflow replies** (`requests.py`). The reply is an event that the store also copies to its message in the inbox,
+where the caller's poll reads it.
+
+**A queue has groups or priorities** (`flow_control.py`). Its polls hold a lock, serve its lanes, and count a group's
+heads before each claim. Other writes only leave a *change* for the group. The claim itself is in
+`loom/stores/flow_control.py` and `flow_control_v1.sql` (ADR 20).
+
+**A rate holds a step** (`rates.py`). Before each attempt, the worker asks for a permit. One row for each key has the
+last permit and the end of the line. A step without a permit records its turn and waits as it does between attempts.
+Its execution parks on one timer for each rate, whose id names the rate for `loom why`.
+
+**A parent waits for many children** (`awaited.py`). Its park doesn't name them, but marks their edges (ADR 19).
 """

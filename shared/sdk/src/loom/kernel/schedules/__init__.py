@@ -1,1 +1,7 @@
-"""Schedules, which start a workflow at the times of a cron expression or of an interval."""
+"""Schedules, which start a workflow at the times of a cron expression or of an interval.
+
+**A schedule fires.** Each replica of timers lists the due schedules (`queries.py`) and chooses their times
+(`firing_plans.py`, `cron.py`). The store locks the schedule and compares its revision. One transaction then checks for
+an overlap, starts the execution and records the firing (`rules.py`). A change of a schedule wakes a replica through the
+hint `execution-parked`.
+"""

@@ -1,4 +1,4 @@
-"""The rules of `ctx.gather`: when enough members have finished, and what it returns. `kernel/parks.py` has the same."""
+"""The rules of `ctx.gather`: when enough members have finished, and what it returns. `model/parks.py` has the same."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """`make bench-replay`: the time that `loom replay` takes for open executions, beside the time that it took to run them.
 
 `loom dev` runs on a durable Postgres, with a worker in another process. Each execution parks with 20 events. The time
-of the rehearsal includes the start of its processes. Afterwards no head may have changed.
+of the replay check includes the start of its processes. Afterwards no head may have changed.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ async def read_heads(url: str) -> list[Head]:
 
 
 def main() -> int:
-    """Print both times. Return 1 unless the rehearsal was faster, found that all fit, and changed nothing."""
+    """Print both times. Return 1 unless the replay check was faster, found that all fit, and changed nothing."""
     parser = ArgumentParser(description="Compare `loom replay` with running the executions that it checks.")
     parser.add_argument("--executions", type=int, default=10_000, help="open executions (default: 10000)")
     executions = parser.parse_args().executions
