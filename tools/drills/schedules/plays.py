@@ -7,8 +7,8 @@ from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
-from functools import partial
-from itertools import count
+from functools import lru_cache, partial
+from itertools import count, islice
 from math import factorial, prod
 from typing import Any
 
@@ -24,7 +24,7 @@ from tools.drills.schedules.invariants import why_broken
 from tools.drills.schedules.marks import FUNCTIONS, MARK, add_marks
 from tools.drills.schedules.offers import Tick
 from tools.drills.schedules.oracle import ALIKE, AllowedOutcomes, Meeting, list_allowed_outcomes
-from tools.drills.schedules.scenarios import LIMITS, NOW, Scenario, build_scenario
+from tools.drills.schedules.scenarios import LIMITS, NOW, SCENARIOS_KEPT, Scenario, build_scenario
 from tools.drills.schedules.sessions import Calls, Gated, Session, SessionStepper, SessionStore, StatementHook
 from tools.drills.schedules.tables import Tables, from_memory, read_tables, to_canonical_text, writes_of
 
@@ -33,7 +33,9 @@ MERGES = 500
 SWITCHES = 3
 """How often a session may be continued in a race that has more than `MERGES` schedules."""
 CHUNK = 16
-"""Scenarios that are written to the database at once."""
+"""The most scenarios that are written to the database at once."""
+CHUNK_MIN = 4
+"""With fewer, a read of all namespaces would find too few others."""
 JUDGED = 48
 """Schedules that are checked at once. The first violation ends the race."""
 _NEW_ROW_IDS = f"SELECT setval(pg_get_serial_sequence('event_store.heads', 'head'), {10**12})"
@@ -87,26 +89,38 @@ class Server:
         stepper: SessionStepper,
         hook: StatementHook,
         application: str,
+        tables: list[str],
     ) -> None:
         self.owner = owner
         self.application = application  # URL for clients outside the schedule
         self.sessions = sessions
         self.stepper = stepper
         self.hook = hook
+        self._tables = tables  # those that were empty at first
+        self._numbers = count(1)
+
+    async def clear(self) -> None:
+        """Delete all scenarios, so that their names are free again. Calls that read all namespaces pay for each one."""
+        await self.owner.execute("".join(f"DELETE FROM {table};" for table in self._tables))
         self._numbers = count(1)
 
     async def put(self, meeting: Meeting, how_many: int) -> list[Scenario]:
         """Write `how_many` copies of the race's scenario to the database."""
-        scenarios = []
-        writes = []
-        for _ in range(how_many):
-            number = next(self._numbers)
-            scenario = build_scenario(meeting.setting, f"loom_{number:07}")
-            scenarios.append(scenario)
-            writes += writes_of(from_memory(scenario.store.rows), number * 1_000)
-        await self.owner.execute(STATEMENTS["apply_change"].text, encode_writes(writes), NOW)
-        await self.owner.execute(_NOTE_TROUBLES, [scenario.namespace for scenario in scenarios])
-        return scenarios
+        numbers = list(islice(self._numbers, how_many))
+        writes = [(_encode_scenario(meeting.setting, number), NOW) for number in numbers]
+        await self.owner.executemany(STATEMENTS["apply_change"].text, writes)
+        await self.owner.execute(_NOTE_TROUBLES, list(map(_name_scenario, numbers)))
+        return [build_scenario(meeting.setting, _name_scenario(number)) for number in numbers]
+
+
+def _name_scenario(number: int) -> str:
+    return f"loom_{number:07}"
+
+
+@lru_cache(SCENARIOS_KEPT)
+def _encode_scenario(setting: Callable[[Scenario], None], number: int) -> str:
+    rows = build_scenario(setting, _name_scenario(number)).store.rows
+    return encode_writes(writes_of(from_memory(rows), number * 1_000))
 
 
 @asynccontextmanager
@@ -119,7 +133,7 @@ async def run_server(
 ) -> AsyncIterator[Server]:
     """Create a migrated database for schedules. `mutate` changes the SQL functions first."""
     async with migrated_database(server) as database:
-        owner = await asyncpg.connect(database.owner)
+        owner = await asyncpg.connect(database.owner, server_settings={"jit": "off"})
         await owner.execute(f"ALTER DATABASE \"{database.name}\" SET deadlock_timeout = '10ms'")
         watcher = await asyncpg.connect(database.owner)
         opened: list[Session] = []
@@ -135,7 +149,8 @@ async def run_server(
             for _ in range(sessions):
                 opened.append(await Session.open(database.application, watcher, given.isolation))
             opened[0].is_first = True
-            yield Server(owner, opened, SessionStepper(watcher, opened), given, database.application)
+            stepper = SessionStepper(watcher, opened)
+            yield Server(owner, opened, stepper, given, database.application, await _list_empty_tables(owner))
         finally:
             for session in opened:
                 await session.close()
@@ -143,6 +158,12 @@ async def run_server(
             await owner.close()
 
 
+async def _list_empty_tables(owner: asyncpg.Connection[asyncpg.Record]) -> list[str]:
+    tables = [row[0] for row in await owner.fetch(_TABLES)]
+    return [table for table in tables if not await owner.fetchval(f"SELECT count(*) FROM {table}")]
+
+
+_TABLES = "SELECT format('%I.%I', schemaname, tablename) FROM pg_tables WHERE schemaname = 'event_store'"
 _ANY_ISOLATION = """
 CREATE OR REPLACE FUNCTION event_store.check_isolation() RETURNS void LANGUAGE plpgsql AS $$ BEGIN END $$;
 """
@@ -231,6 +252,7 @@ async def explore(server: Server, meeting: Meeting, *, most: int = MERGES, switc
     found = Found(meeting)
     judged = Judge(meeting)
     found.orders = len(judged.allowed.serial)
+    await server.clear()
     await server.owner.execute(_SET_CLOCK)
     waiting: list[tuple[int, tuple[int, ...]]] = [(0, ())]
     queued: set[tuple[int, ...]] = set()
@@ -239,7 +261,7 @@ async def explore(server: Server, meeting: Meeting, *, most: int = MERGES, switc
     batch: list[ScheduleRun] = []
     while waiting and found.schedules < most and not found.violations:
         if not scenarios:
-            scenarios = await server.put(meeting, CHUNK if found.schedules else 4)
+            scenarios = await server.put(meeting, min(CHUNK, most - found.schedules, max(len(waiting), CHUNK_MIN)))
         _, prefix = heapq.heappop(waiting)
         run = await play(server, meeting, scenarios.pop(), prefix)
         batch.append(run)

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import pickle
+import sys
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any
 
 from loom.ids import GrantSecret, Namespace, Token
@@ -21,6 +24,8 @@ NOW = 1_700_000_000_000
 """Timestamp at which the calls of a schedule run; every scenario ends at it."""
 LIMITS = Limits(claims_without_progress=3)
 CANCEL_MS = 5_000
+SCENARIOS_KEPT = 2048
+"""Built scenarios that a process keeps. Races use the same names, and a copy is much quicker than the calls."""
 
 
 class Scenario(StoreHarness):
@@ -28,6 +33,7 @@ class Scenario(StoreHarness):
 
     def __init__(self, name: str) -> None:
         super().__init__()
+        self._numbers = iter(range(1, sys.maxsize))  # type: ignore[assignment]  # Python 3.14 can't pickle a `count`
         self.clock.advance(NOW - 1_000_000 - self.clock.now())
         self.store = MemoryEventStore(self.clock, limits=LIMITS, rng=Numbers(name))
         self.namespace = Namespace(name)
@@ -441,7 +447,13 @@ def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
 
 
 def build_scenario(setting: Callable[[Scenario], None], name: str) -> Scenario:
-    """Return the scenario of this name at the start of its calls."""
+    """Return the scenario of this name at the start of its calls. The caller may change it."""
+    scenario: Scenario = pickle.loads(_pickle_scenario(setting, name))
+    return scenario
+
+
+@lru_cache(SCENARIOS_KEPT)
+def _pickle_scenario(setting: Callable[[Scenario], None], name: str) -> bytes:
     scenario = Scenario(name)
     setting(scenario)
-    return scenario.at_last()
+    return pickle.dumps(scenario.at_last())

@@ -15,9 +15,10 @@ from loom_servicekit.database.postgres import MEANINGS
 from tools.drills.schedules.marks import MARKED, ODD
 from tools.drills.schedules.tables import Numbers
 
-PATIENCE_S = 0.001
-"""Time a statement may take before the server is asked whether another session blocks it."""
-HANG_S = 5.0
+PATIENCE_S = 0.004
+"""Time a step may take before the server is asked whether another session blocks it. It doubles after each question,
+because a step that is only slow means a busy machine."""
+HANG_S = 30.0
 
 UNGATED = frozenset({"clock", "next_heads"})
 """Statements that read nothing a call can change, so a stop before them would add no new schedules."""
@@ -268,14 +269,17 @@ class SessionStepper:
 
     async def _settle(self, session: Session) -> None:
         """Wait until the session stops or is blocked by another one."""
-        for _ in range(int(HANG_S / PATIENCE_S)):
+        patience_s = PATIENCE_S
+        while patience_s < HANG_S:
             try:
-                await asyncio.wait_for(session.settled.wait(), PATIENCE_S)
+                async with asyncio.timeout(patience_s):
+                    await session.settled.wait()
                 return
             except TimeoutError:
                 if await self._is_blocked(session):
                     session.state = BLOCKED
                     return
+            patience_s *= 2
         raise ScheduleStuck(
             f"a step after {session.at} does not end: {[(each.state, each.at) for each in self._sessions]}"
         )
