@@ -211,7 +211,7 @@ jaeger: $(STAMP) ## Run the demo on all services, and check its trace in a real 
 	$(JAEGER)
 	@$(BIN)/python -m tools.drills.jaeger
 
-schedules: $(STAMP) ## Run every pair of store calls in every interleaving, for hours; ARGS="--most 30" is shorter
+schedules: $(STAMP) ## Run every pair of store calls in every interleaving, for hours; ARGS="--most 30" is shorter; continues the last run unless ARGS has --fresh
 	@$(BIN)/python -u -m tools.drills.schedules.run_all $(ARGS)
 
 image: $(STAMP) ## Build the container image; ARGS=--twice builds it twice and compares the digests

@@ -20,8 +20,9 @@ from tools.drills.schedules.marks import FUNCTIONS, add_marks
 from tools.drills.schedules.mutants import MUTANTS, Mutant
 from tools.drills.schedules.offers import calls_of_port, list_offers
 from tools.drills.schedules.oracle import Meeting, Move, meetings_of, twins_of
+from tools.drills.schedules.parts import report_pair
 from tools.drills.schedules.plays import Server, explore, run_server
-from tools.drills.schedules.run_all import READS, report_pair
+from tools.drills.schedules.reasons import READS
 from tools.drills.schedules.sets import SETS, Sets
 
 MOST = 30
@@ -91,11 +92,12 @@ async def test_schedules_catch_every_broken_store(postgres: Postgres, mutant: Mu
     assert await mutant.violation(postgres) is not None
 
 
-def test_killed_schedules_run_leaves_no_process_and_no_folder() -> None:
+def test_killed_schedules_run_leaves_no_process_and_no_folder(tmp_path: Path) -> None:
     """SIGKILL runs no `finally`: workers notice that their parent is gone, and a watching process ends the server."""
     with make_server_folder() as folder:
         environ = {**os.environ, "TMPDIR": str(folder), "LOOM_TEST_POSTGRES_URL": ""}
-        run = subprocess.Popen([sys.executable, "-m", run_all.__name__], env=environ, stdout=subprocess.DEVNULL)
+        command = [sys.executable, "-m", run_all.__name__, "--journal", str(tmp_path)]
+        run = subprocess.Popen(command, env=environ, stdout=subprocess.DEVNULL)
         try:
             _await(lambda: _commands_in(folder) >= {"python", "postgres", "sh"} and list(folder.glob("*/data/*.pid")))
         finally:

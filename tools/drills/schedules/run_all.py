@@ -1,230 +1,151 @@
 """`make schedules`: every schedule of every pair of the store's calls, of some triples and sets, and on broken stores.
 
-run_all.py [--jobs N] [--most N] [--only append,resume] [--with claim,rerun]
+A run leaves out the parts that have passed with the same sources, Python, Postgres and `--most`.
 """
 
 from __future__ import annotations
 
 import argparse
 import asyncio
-import multiprocessing
 import os
+import subprocess
 import sys
 import time
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
-from itertools import chain, islice
-from threading import Thread
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import closing
+from pathlib import Path
+from typing import get_args
 
+import asyncpg
+
+from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import Postgres, running_postgres
+from tools.drills.schedules.jobs import run_parts
+from tools.drills.schedules.journal import Journal, digest_sources
 from tools.drills.schedules.mutants import MUTANTS
-from tools.drills.schedules.oracle import meetings_of, pairs_of_port
-from tools.drills.schedules.plays import MERGES, SWITCHES, Found, Server, explore, run_server
-from tools.drills.schedules.reasons import READS, why_never_blocked, why_one_outcome
-from tools.drills.schedules.sets import SETS
+from tools.drills.schedules.offers import calls_of_port
+from tools.drills.schedules.oracle import pairs_of_port
+from tools.drills.schedules.parts import OF_READS, TRIPLE_SWITCHES, Kind, Part, Report, list_parts, name_pair
+from tools.drills.schedules.plays import MERGES, SWITCHES
 from tools.drills.schedules.triples import triples
 
-MEETINGS = 3
-"""Races to run of each pair of writing calls. A pair with a read has one."""
-OF_READS = 100
-"""Schedules of a race with a read. A read takes one snapshot, so these place it before and after each step."""
-TRIPLE_SWITCHES = 2
-PAIRS_PER_DATABASE = 50
-"""Some calls read all namespaces, so each scenario in a database slows down later ones."""
-
-Pair = tuple[str, str]
-
-
-@dataclass(slots=True)
-class Report:
-    """The results of all schedules of a pair, a triple or a race of sets."""
-
-    names: tuple[str, ...]
-    founds: list[Found]
-    seconds: float = 0.0
-    faults: list[str] = field(default_factory=list)
-
-    @property
-    def schedules(self) -> int:
-        return sum(found.schedules for found in self.founds)
-
-    @property
-    def blocked(self) -> int:
-        return sum(found.blocked for found in self.founds)
-
-    @property
-    def bounded(self) -> bool:
-        return any(found.bounded for found in self.founds)
-
-    @property
-    def violations(self) -> list[str]:
-        return [
-            f"{found.meeting.name}: {violation}" for found in self.founds for violation in found.violations
-        ] + self.faults
-
-    @property
-    def outcomes(self) -> int:
-        return max((len(found.outcomes) for found in self.founds), default=0)
-
-
-async def report_pair(server: Server, pair: Pair, *, most: int = MERGES, meetings: int = MEETINGS) -> Report:
-    """Run every schedule of the pair's races. A pair without races, or without a reason for looking harmless, is a
-    fault.
-    """
-    began = time.monotonic()
-    if READS & set(pair):
-        most, meetings = min(most, OF_READS), 1
-    found = [await explore(server, meeting, most=most) for meeting in meetings_of(*pair, meetings)]
-    report = Report(pair, found, time.monotonic() - began)
-    if not found:
-        report.faults.append(f"{' x '.join(pair)}: there is no scenario in which these calls race")
-    elif not report.blocked and why_never_blocked(pair, found) is None:
-        report.faults.append(f"{' x '.join(pair)}: no step ever waited, and reasons.py does not explain why")
-    elif report.outcomes < 2 and not report.violations and why_one_outcome(pair, found) is None:
-        report.faults.append(f"{' x '.join(pair)}: only one outcome, and reasons.py does not explain why")
-    return report
-
-
-def list_remarks(report: Report) -> list[str]:
-    """Explain why no step of the pair waited, or why all schedules had one outcome."""
-    pair = (report.names[0], report.names[1])
-    remarks = [] if report.blocked else [f"no step waited for a lock: {why_never_blocked(pair, report.founds)}"]
-    one = report.outcomes < 2 and not report.violations
-    return remarks + ([f"all schedules had the same outcome: {why_one_outcome(pair, report.founds)}"] if one else [])
-
-
-def _end_with_parent() -> None:
-    parent = multiprocessing.parent_process()
-    assert parent is not None
-    parent.join()
-    os._exit(1)
-
-
-def _play_pairs(
-    url: str, pairs: multiprocessing.Queue[Pair | None], most: int, reports: multiprocessing.Queue[Report | None]
-) -> None:
-    Thread(target=_end_with_parent, daemon=True).start()
-
-    async def play() -> None:
-        waiting = iter(pairs.get, None)
-        for first in waiting:
-            async with run_server(Postgres(url)) as server:
-                for pair in chain([first], islice(waiting, PAIRS_PER_DATABASE - 1)):
-                    reports.put(await report_pair(server, pair, most=most))
-
-    try:
-        asyncio.run(play())
-    finally:
-        reports.put(None)
-
-
-def _reports(url: str, pairs: Sequence[Pair], jobs: int, most: int) -> Iterable[Report]:
-    """Run the pairs in `jobs` processes. They share one queue, because some pairs take much longer than others."""
-    spawn = multiprocessing.get_context("spawn")
-    waiting: multiprocessing.Queue[Pair | None] = spawn.Queue()
-    for pair in [*pairs, *[None] * jobs]:
-        waiting.put(pair)
-    reports: multiprocessing.Queue[Report | None] = spawn.Queue()
-    processes = [
-        spawn.Process(target=_play_pairs, args=(url, waiting, most, reports), daemon=True) for _ in range(jobs)
-    ]
-    for process in processes:
-        process.start()
-    ended = 0
-    while ended < jobs:
-        report = reports.get()
-        if report is None:
-            ended += 1
-        else:
-            yield report
-    for process in processes:
-        process.join()
-
-
-async def report_triples(server: Server, most: int) -> list[Report]:
-    """Run every triple whose calls the port has."""
-    found = []
-    for name, meeting in triples().items():
-        if meeting is not None:
-            began = time.monotonic()
-            explored = await explore(server, meeting, most=most, switches=TRIPLE_SWITCHES)
-            found.append(Report((name,), [explored], time.monotonic() - began))
-    return found
-
-
-async def _run_triples(postgres: Postgres, most: int) -> list[Report]:
-    async with run_server(postgres, sessions=4) as server:
-        return await report_triples(server, most)
-
-
-async def _run_sets(postgres: Postgres, most: int) -> list[Report]:
-    async with run_server(postgres) as server:
-        return [Report((meeting.name,), [await explore(server, meeting, most=most)]) for meeting in SETS]
-
-
-def _print(text: str = "") -> None:
-    print(text, flush=True)
+PARTS_PER_LINE = 20
+"""Parts between two lines of progress."""
+INTERRUPTED = 130
 
 
 def main() -> int:
     """Return 0 if no schedule violated anything and every mutant that the port allows was caught."""
-    parser = argparse.ArgumentParser(description="Run every schedule of every pair of store calls.")
-    parser.add_argument("--jobs", type=int, default=2 * (os.cpu_count() or 1), help="number of processes")
-    parser.add_argument("--most", type=int, default=MERGES, help="limit of schedules for each race")
-    parser.add_argument("--only", help="run only this pair of calls, such as append,resume")
-    parser.add_argument("--with", dest="calls", help="leave out pairs without one of these calls, such as claim,rerun")
-    options = parser.parse_args()
-    with running_postgres() as postgres:
-        if options.only:
-            first, second = options.only.split(",")
-            pairs = [pair for pair in pairs_of_port() if set(pair) == {first, second}]
-            return _only(postgres, pairs, options.most)
-        wanted = set(options.calls.split(",")) if options.calls else None
-        pairs = [pair for pair in pairs_of_port() if wanted is None or wanted & set(pair)]
-        return _run(postgres, pairs, options.jobs, options.most)
+    options = _parse_options()
+    try:
+        with running_postgres() as postgres:
+            return _run_one(postgres, options.only, options.most) if options.only else _run_all(postgres, options)
+    except KeyboardInterrupt:
+        _print("\ninterrupted: run the same command again, without --fresh, to continue")
+        return INTERRUPTED
 
 
-def _only(postgres: Postgres, pairs: Sequence[Pair], most: int) -> int:
-    reports = list(_reports(postgres.url, pairs, 1, most))
-    for report in reports:
-        _print_violations(report)
-        for found in report.founds:
-            _print(
-                f"  {found.meeting.name}: {found.schedules} schedules, {found.blocked} waited, {dict(found.outcomes)}"
-            )
-    return int(any(report.violations for report in reports))
+def _parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    add = parser.add_argument
+    add("--jobs", type=int, default=2 * (os.cpu_count() or 1), help="number of processes")
+    add("--most", type=int, default=MERGES, help="limit of schedules for each race")
+    add("--only", type=_parse_pair, help="run only this pair of calls, such as append,resume, and record nothing")
+    add(
+        "--with",
+        dest="calls",
+        type=_parse_calls,
+        default=frozenset(),
+        help="leave out pairs without one of these calls, such as claim,rerun",
+    )
+    add("--fresh", action="store_true", help="forget which parts have passed, and run all of them")
+    add("--journal", type=Path, default=ROOT / ".loom-schedules", help="folder for the records of finished parts")
+    return parser.parse_args()
 
 
-def _run(postgres: Postgres, pairs: Sequence[Pair], jobs: int, most: int) -> int:
+def _parse_calls(text: str) -> frozenset[str]:
+    calls = frozenset(text.split(","))
+    if unknown := calls - {call.name for call in calls_of_port()}:
+        raise argparse.ArgumentTypeError(f"the store has no call {min(unknown)!r}")
+    return calls
+
+
+def _parse_pair(text: str) -> Part:
+    calls = _parse_calls(text)
+    for pair in pairs_of_port():
+        if set(pair) == calls:
+            return name_pair(pair)
+    raise argparse.ArgumentTypeError("name two calls, of which at least one writes")
+
+
+def _run_one(postgres: Postgres, part: Part, most: int) -> int:
+    (report,) = run_parts(postgres, [part], jobs=1, most=most)
+    _print_violations(report)
+    for race in report.races:
+        _print(f"  {race}")
+    return int(bool(report.violations))
+
+
+def _run_all(postgres: Postgres, options: argparse.Namespace) -> int:
+    sources, commit = digest_sources(ROOT), _describe_commit()
+    journal = Journal(options.journal, sources, sys.version, asyncio.run(_read_version(postgres)), options.most)
+    if options.fresh:
+        journal.clear()
+    parts = list_parts(options.calls)
+    reports = complete_parts(postgres, parts, journal, jobs=options.jobs, most=options.most)
+    _print_results(reports)
+    _print_former_violations(journal, reports)
+    _print_summary(parts, reports, options.most)
+    _print(f"commit {commit} · sources {sources} · --most {options.most}")
+    return int(len(reports) < len(parts) or any(report.violations for report in reports))
+
+
+def complete_parts(
+    postgres: Postgres, parts: Sequence[Part], journal: Journal, *, jobs: int, most: int
+) -> list[Report]:
+    """Run and record the parts that haven't passed yet. Return the reports of this run and of earlier ones."""
+    latest = {report.part: report for report in journal.read()}
+    done = {part: latest[part] for part in parts if part in latest and not latest[part].violations}
+    _print(f"{len(done)} of {len(parts)} parts have passed already, see {journal.file}")
     began = time.monotonic()
-    reports = []
-    pairs = sorted(pairs, key=lambda pair: not READS.isdisjoint(pair))
-    for report in _reports(postgres.url, pairs, jobs, most):
-        reports.append(report)
-        _print_violations(report)
-        if len(reports) % 20 == 0:
-            _print(f"{len(reports)} of {len(pairs)} pairs, {_sum(reports)} schedules, {time.monotonic() - began:.0f} s")
-    _print_remarks(reports)
-    three = asyncio.run(_run_triples(postgres, 4 * most))
-    _print_races("races of three calls", three, TRIPLE_SWITCHES)
-    skipped = [name for name, meeting in triples().items() if meeting is None]
-    _print("".join(f"  {name}: skipped, because the store lacks one of these calls\n" for name in skipped))
-    sets = asyncio.run(_run_sets(postgres, 4 * most))
-    _print_races("races in which the first two calls share a statement", sets, SWITCHES)
-    dead = _print_mutants(postgres)
-    return _print_summary(most, len(pairs), reports, [*three, *sets], dead, time.monotonic() - began)
+    with closing(run_parts(postgres, [part for part in parts if part not in done], jobs=jobs, most=most)) as reports:
+        for report in reports:
+            journal.add(report)
+            done[report.part] = report
+            _print_violations(report)
+            if len(done) % PARTS_PER_LINE == 0:
+                _print_progress(done, len(parts), time.monotonic() - began)
+    return [done[part] for part in parts if part in done]
 
 
-def _sum(reports: Iterable[Report]) -> int:
-    return sum(report.schedules for report in reports)
+async def _read_version(postgres: Postgres) -> str:
+    connection = await asyncpg.connect(postgres.url)
+    try:
+        return str(await connection.fetchval("SELECT version()"))
+    finally:
+        await connection.close()
 
 
-def _print_races(title: str, reports: Iterable[Report], switches: int) -> None:
-    _print(f"\n{title}")
-    for report in reports:
-        _print_violations(report)
-        limit = f" (there are more; these continue each session at most {switches} times)" if report.bounded else ""
-        _print(f"  {report.names[0]}: {report.schedules} schedules, {report.blocked} waited{limit}")
+def _describe_commit() -> str:
+    commit = _ask_git("rev-parse", "--short", "HEAD") or "unknown"
+    return f"{commit} with uncommitted changes" if _ask_git("status", "--porcelain") else commit
+
+
+def _ask_git(*arguments: str) -> str:
+    return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, text=True).stdout.strip()
+
+
+# --- output -----------------------------------------------------------------------------------------------------------
+
+
+def _print(text: str) -> None:
+    print(text, flush=True)
+
+
+def _print_progress(done: Mapping[Part, Report], parts: int, elapsed_s: float) -> None:
+    schedules = sum(report.schedules for report in done.values())
+    _print(f"{len(done)} of {parts} parts, {schedules} schedules, {elapsed_s:.0f} s")
 
 
 def _print_violations(report: Report) -> None:
@@ -232,47 +153,70 @@ def _print_violations(report: Report) -> None:
         _print(f"VIOLATION {violation}")
 
 
+def _select(reports: Iterable[Report], kind: Kind) -> list[Report]:
+    return [report for report in reports if report.part.kind == kind]
+
+
+def _print_results(reports: Sequence[Report]) -> None:
+    _print_remarks(_select(reports, "pair"))
+    _print_races("races of three calls", _select(reports, "triple"), TRIPLE_SWITCHES)
+    for name, meeting in triples().items():
+        if meeting is None:
+            _print(f"  {name}: skipped, because the store lacks one of these calls")
+    _print_races("races in which the first two calls share a statement", _select(reports, "set"), SWITCHES)
+    _print_mutants(_select(reports, "mutant"))
+    if failed := [report.part.name for report in reports if report.violations]:
+        _print("\nfailed parts\n  " + "\n  ".join(failed))
+
+
 def _print_remarks(reports: Iterable[Report]) -> None:
     """Print the pairs that do not look like a race, grouped by the reason why that is right."""
     by_reason: dict[str, list[str]] = {}
-    for report in sorted(reports, key=lambda report: report.names):
-        for remark in list_remarks(report):
-            by_reason.setdefault(remark, []).append(" x ".join(report.names))
+    for report in reports:
+        for remark in report.remarks:
+            by_reason.setdefault(remark, []).append(report.part.name)
     for reason, names in sorted(by_reason.items()):
-        _print(f"\n{reason}\n  " + ", ".join(names))
+        _print(f"\n{reason}\n  " + ", ".join(sorted(names)))
 
 
-def _print_mutants(postgres: Postgres) -> int:
+def _print_races(title: str, reports: Iterable[Report], switches: int) -> None:
+    _print(f"\n{title}")
+    for report in reports:
+        limit = f" (there are more; these continue each session at most {switches} times)" if report.bounded else ""
+        _print(f"  {report.part.name}: {report.schedules} schedules, {report.blocked} waited{limit}")
+
+
+def _print_mutants(reports: Iterable[Report]) -> None:
     _print("\nmutants")
-    dead = 0
+    for report in reports:
+        _print(f"  {report.part.name}: {'NOT CAUGHT' if report.violations else report.remarks[0]}")
     for mutant in MUTANTS:
         if not mutant.exists:
             _print(f"  {mutant.name}: skipped, because the store lacks `{mutant.needs}`")
-            continue
-        violation = asyncio.run(mutant.violation(postgres))
-        dead += violation is not None
-        _print(f"  {mutant.name}: {violation[:300] if violation else 'SURVIVED'}")
-    return dead
 
 
-def _print_summary(
-    most: int, pairs: int, reports: Sequence[Report], others: Sequence[Report], dead: int, seconds: float
-) -> int:
-    every = [*reports, *others]
-    violations = sum(len(report.violations) for report in every)
-    bounded = sum(report.bounded for report in reports)
-    alive = sum(mutant.exists for mutant in MUTANTS) - dead
+def _print_former_violations(journal: Journal, reports: Iterable[Report]) -> None:
+    """Print what parts violated before they passed. The code was the same, so this may be a rare fault."""
+    passed = {report.part for report in reports if not report.violations}
+    former = [report.violations[0] for report in journal.read() if report.violations and report.part in passed]
+    if former:
+        _print("\nparts that passed now, but failed in an earlier run\n  " + "\n  ".join(former))
+
+
+def _print_summary(parts: Sequence[Part], reports: Sequence[Report], most: int) -> None:
+    pairs = _select(reports, "pair")
     _print(
-        f"\n{bounded} of {pairs} pairs have more than {most} schedules (with a read: {min(most, OF_READS)}). Of these,"
-        f" only schedules that continue each session at most {SWITCHES} times ran, those with the fewest switches first"
-        f" · {_sum(every) / seconds:.0f} schedules/s"
+        f"\n{sum(report.bounded for report in pairs)} of {len(pairs)} pairs have more than {most} schedules"
+        f" (with a read: {min(most, OF_READS)}). Of these, only schedules that continue each session at most"
+        f" {SWITCHES} times ran, those with the fewest switches first"
     )
-    blocked = sum(report.blocked for report in every)
+    passed = Counter(report.part.kind for report in reports if not report.violations)
+    shares = [f"{kind}s {passed[kind]}/{sum(part.kind == kind for part in parts)}" for kind in get_args(Kind)]
     _print(
-        f"pairs {len(reports)}/{pairs} · schedules {_sum(every)} · blocked steps {blocked}"
-        f" · violations {violations} · mutants {dead}/{len(MUTANTS)}"
+        f"passed: {' · '.join(shares)} · schedules {sum(report.schedules for report in reports)}"
+        f" · blocked steps {sum(report.blocked for report in reports)}"
+        f" · violations {sum(len(report.violations) for report in reports)}"
     )
-    return int(bool(violations or alive or len(reports) < pairs))
 
 
 if __name__ == "__main__":
