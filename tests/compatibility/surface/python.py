@@ -46,9 +46,10 @@ RETURNED = {
         "StepUpdate", "WorkflowRef",
     ),
     "loom.kernel": (
-        "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "Reason", "Repaired", "Resumed", "Sent", "Status",
-        "Why",
+        "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",
+        "RerunResult", "Resumed", "Sent", "Status", "Why",
     ),
+    "loom.testing": ("Crash", "Ending", "Report"),
     "loom": ("ExecutionRef",),
 }  # fmt: skip
 """Classes that programs get from public calls. Nobody imports them, so they may move to any module of their package."""
@@ -64,6 +65,7 @@ INTERNAL = {
     },
     "Continuation": {"types"},
     "DryReplay": {"list_kept", "locate_version"},
+    "Ending": {"list_differences"},
     "ExecutionRef": {"decode"},
     "Firing": {"of"},
     "Head": {
