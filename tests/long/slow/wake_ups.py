@@ -32,6 +32,7 @@ class WakeUpRace:
 
     message: bool
     ticks: bool = False
+    moves: tuple[()] = ()  # its calls are no offers
     setting: Any = field(default=parent_of_two)
 
     @property
