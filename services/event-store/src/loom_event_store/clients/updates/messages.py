@@ -21,7 +21,7 @@ class ReportMessage:
 
     `step`: the id of the step, which no other step has in any run. `name`: the name of the step.
 
-    `start`: the cursor of the first value among those of this step. Drop the values that you have from this cursor on,
+    `start`: the place of the first value among those of this step. Drop the values that you have from this place on,
     then add the new ones. `values`: the new values, as a list.
     """
 
