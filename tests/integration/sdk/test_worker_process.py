@@ -1,5 +1,6 @@
 """A worker's process ends when it is stopped, whatever its steps do."""
 
+import asyncio
 import subprocess
 import sys
 from concurrent.futures import Executor, Future
@@ -8,7 +9,9 @@ from typing import Any
 
 import pytest
 
+import loom
 from loom.worker.step_calls.threads import StepThreads
+from tests.fixtures.served_store import serve_store
 
 BLOCKED = """
 import asyncio, threading
@@ -106,3 +109,36 @@ def test_step_threads_survive_any_exception(threads: Executor):
     with pytest.raises(SystemExit):
         threads.submit(sys.exit).result(10)
     assert threads.submit(lambda: "next").result(10) == "next"
+
+
+STOPPED = """
+import os, signal, sys
+import loom
+from loom.client.event_store import HttpEventStore
+
+@loom.step
+async def stop():
+    os.kill(os.getpid(), signal.SIGTERM)
+
+@loom.workflow
+async def stops(ctx):
+    await stop()
+
+url = sys.argv[1]
+loom.run_worker({store}, [stops], poll_wait_ms=100)
+"""
+
+
+@pytest.mark.parametrize(
+    "store", ["url", "loom.Client(url)", "HttpEventStore(url)", "loom.Client(HttpEventStore(url))"]
+)
+async def test_run_worker_closes_the_connections_of_its_event_loop(store: str):
+    """The program can't close them afterwards, because their loop has ended. aiohttp would log an error."""
+    async with serve_store() as server, loom.Client(server.url) as client:
+        await client.start(loom.workflow_ref("stops"))
+        words = [sys.executable, "-c", STOPPED.format(store=store), server.url]
+
+        ended = await asyncio.to_thread(subprocess.run, words, capture_output=True, text=True, timeout=100)
+
+    assert ended.returncode == 0, ended.stderr
+    assert "Unclosed" not in ended.stderr

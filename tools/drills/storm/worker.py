@@ -18,15 +18,10 @@ POLL_WAIT_MS = 2_000
 
 async def work(url: str, history: Path, lease_ms: int) -> None:
     """Run a worker until it is stopped or killed."""
-    store = HoldingStore(HttpEventStore(url), history)
-    worker = loom.Worker(
-        store,
-        WORKFLOWS,
-        ttl_ms=lease_ms,
-        concurrency=CONCURRENCY,
-        poll_wait_ms=POLL_WAIT_MS,
-    )
-    await worker.run(owns_process=True)
+    async with HttpEventStore(url) as server:
+        store = HoldingStore(server, history)
+        worker = loom.Worker(store, WORKFLOWS, ttl_ms=lease_ms, concurrency=CONCURRENCY, poll_wait_ms=POLL_WAIT_MS)
+        await worker.run(owns_process=True)
 
 
 if __name__ == "__main__":

@@ -67,7 +67,8 @@ class Worker:
         worker = loom.Worker("http://127.0.0.1:7300", [order], concurrency=20)
         await worker.run()  # until worker.stop()
 
-    - `store`: a server URL, a store, or a Client, whose namespace and codec the worker then uses
+    - `store`: a server URL, a store, or a Client, whose namespace and codec the worker then uses. A store or a
+      client stays open when the worker ends, so close it yourself
     - `workflows`: the functions with @loom.workflow that this worker runs. It leaves other workflows to other workers
     - `name`: for a worker that is restarted on the same machine. After a crash the next one with this name continues
       its executions at once, instead of waiting for their leases to expire. Only one live worker can have a name
@@ -448,5 +449,6 @@ async def _run_alone(store: Any, workflows: Any, options: dict[str, Any]) -> Non
     try:
         await Worker(store, workflows, **options).run(owns_process=True)
     finally:
-        if isinstance(store, Client):
-            await store.close()  # only the connections of this loop, which ends
+        given = store.store if isinstance(store, Client) else store
+        if isinstance(given, HttpEventStore):
+            await given.close()  # only the connections of this loop, which ends before the caller could close them
