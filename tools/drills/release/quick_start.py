@@ -53,7 +53,10 @@ def run(words: list[str], folder: Path, environ: Mapping[str, str], code: int = 
 
 @contextmanager
 def serving(words: list[str], folder: Path, environ: Mapping[str, str]) -> Iterator[None]:
-    """Run a command in the background. It prints its first line when it is ready."""
+    """Run a command in the background. It prints its first line when it is ready.
+
+    If the block raises Broken and the command has ended, its output is the better explanation.
+    """
     with subprocess.Popen(
         words, cwd=folder, env=environ, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
     ) as process:
@@ -62,6 +65,10 @@ def serving(words: list[str], folder: Path, environ: Mapping[str, str]) -> Itera
             if not process.stdout.readline():
                 raise Broken(f"{shlex.join(words)} ended with exit code {process.wait()}")
             yield
+        except Broken:
+            if process.poll() is None:
+                raise
+            raise Broken(f"{shlex.join(words)}: exit code {process.returncode}\n{process.stdout.read()}") from None
         finally:
             process.terminate()
             process.communicate()

@@ -15,7 +15,7 @@ from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import running_postgres
 from tools.drills.release.quick_start import Broken
 from tools.drills.versions.environments import ENVIRONMENTS, Environment, install
-from tools.drills.versions.first_workflow import check_commands, check_program
+from tools.drills.versions.first_workflow import check_commands, check_openapi, check_program
 
 SDK_TESTS = ("tests/unit/sdk", "tests/integration/sdk", "tests/system/sdk/test_agents.py")
 
@@ -50,6 +50,7 @@ def check(environment: Environment, *, with_tests: bool) -> None:
         with running_postgres() as server:
             database = server.database_url("postgres")
             print(f"ok: on Postgres, {check_commands(python, folder / 'postgres', '--postgres', database)}", flush=True)
+        print(f"ok: {check_openapi(python)}", flush=True)
         if with_tests:
             subprocess.run([python, "-m", "pytest", "-q", "-n2", *SDK_TESTS], cwd=ROOT, check=True)
 

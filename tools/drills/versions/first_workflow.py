@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from urllib.request import ProxyHandler, build_opener
 
 from loom import metrics
 from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
 from tests.fixtures.collector import running_collector
+from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.scrapes import Scrape
 from tools.drills.release.quick_start import Broken, run, serving
@@ -44,6 +46,15 @@ def check_program(python: Path, folder: Path) -> str:
     if not {metrics.WORKER_STEPS.dotted, metrics.RESUME_LATENCY.dotted} <= set(found["metrics"]):
         raise Broken(f"the program's counter or histogram is missing: {output}")
     return "a program ran a workflow, and its own providers got spans and metrics"
+
+
+def check_openapi(python: Path) -> str:
+    """Look for descriptions of docs/openapi.json that this version of pydantic drops. Raises Broken."""
+    generated = run([str(python), "-m", "loom_event_store.openapi"], ROOT, environ())
+    documented = set(re.findall(r'"description": ".*"', (ROOT / "docs" / "openapi.json").read_text("utf-8")))
+    if missing := sorted(text for text in documented if text not in generated):
+        raise Broken(f"OpenAPI lacks {len(missing)} descriptions, such as {missing[0]}")
+    return f"OpenAPI has all {len(documented)} descriptions"
 
 
 def check_commands(python: Path, folder: Path, *options: str) -> str:

@@ -22,7 +22,7 @@ from loom_servicekit.access.gate import Need
 from loom_servicekit.api.descriptions import describe_members
 from loom_servicekit.api.dispatcher import PREFIX, Dispatcher
 from loom_servicekit.api.routes import Request, Route
-from loom_servicekit.api.schemas import LIMITS, responses_of
+from loom_servicekit.api.schemas import LIMITS, WithDocstrings, responses_of
 from loom_servicekit.http.headers import JSON, STREAM_HEADERS
 from loom_servicekit.http.long_responses import send_pieces
 from loom_servicekit.http.problems import problem_response, respond_to_fault
@@ -136,6 +136,7 @@ def _line_of(number: int, request: Request, response: Response) -> BatchedRespon
 _, _DEFINITIONS = TypeAdapter.json_schemas(
     [(model.__name__, "validation", TypeAdapter(model)) for model in (CallBatch, BatchedCall, BatchedResponse)],
     ref_template="#/components/schemas/{model}",
+    schema_generator=WithDocstrings,
 )
 _DEFINITIONS["$defs"]["CallBatch"]["properties"]["calls"] |= {"minItems": 1, "maxItems": BATCH_CALLS}
 

@@ -9,6 +9,7 @@ from functools import cache
 from typing import Any
 
 from pydantic import TypeAdapter
+from pydantic.json_schema import GenerateJsonSchema
 
 from loom.errors import ERRORS
 from loom.kernel.calls import StoredBytes
@@ -110,8 +111,16 @@ def schema_of(cls: type[Any], limits: Limits = LIMITS) -> dict[str, Any]:
     return describe_members(cls.__name__, {**schema, "properties": {**sent, **shown}, **rule})
 
 
+class WithDocstrings(GenerateJsonSchema):
+    """A generator of schemas that describes each dataclass by its docstring, which pydantic 2.12 leaves out."""
+
+    def dataclass_schema(self, schema: Any) -> dict[str, Any]:
+        generated, cls = super().dataclass_schema(schema), schema["cls"]
+        return generated if _is_generated(cls) else {**generated, "description": inspect.cleandoc(cls.__doc__)}
+
+
 def _generate(cls: Any) -> dict[str, Any]:
-    return TypeAdapter(cls).json_schema(ref_template=_REF)
+    return TypeAdapter(cls).json_schema(ref_template=_REF, schema_generator=WithDocstrings)
 
 
 _generate_once: Callable[[Any], dict[str, Any]] = cache(_generate)
