@@ -23,7 +23,7 @@ SIDE_FILE = "LOOM_DEMO_SIDE_FILE"
 def list_packages() -> list[str]:
     """Return the names of the packages that can be audited: their RECORD must name hashed files."""
     found = metadata.distributions()
-    return sorted({dist.name for dist in found if any(file.hash for file in dist.files or ())})
+    return sorted({dist.name for dist in found if ",sha" in (dist.read_text("RECORD") or "")})
 
 
 @loom.step
