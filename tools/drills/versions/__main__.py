@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 import tempfile
@@ -26,6 +27,7 @@ def main() -> int:
     parser.add_argument("--only", choices=[*ENVIRONMENTS], help="one environment")
     parser.add_argument("--short", action="store_true", help="leave out the SDK's tests")
     options = parser.parse_args()
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # or each process would compile the new libraries again
     broken = []
     for name in [options.only] if options.only else ENVIRONMENTS:
         print(f"{name}:", flush=True)
