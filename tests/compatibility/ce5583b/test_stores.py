@@ -296,7 +296,7 @@ async def test_executions_in_a_database_finish(postgres, name, tmp_path):
         await finish_executions(served)
         read_retention(served)
 
-    assert applied[:2] == ("event_store/bridge from ce5583b", "timers/bridge from ce5583b")
+    assert applied[:2] == ("event_store/bridge from release 0.0", "timers/bridge from release 0.0")
 
 
 async def test_upgraded_database_has_the_schema_of_a_new_one(postgres, name, new):
@@ -342,7 +342,7 @@ async def test_database_with_another_old_schema_is_refused(postgres, name):
 async def test_service_is_unready_until_the_upgrade(postgres, name, schema):
     """The service and `loom doctor` name the release, however many migrations the database has had."""
     url = postgres.database_url(name, APPLICATION)
-    advice = f"{schema.name} has the schema of ce5583b: stop that release's services, and run `loom migrate`"
+    advice = f"{schema.name} has the schema of release 0.0: stop its services, and run `loom migrate`"
     async with migrated_database(url, [schema]) as (database, _):
         check = SchemaCheck(database, [schema], every_ms=10)
         await check.start()

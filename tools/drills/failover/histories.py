@@ -49,7 +49,7 @@ class Way(StrEnum):
     STOPPED = "Loom is stopped between them"
     MISSED = "the second loses the first's raise"
     HIDDEN = "the server hides its timeline"
-    CONTROL = "negative control: e5541ca's epoch()"
+    CONTROL = "negative control: the epoch() of 0.1.0"
 
 
 @dataclass(slots=True)

@@ -23,7 +23,7 @@ from loom.stores.event_store import EventStore
 from loom.wire.shapes import parser_of
 from loom_cli.frame.output import Output
 
-_FORMER_NAMES = {"single_writer": "unfenced", "ending": "final_status"}  # in the heads of release ce5583b
+_FORMER_NAMES = {"single_writer": "unfenced", "ending": "final_status"}  # in the heads of release 0.0
 
 A = TypeVar("A")
 

@@ -143,7 +143,7 @@ def why_different(schema: Schema, record: Record) -> str | None:
     if not changed:
         return None
     if bridge := _locate_bridge(schema, record):
-        return f"{schema.name} has the schema of {bridge.release}: stop that release's services, and run `loom migrate`"
+        return f"{schema.name} has the schema of release {bridge.release}: stop its services, and run `loom migrate`"
     return f"{schema.name}/{changed[0].name} was applied with a different text: migrations must never change"
 
 
@@ -224,7 +224,7 @@ async def _cross(connection: Connection, schema: Schema, bridge: Bridge) -> str:
     """Run the bridge, and record the migration that it stands for instead of the old ones. Return its name."""
     await connection.execute(SQL["delete_record"].text, schema.name)
     await _apply(connection, schema, migrations_of(schema)[LEADS_TO - 1], bridge.script)
-    return f"{schema.name}/bridge from {bridge.release}"
+    return f"{schema.name}/bridge from release {bridge.release}"
 
 
 async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new: Sequence[Schema]) -> tuple[str, ...]:
@@ -258,7 +258,7 @@ async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new:
 
 
 async def _make_calls_repeat(connection: Connection, schema: Schema) -> None:
-    """Let services of e5541ca repeat a call that a new column interrupts. `_finish` replaces these functions again."""
+    """Let services of 0.1.0 repeat a call that a new column interrupts. `_finish` replaces these functions again."""
     for row in await connection.fetch(SQL["repeating_functions"].text, schema.name):
         await connection.execute(row["definition"])
 

@@ -44,7 +44,7 @@ async def _read_policies(url: str, default: RetentionPolicy) -> Policies:
 
 
 def _check_built_in(policies: Policies) -> Iterator[Finding]:
-    """Find times that undercut the settings and equal the built-in ones, which release e5541ca stored if left out."""
+    """Find times that undercut the settings and equal the built-in ones, which release 0.1.0 stored if left out."""
     for place in (place for place in policies.own if place.is_namespace):
         for ending in ENDINGS:
             ms = policies.rule_of(place, ending).ms or 0
