@@ -1,4 +1,4 @@
-"""Open logs of the release e5541ca are rehearsed, patched and moved. It needs the history of the repository."""
+"""Open logs of the release e5541ca are replayed, patched and moved. It needs the history of the repository."""
 
 import asyncio
 import runpy
@@ -25,7 +25,7 @@ async def order(ctx: loom.Context) -> str:
 
 
 async def test_old_workers_leave_a_patched_log_alone_and_finish_a_moved_one(tmp_path):
-    """I56: the rehearsal also works with the old server, which can't move an execution."""
+    """I56: the replay check also works with the old server, which can't move an execution."""
     release = extract_release("e5541ca", tmp_path / "release")
     (tmp_path / "orders.py").write_text(PROGRAM)
     (tmp_path / "patched.py").write_text(PROGRAM.replace('"old"', '"new" if ctx.patched("fix") else "old"'))
