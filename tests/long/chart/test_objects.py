@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import re
 import shutil
 from pathlib import Path
 from typing import Any
@@ -81,7 +82,7 @@ def test_pod_selectors_do_not_change_with_the_chart_version(tmp_path: Path) -> N
     """They can't be changed, so an upgrade that changes one is refused."""
     newer = shutil.copytree(LOOM, tmp_path / "loom")
     chart = (newer / "Chart.yaml").read_text()
-    (newer / "Chart.yaml").write_text(chart.replace("0.1.0", "9.9.9"))
+    (newer / "Chart.yaml").write_text(re.sub(r"(?m)^(version|appVersion): .*", r"\1: 9.9.9", chart))
     before, after = render(LOOM, scenario("minimal")), render(newer, scenario("minimal"))
 
     assert before != after
