@@ -8,6 +8,7 @@ from importlib import import_module
 from pathlib import Path
 
 
+@cache
 def find_class(package: str, name: str) -> type | None:
     """Return the class of this name that a module in `package` defines, or None. Raises LookupError for several."""
     modules = [module for module, source in _read_sources(package) if re.search(rf"^class {name}\b", source, re.M)]

@@ -54,7 +54,8 @@ RETURNED = {
 }  # fmt: skip
 """Classes that programs get from public calls. Nobody imports them, so they may move to any module of their package."""
 
-NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided", *(name for names in RETURNED.values() for name in names)}
+NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided"}
+"""Classes that programs import, but only for annotations."""
 
 INTERNAL = {
     "Checkpoint": {"ref", "used"},
@@ -176,7 +177,8 @@ def list_members(cls: type) -> list[str]:
     own = [base for base in cls.__mro__ if base.__module__.startswith("loom")]
     internal = {name for base in own for name in INTERNAL.get(base.__name__, ())}
     names = dict.fromkeys(name for base in own for name in _list_attributes(base) if name not in internal)
-    is_constructed = "__init__" in names and cls.__name__ not in NOT_CONSTRUCTED and not _is_protocol(cls)
+    is_given = cls.__name__ in NOT_CONSTRUCTED or cls in find_returned()
+    is_constructed = "__init__" in names and not is_given and not _is_protocol(cls)
     return ["__init__"] * is_constructed + [name for name in names if not name.startswith("_") or name in SPECIAL]
 
 
