@@ -11,16 +11,19 @@ import sys
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from http.client import HTTPConnection
 from pathlib import Path
 
 from tests.fixtures.jaeger import Jaeger
 from tests.fixtures.variables import SETTINGS
 from tests.system.secrecy.marks import Mark
+from tools.demo.audit import locate_hold
 from tools.drills.cluster.canaries import find_shown, mark_password, send_secrets
 from tools.drills.cluster.images import DEMO, values_of
 from tools.drills.cluster.kubernetes import Namespace, Unexpected
 from tools.drills.cluster.pods import KEYS, pod
+from tools.drills.holds import Hold
 from tools.drills.jaeger.findings import SERVICES
 from tools.generate.chart_docs import CHARTS
 
@@ -80,8 +83,11 @@ class Course:
                 "LOOM_API_KEY": self._in.read_secret(KEYS, "key"),
                 "LOOM_DEMO_SIDE_FILE": str(folder / "paid"),
             }
+            hold = Hold(locate_hold(folder, AUDITED[0]))
             with _worker(environ, folder / "worker.log"):
                 _loom(environ, "start", "demo.audit", json.dumps(AUDITED), "--id", "outside")
+                _await_park(partial(_loom, environ), "outside")
+                hold.release()
                 _loom(environ, "send", "outside", "approved", APPROVAL)
                 result = json.loads(_loom(environ, "result", "outside", "--timeout", "3m"))
             self._say(f"a worker outside the cluster audited {result['packages']} packages")
@@ -92,7 +98,11 @@ class Course:
         """Run the demo's parent on the chart's worker, and find its trace."""
         environ = {"OTEL_EXPORTER_OTLP_ENDPOINT": "http://dev-jaeger:4318"}
         self._start_pod("client", ["sh", "-c", "trap exit TERM; sleep 3600 & wait"], environ)
+        (worker,), hold = self._in.pods_of("worker-audit"), locate_hold(Path("/tmp"), AUDITED[0])
+        self._in.kubectl("exec", worker, "--", "mkdir", str(hold))
         self._exec("start", "demo.audit", json.dumps(AUDITED), "--id", "traced", "--queue", QUEUE)
+        _await_park(self._exec, "traced")
+        self._in.kubectl("exec", worker, "--", "mv", str(hold), "/tmp/released")
         self._exec("send", "traced", "approved", APPROVAL)
         result = json.loads(self._exec("result", "traced", "--timeout", "3m"))
         with self._in.forwarded("dev-jaeger", 16686) as query:
@@ -108,7 +118,9 @@ class Course:
             if time.monotonic() > deadline:
                 raise Unexpected(f"the chart's worker didn't begin the slow step: {log[-2000:]}")
             time.sleep(0.5)
-        self._in.kubectl("delete", worker)
+        self._in.kubectl("delete", worker, "--wait=false")
+        self._in.kubectl("exec", worker, "--", "touch", "/tmp/deleted")
+        self._in.kubectl("delete", worker, "--ignore-not-found")  # waits until the pod is gone
         ended_in = json.loads(self._exec("result", "drained", "--timeout", "3m"))
         if f"pod/{ended_in}" != worker:
             raise Unexpected(f"a step that began in {worker} ran again in {ended_in}")
@@ -234,6 +246,15 @@ def _loom(environ: Mapping[str, str], *words: str) -> str:
     if done.returncode:
         raise Unexpected(f"loom {' '.join(words)} ended with {done.returncode}: {done.stderr}")
     return done.stdout
+
+
+def _await_park(run: Callable[..., str], execution: str) -> None:
+    """Wait until the parent parks. If its children ended first, its trace would have no span of the supervisor."""
+    deadline = time.monotonic() + BEGUN_S
+    while execution not in run("list", "--status", "parked").split():
+        if time.monotonic() > deadline:
+            raise Unexpected(f"{execution} didn't park while one of its children was held")
+        time.sleep(0.5)
 
 
 def _find_trace(jaeger: Jaeger, execution: str) -> tuple[str, int]:

@@ -8,7 +8,7 @@ import sys
 from asyncio.subprocess import PIPE
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -69,12 +69,13 @@ async def _kill_at(url: str, folder: Path, nth: int, side: str) -> Point | None:
             ended = asyncio.create_task(started.result())
             died = asyncio.create_task(first.communicate())
             await asyncio.wait([ended, died], return_when=asyncio.FIRST_COMPLETED, timeout=60)
-            await asyncio.wait([died], timeout=2)  # the last write may end both
             if not died.done() and not ended.done():
                 return Point("?", side, (), ("nothing happened within a minute",))
-            if not died.done():
-                return None
-        write = (await died)[0].decode().strip()
+            with suppress(ProcessLookupError):
+                first.terminate()  # it waits for the response to its last write, which may still kill it
+            write = (await died)[0].decode().strip()
+        if first.returncode == 0:
+            return None
         async with _worker(url, queue, paid, 0, side):
             result = await asyncio.wait_for(ended, 60)
         faults = [] if first.returncode == -signal.SIGKILL else [f"the worker exited with {first.returncode}"]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import os
 import signal
 import sys
@@ -86,5 +85,4 @@ def _die(call: c.Call[Any]) -> None:
 
 if __name__ == "__main__":
     _, url, queue, nth, side = sys.argv
-    worker = loom.Worker(Dying(url, int(nth), side), [order], queue=queue, ttl_ms=1_000, poll_wait_ms=500)
-    asyncio.run(worker.run(owns_process=True))
+    loom.run_worker(Dying(url, int(nth), side), [order], queue=queue, ttl_ms=1_000, poll_wait_ms=500)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import Any
@@ -19,7 +20,7 @@ from loom.worker.registry import Workflow
 from tests.fixtures.stack import Stack, running_stack
 from tools.drills.limits.ground import NAMESPACE, RECORD_PERMITS, Ground, Worker
 from tools.drills.limits.peaks import count_busiest_second, find_peaks, list_ownerships, list_taken_slots
-from tools.drills.limits.worker import GATE_FILE, RATE, caller, job, probe, trifle
+from tools.drills.limits.worker import RATE, caller, job, probe, trifle
 
 LIMITS = {"one": 1, "two": 2, "three": 3}
 WEIGHTS = {"heavy": 3, "light-1": 1, "light-2": 1, "light-3": 1}
@@ -98,11 +99,11 @@ class Course:
             await self._set_limit(group, running=running)
         faults = max(2, round(8 * self._size))
         for _ in range(faults):
-            await self._kill(await self._await_owner())
+            await self._kill()
         peaks = find_peaks(self._ground.list_attempts())
         yield Verdict(peaks == LIMITS, f"{faults} kills: the side file shows no group above its limit", _show(peaks))
         for nth in range(faults):
-            await (self._kill if nth % 4 == 3 else self._freeze)(await self._await_owner())
+            await (self._kill() if nth % 4 == 3 else self._freeze())
         await self._ground.wait_for_ends()
         tables = await self._ground.read_tables()
         peaks = find_peaks(span for span in list_ownerships(tables) if span.group in LIMITS)
@@ -111,31 +112,36 @@ class Course:
         promise = f"{2 * faults} kills and freezes: nor do the store's grants"
         yield Verdict(peaks == LIMITS and takeovers > 0, promise, f"{_show(peaks)}; takeovers {takeovers}")
 
-    async def _await_owner(self) -> Worker:
-        """Refill the backlogs, and return a worker that owns an execution."""
+    @asynccontextmanager
+    async def _holding_owner(self) -> AsyncIterator[Worker]:
+        """Refill the backlogs, and yield a worker whose step can't end during the block."""
+        hold = self._ground.hold_steps()
         for group, running in LIMITS.items():
             missing = BACKLOG * running - await self._ground.connection.fetchval(_PENDING, group)
             await self._start(missing, job.options(group=group), group)
-        await asyncio.sleep(1.5)
-        return await self._ground.wait_for_owner()
+        yield await self._ground.wait_for_held(hold)
+        hold.release()
 
-    async def _kill(self, worker: Worker) -> None:
-        self._ground.kill(worker)
+    async def _kill(self) -> None:
+        async with self._holding_owner() as worker:
+            self._ground.kill(worker)
         worker.start()
-        await asyncio.sleep(LEASE_MS / 2000)
+        await asyncio.sleep(LEASE_MS / 1000)  # the other workers compete for the slots that are left
 
-    async def _freeze(self, worker: Worker) -> None:
-        worker.freeze()
+    async def _freeze(self) -> None:
+        async with self._holding_owner() as worker:
+            worker.freeze()
         await asyncio.sleep(LEASE_MS / 1000 + 1)
         worker.thaw()
 
     async def fill_slots(self) -> AsyncIterator[Verdict]:
         """Check that nothing has a slot, and that each group can use all of its slots again."""
         taken = list_taken_slots(await self._ground.read_tables())
+        hold = self._ground.hold_steps()
         for group, running in LIMITS.items():
             await self._start(running, probe.options(group=group))
         are_used = await self._ground.wait_for(_PROBES, sum(LIMITS.values()))
-        (self._ground.stack.folder / GATE_FILE).touch()
+        hold.release()
         found = f"{len(taken)} taken; new executions {'got all' if are_used else 'did not get them all'}"
         yield Verdict(not taken and are_used, "afterwards every slot is free", found)
 

@@ -15,15 +15,14 @@ import asyncpg
 from tests.fixtures.paths import ROOT
 from tests.fixtures.replicas import Process
 from tests.fixtures.stack import Stack
+from tools.drills.holds import Hold
 from tools.drills.limits.peaks import Span
-from tools.drills.limits.worker import SIDE_FILE
+from tools.drills.limits.worker import HOLD, SIDE_FILE
 from tools.drills.schedules.tables import Tables, read_tables
 
 NAMESPACE = "default"
 WORKERS = 3
 PATIENCE_S = 120
-
-_OWNER = "SELECT owner FROM event_store.heads WHERE status = 'running' AND owner ^@ ANY ($1) ORDER BY random()"
 
 RECORD_PERMITS = """
 CREATE TABLE public.permits (at bigint NOT NULL);
@@ -43,15 +42,14 @@ CREATE TRIGGER record_permit AFTER INSERT OR UPDATE ON event_store.rates
 
 @dataclass(slots=True, kw_only=True)
 class Worker(Process):
-    """A worker process that uses the event store at `url`. Its name in the store begins with `prefix`."""
+    """A worker process that uses the event store at `url`."""
 
     url: str
-    prefix: str = ""
     lease_ms: int = 0
 
     def start(self) -> None:
-        self.prefix = f"{self.name}-{secrets.token_hex(4)}"  # a new name, or it would end its old leases early
-        words = ["-m", "tools.drills.limits.worker", self.url, str(self.log.parent), self.prefix, str(self.lease_ms)]
+        name = f"{self.name}-{secrets.token_hex(4)}"  # a new name, or it would end its old leases early
+        words = ["-m", "tools.drills.limits.worker", self.url, str(self.log.parent), name, str(self.lease_ms)]
         self.run(words, {**os.environ, "PYTHONPATH": str(ROOT)})
 
 
@@ -95,11 +93,16 @@ class Ground:
             await asyncio.sleep(0.1)
         return value
 
-    async def wait_for_owner(self) -> Worker:
-        """Return a worker that owns an execution."""
-        owner = await self.wait_for(_OWNER, [worker.prefix for worker in self.workers])
-        assert owner, f"no worker has claimed an execution for {PATIENCE_S} s"
-        return next(worker for worker in self.workers if owner.startswith(worker.prefix))
+    def hold_steps(self) -> Hold:
+        """Keep the steps of jobs and probes from ending."""
+        return Hold(self.stack.folder / HOLD)
+
+    async def wait_for_held(self, hold: Hold) -> Worker:
+        """Return one of the workers in which a step waits. Raises TimeoutError after PATIENCE_S."""
+        async with asyncio.timeout(PATIENCE_S):
+            while not (held := [worker for worker in self.workers if hold.holds(worker.pid)]):  # noqa: ASYNC110
+                await asyncio.sleep(0.05)
+        return secrets.choice(held)
 
     async def wait_for_ends(self) -> bool:
         """Return whether all executions end in time."""

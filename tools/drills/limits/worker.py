@@ -10,16 +10,22 @@ import time
 from pathlib import Path
 
 import loom
+from tools.drills.holds import is_held
 
 CONCURRENCY = 40
 STEP_S = 0.15
 RATE = 100
-SIDE_FILE, GATE_FILE = "side", "gate"
+SIDE_FILE, HOLD = "side", "steps.hold"
 
 
 def _write(*words: object) -> None:
     with Path(sys.argv[2], SIDE_FILE).open("a") as file:
         file.write(" ".join(map(str, (*words, os.getpid(), time.monotonic_ns()))) + "\n")
+
+
+async def _wait_while_held() -> None:
+    while is_held(Path(sys.argv[2], HOLD)):  # noqa: ASYNC110 - another process releases it
+        await asyncio.sleep(0.05)
 
 
 @loom.step
@@ -28,6 +34,7 @@ async def toil(group: str) -> None:
     attempt = secrets.token_hex(8)
     _write(attempt, group)
     await asyncio.sleep(STEP_S)
+    await _wait_while_held()
     _write(attempt, group)
 
 
@@ -40,16 +47,15 @@ async def job(ctx: loom.Context, group: str) -> None:
 
 
 @loom.step
-async def wait_at_gate() -> None:
-    """Return when the drill has created its file."""
-    while not await asyncio.to_thread(Path(sys.argv[2], GATE_FILE).exists):  # noqa: ASYNC110 - in another process
-        await asyncio.sleep(0.1)
+async def linger() -> None:
+    """Return when the drill has released its hold."""
+    await _wait_while_held()
 
 
 @loom.workflow
 async def probe(ctx: loom.Context) -> None:
     """Keep a slot until the drill has seen it."""
-    await wait_at_gate()
+    await linger()
 
 
 @loom.workflow
