@@ -107,12 +107,14 @@ async def test_other_supervisor_resumes_every_parent_once_after_a_stop_or_kill(
         cluster = KafkaCluster(settings, bus)
         children = [(await park_parent_on_child(cluster, id))[1] for id in ids]
         async with serve_store(cluster) as url, run_supervisors(url, settings, tmp_path) as processes:
-            for child in children:
+            for child in children[: PARENTS // 2]:
                 await cluster.finish_child(child)
             relaying = asyncio.create_task(publish_until_all_are_resumed(cluster, ids))
             await until(lambda: list_resumed(cluster, ids))
 
             processes[0].send_signal(how)
+            for child in children[PARENTS // 2 :]:  # the first half may all have been handled by now
+                await cluster.finish_child(child)
             status = await processes[0].wait()
 
             async with asyncio.timeout(60):

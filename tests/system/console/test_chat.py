@@ -14,6 +14,7 @@ from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.served_store import write_key
 
+CHAT = ROOT / "examples" / "chat.py"
 PATIENCE_MS = 60_000
 LONG = " ".join(["<b>é</b>", *map(str, range(50))])
 
@@ -31,8 +32,14 @@ class Site:
         running = loom_dev(self._folder, "--port", str(self._loom_port), LOOM_ACCESS_KEYS=str(self._folder / "keys"))
         return self._opened.enter_context(running)[0]
 
-    def start_worker(self):
-        return self._start(*LOOM, "run", ROOT / "examples" / "chat.py", "--lease", "2s")
+    def start_worker(self, program=CHAT):
+        return self._start(*LOOM, "run", program, "--lease", "2s")
+
+    def start_faltering_worker(self):
+        """Start a worker that never gets beyond the word 5 of an answer, so that a kill can't come too late."""
+        before, after = CHAT.read_text("utf-8").split("asyncio.sleep(0.1)")
+        (self._folder / "chat.py").write_text(f'{before}asyncio.sleep(3600 if word == "5" else 0.1){after}', "utf-8")
+        return self.start_worker(self._folder / "chat.py")
 
     async def start_server(self):
         words = ["-m", "uvicorn", "--app-dir", ROOT / "examples", "chat:app", "--port", str(self._port)]
@@ -69,7 +76,7 @@ def kill(process):
 
 async def test_a_chat_survives_reloads_and_the_death_of_each_process(site, page):
     """Five turns are five runs, in which the same step has the same name."""
-    loom, worker, server = site.start_loom(), site.start_worker(), await site.start_server()
+    loom, worker, server = site.start_loom(), site.start_faltering_worker(), await site.start_server()
     lines, errors = [], []
     page.on("pageerror", lambda error: errors.append(error))
 

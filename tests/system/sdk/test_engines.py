@@ -24,6 +24,17 @@ from tests.fixtures.paths import ROOT
 DOCUMENT = ROOT / "docs" / "engines.md"
 TURNS = 30
 PATIENCE_S = 120.0
+WORK = "    time.sleep(0.02)\n"
+FAULTS = """
+    if os.path.exists(f"die-{turn}"):
+        os.remove(f"die-{turn}")
+        os.kill(os.getpid(), 9)
+    if os.path.exists(f"stall-{turn}"):
+        os.remove(f"stall-{turn}")
+        while json.loads(ask("GET", "/meta"))["meta"]["turn"] < turn:
+            time.sleep(0.1)
+"""
+"""Faults in the middle of a turn. Random ones may all hit processes that are starting or waiting."""
 
 
 def read_engine() -> str:
@@ -41,8 +52,13 @@ def url(tmp_path: Path) -> Iterator[str]:
 
 
 def play(url: str, folder: Path, run: str, *, faults: int) -> int:
-    """Play a run with three processes, and return how many died. Kill or stall one after the other, `faults` times."""
-    (folder / "engine.py").write_text(read_engine())
+    """Play a run with three processes, and return how many died. Kill or stall one after the other, `faults` times.
+
+    In addition, the owner dies in turn 10, and stalls in turn 20 until another process has played it.
+    """
+    (folder / "engine.py").write_text(read_engine().replace(WORK, WORK + FAULTS))
+    (folder / "die-10").touch()
+    (folder / "stall-20").touch()
     rng, died, deadline = Random(run), 0, time.monotonic() + PATIENCE_S
     processes = [start(folder, url, run) for _ in range(3)]
     while read(url, run, "")["status"] != "completed":
@@ -91,6 +107,7 @@ def test_an_engine_keeps_its_runs_in_loom_while_its_processes_die(url: str, tmp_
     died = play(url, tmp_path, "run-17", faults=8)
 
     assert died > 0
+    assert not [*tmp_path.glob("die-*"), *tmp_path.glob("stall-*")]
     *turns, end = read(url, "run-17", "/events")["events"][1:]
     assert [event["position"] for event in turns] == list(range(1, TURNS + 1))
     assert end["payload"] == expect_result()

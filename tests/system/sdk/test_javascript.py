@@ -4,6 +4,7 @@ import json
 import signal
 import subprocess
 from contextlib import ExitStack
+from subprocess import PIPE
 
 import pytest
 
@@ -12,6 +13,8 @@ from tests.fixtures.documents import list_blocks
 
 WORKER, CURL = list_blocks("docs/engines.md", "A worker in JavaScript", language=r"\w+")
 LEASE_MS = "2000"  # shorter than the step `deliver`, which therefore needs renewals
+HELD = WORKER.replace("await sleep(3000)", 'await new Promise((go) => process.stdin.once("data", go))')
+"""A worker whose step `deliver` runs until the test writes to its input."""
 
 
 class Site:
@@ -23,7 +26,7 @@ class Site:
     def start(self, *command):
         """Start a process that is killed at the end of the test."""
         variables = environ(LOOM_URL=self.url, LEASE_MS=LEASE_MS)
-        process = subprocess.Popen(command, cwd=self.folder, env=variables, stdout=subprocess.PIPE, text=True)
+        process = subprocess.Popen(command, cwd=self.folder, env=variables, stdin=PIPE, stdout=PIPE, text=True)
         self._stack.enter_context(process)
         self._stack.callback(process.kill)
         return process
@@ -48,7 +51,8 @@ def site(tmp_path):
 @pytest.mark.parametrize("fault", [signal.SIGKILL, signal.SIGSTOP])
 def test_another_worker_continues_after_the_recorded_step(site, fault):
     """I21: the frozen worker's late result is refused."""
-    first, curl = site.start_worker(), site.start_curl()
+    assert HELD != WORKER
+    first, curl = site.start_worker(HELD), site.start_curl()
     assert [first.stdout.readline() for _ in range(2)] == ["writing\n", "delivering\n"]
 
     first.send_signal(fault)
@@ -57,6 +61,8 @@ def test_another_worker_continues_after_the_recorded_step(site, fault):
     assert second.stdout.readline() == "delivering\n"
     if fault is signal.SIGSTOP:
         first.send_signal(signal.SIGCONT)
+        first.stdin.write("go\n")
+        first.stdin.flush()
         assert first.stdout.readline().startswith("stale: ")
     answer = json.load(curl.stdout)
     assert (answer["status"], answer["result"]) == ("completed", "Hello, Ada!")
