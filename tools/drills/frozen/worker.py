@@ -12,6 +12,7 @@ from tools.drills.holds import is_held
 
 WORDS = 12
 PAUSE_S = 0.05
+HELD_PAUSE_S = 0.5  # between further words, which would otherwise keep a slow server from renewing leases
 POLL_WAIT_MS = 500  # less than a lease, or the poll of a frozen worker would claim its own executions again
 
 
@@ -22,7 +23,7 @@ async def answer(question: str) -> str:
     while is_held(Path(sys.argv[2])) or len(words) < WORDS:
         words.append(f"{question}-{os.getpid()}-{len(words)} ")
         loom.this_step().report(words[-1])
-        await asyncio.sleep(PAUSE_S)
+        await asyncio.sleep(PAUSE_S if len(words) < WORDS else HELD_PAUSE_S)
     return "".join(words)
 
 
