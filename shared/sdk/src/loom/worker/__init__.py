@@ -1,7 +1,7 @@
 """The runtime of a worker process. Code elsewhere cites the rules below as "loop rule N".
 
-The modules in this folder define what `loom` exports. The subpackages are internal. Their loggers are named
-`loom.worker.<module>`, without the subpackage, because users configure them by these names.
+The modules in this folder define what `loom` exports. The subpackages are internal. Loggers are named
+`loom.worker.<name>`, and keep that name when their module moves, because users configure them by it.
 
 Each workflow function has an event loop of its own (`event_loop/`), so that a replay runs its tasks in the same order
 as the first run:

@@ -19,7 +19,7 @@ from loom.worker.schemas import describe_workflow
 REPEAT_S = 60.0  # a worker with older code may have replaced the descriptions, or the server may have been upgraded
 CALL_BYTES = 512 << 10  # nginx refuses 1 MiB by default
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("loom.worker.publishing")
 
 
 async def publish_workflows(

@@ -19,7 +19,7 @@ from loom.worker.registry import Workflow
 
 REPEAT_S = 60.0  # a third of the time after which the store lets other workers' declarations replace this one
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("loom.worker.limiting")
 
 
 class Declaration:

@@ -23,7 +23,7 @@ from loom.worker.registry import Workflow
 REPEAT_S = 60.0  # the store forgets a declaration after five times this
 RETRY_S = 5.0
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("loom.worker.declaring")
 
 
 def list_declared(workflows: Iterable[Workflow[..., Any]], queue: str) -> list[c.DeclaredSchedule]:
