@@ -278,10 +278,12 @@ async def test_restarting_the_broker_under_load_loses_no_hint(
     """Members continue without a restart, and publishers retry unacknowledged hints."""
     async with open_topics(own_kafka) as settings:
         members = [await crew.start(MemberOptions(settings=to_fields(settings), work_ms=5)) for _ in range(2)]
-        publishing = asyncio.create_task(publish_all(settings, names(1_000)))
+        stopped = asyncio.Event()
+        publishing = asyncio.create_task(publish_all(settings, names(1_000), last_after=stopped))
         await crew.until(lambda: len(crew.handled) >= 100)
 
         await asyncio.to_thread(own_kafka.stop, how)
+        stopped.set()
         await asyncio.to_thread(own_kafka.start)
 
         await publishing
@@ -290,10 +292,12 @@ async def test_restarting_the_broker_under_load_loses_no_hint(
         assert all(member.process.returncode is None for member in members)
 
 
-async def publish_all(settings: KafkaSettings, names: list[str]) -> None:
-    """Publish hints until all are acknowledged, as the relay does."""
+async def publish_all(settings: KafkaSettings, names: list[str], *, last_after: asyncio.Event) -> None:
+    """Publish hints until all are acknowledged, as the relay does. The last hundred wait for the event."""
     async with running_bus(settings) as bus:
         while names:
+            if len(names) <= 100:
+                await last_after.wait()
             batch, names = names[:20], names[20:]
             outcomes = await bus.publish(envelopes(batch), within_s=3)
             names = [
