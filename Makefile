@@ -250,9 +250,10 @@ record-release: $(STAMP) ## Record the public surface and the data of a release,
 	@$(call install,command -v faketime >/dev/null || echo faketime)
 	@$(BIN)/python -m tools.generate.release $(ARGS)
 
-upgrade: $(STAMP) ## Upgrade from the last release, on SQLite and under load on Postgres, and check that nothing is lost
+upgrade: $(STAMP) ## Upgrade from the last release, on SQLite and under load on Postgres, and check that nothing is lost; ARGS=COMMIT for an earlier one
 	$(KAFKA)
-	@$(BIN)/python -m tools.drills.upgrade
+	@$(call install,command -v faketime >/dev/null || echo faketime)
+	@$(BIN)/python -m tools.drills.upgrade $(ARGS)
 
 bench: $(STAMP) ## Measure the event store beside pgbench; ARGS=--short takes a minute and fails if it is far too slow
 	@$(BIN)/python -m tools.bench.targets $(ARGS)

@@ -1,12 +1,14 @@
-"""Data keeps opening: today's Loom continues the scene that a release has left, with executions in every state."""
+"""Data keeps opening: today's Loom continues the scenes that a release has left, with work in every state."""
 
 from __future__ import annotations
 
 import asyncio
+import lzma
+import re
 import sqlite3
 import tarfile
 from collections.abc import AsyncIterator, Iterator
-from contextlib import closing, contextmanager
+from contextlib import AsyncExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -17,81 +19,132 @@ from loom.kernel.calls import AuditStore
 from tests.compatibility.dumps.keeping import restored_database
 from tests.compatibility.records import RECORDS
 from tests.compatibility.scene.comparing import compare
-from tests.compatibility.scene.finishing import finish
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
+from tests.compatibility.scene.scenes import finish, list_staged
 from tests.fixtures.audits import list_findings
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import Postgres
 
+SCENES = ("scene", "scene-features")
+FIRST, *LATER = RECORDS
+"""The first record is older than the scene of features, and its store doesn't know its server."""
+SAME_SERVER = """
+UPDATE event_store.store SET system_identifier = event_store.system_identifier(), timeline = event_store.timeline()
+"""
+"""Makes a restored dump pass for the database that was upgraded in place. A restore would end the live lease."""
+
 
 @dataclass(frozen=True)
 class Data:
-    """The data of a release: files in `folder`, or a `database` on `server`."""
+    """The data of a release: files in `folder`, or a `database` on `server`. `application`: the outbox's database."""
 
     folder: Path
-    server: Postgres | None = None
-    database: str = ""
+    server: Postgres
+    database: str | None = None
+    application: str | None = None
 
     @contextmanager
-    def served(self, *words: str) -> Iterator[Place]:
-        """Run today's `loom dev`, which upgrades the data."""
-        store = ("--postgres", self.server.database_url(self.database)) if self.server else ()
+    def served(self, *words: str) -> Iterator[list[Place]]:
+        """Run today's `loom dev`, which upgrades the data. Yield the places of its scenes."""
+        store = ("--postgres", self.server.database_url(self.database)) if self.database else ()
+        application = self.application and self.server.database_url(self.application)
         with loom_dev(self.folder, "--port", "0", *store, *words, **SETTINGS) as (_, announced):
-            yield Place(folder=self.folder, url=announced["url"])
+            yield list_staged(Place(folder=self.folder, url=announced["url"], application_database=application))
 
     async def lose(self, table: str) -> None:
         """Delete the rows of a table of the event store, as a faulty migration might."""
-        if self.server:
+        if self.database:
             await self.server.execute(f"DELETE FROM event_store.{table}", self.database)
             return
         with closing(sqlite3.connect(self.folder / ".loom/event-store.db")) as connection, connection:
             connection.execute(f"DELETE FROM {table}")
 
-    async def upgrade(self) -> tuple[list[str], list[str]]:
-        """Return what has changed, and what didn't finish as it should."""
-        with self.served("--only", "event-store") as place:  # the other services would fire the overdue timers
-            changed = compare(place, lambda path: service_of(path) == "event-store")
-        with self.served() as place:
-            changed += compare(place, lambda path: service_of(path) != "event-store")
-            return changed, await finish(place)
+    async def upgrade(self, *namespaces: str) -> tuple[list[str], list[str]]:
+        """Return what has changed in the scenes of these namespaces, and what didn't finish as it should."""
+        with self.served("--only", "event-store") as places:  # the other services would fire the overdue timers
+            changed = compare_all(places, namespaces, lambda path: service_of(path) == "event-store")
+        with self.served() as places:
+            changed += compare_all(places, namespaces, lambda path: service_of(path) != "event-store")
+            return changed, await asyncio.to_thread(finish, [each for each in places if each.namespace in namespaces])
 
 
-@pytest.fixture(
-    params=[packed for record in RECORDS for packed in sorted(record.glob("*.tar.xz"))],
-    ids=lambda path: f"{path.parent.name}-{path.name.partition('.')[0]}",
-)
+def compare_all(places, namespaces, is_compared):
+    """Return the differences in the scenes of these namespaces."""
+    return [line for place in places if place.namespace in namespaces for line in compare(place, is_compared)]
+
+
+def each_store(*records: Path):
+    """Run a test with the data of these records, on SQLite and on Postgres."""
+    return pytest.mark.parametrize(
+        "data",
+        [record / f"{store}.tar.xz" for record in records for store in ("sqlite", "postgres")],
+        ids=lambda path: f"{path.parent.name}-{path.name.partition('.')[0]}",
+        indirect=True,
+    )
+
+
+@pytest.fixture
 async def data(request: pytest.FixtureRequest, postgres: Postgres, tmp_path: Path) -> AsyncIterator[Data]:
     """The data as the release left it."""
     with tarfile.open(request.param) as packed:
         await asyncio.to_thread(packed.extractall, tmp_path, filter="data")
-    if request.param.name.startswith("sqlite"):
-        yield Data(tmp_path)
-        return
-    async with restored_database(postgres, tmp_path / "dump.sql") as database:
-        yield Data(tmp_path, postgres, database)
+        dumps = {"database": "dump.sql", "application": "application.sql"}
+        dumps = {role: tmp_path / name for role, name in dumps.items() if name in packed.getnames()}
+    async with AsyncExitStack() as stack:
+        names = {role: await stack.enter_async_context(restored_database(postgres, dumps[role])) for role in dumps}
+        if "database" in names and request.param.parent in LATER:
+            await postgres.execute(SAME_SERVER, names["database"])
+        yield Data(tmp_path, postgres, **names)
 
 
+@each_store(*RECORDS)
 async def test_data_is_whole_and_executions_finish(data: Data) -> None:
     """The API returns what the release returned, and no recorded step runs again."""
-    changed, unfinished = await data.upgrade()
+    changed, unfinished = await data.upgrade(*SCENES)
 
     if changed or unfinished:
         pytest.fail("\n".join([*changed, *unfinished]), pytrace=False)
 
 
+@each_store(*RECORDS)
 async def test_data_audits_clean(data: Data) -> None:
-    """I8: the audit has no finding in what the release has written, so it pins nothing after an upgrade."""
-    with data.served("--only", "event-store") as place:
+    """I8: the audit only finds the head that a scene has damaged, so it pins nothing else after an upgrade."""
+    with data.served("--only", "event-store") as (place, *others):
         async with HttpEventStore(place.url) as store:
-            assert await list_findings(store) == []
+            assert [finding.name for finding in await list_findings(store)] == ["damaged"] * len(others)
             assert (await store.ask(AuditStore())).executions > 20
 
 
+@each_store(FIRST)
 async def test_lost_checkpoints_are_noticed(data: Data) -> None:
     """Negative control: the comparison misses the rows, and the execution that needs one has another result."""
     await data.lose("blobs")
 
-    changed, unfinished = await data.upgrade()
+    changed, unfinished = await data.upgrade("scene")
 
     assert {line.split("/")[5] for line in changed} == {"in-step", "lease-live"}
     assert unfinished == ["scene: in-step: expected ['before', True, 'after'], got ['before', False, 'after']"]
+
+
+@each_store(LATER[-1])
+async def test_lost_firings_are_noticed(data: Data) -> None:
+    """Negative control: the comparison misses the firings, and so does the check of the backfill."""
+    await data.lose("firings")
+
+    changed, unfinished = await data.upgrade("scene-features")
+
+    assert [line.split(":")[0] for line in changed] == ["/v1/namespaces/scene-features/schedules/report/firings"]
+    assert [line.split(": ")[1] for line in unfinished] == ["the firings of the backfill"]
+
+
+@pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
+def test_record_has_its_scenes_and_no_path_of_a_machine(record: Path) -> None:
+    """Tracebacks name files, which must be those in the recorder's own folder."""
+    for path in (record / "sqlite.tar.xz", record / "postgres.tar.xz"):
+        with tarfile.open(path) as packed:
+            scenes = {name.removesuffix(".json") for name in packed.getnames()} & set(SCENES)
+        files = re.findall(rb'File \\*"(/[^"\\]{10})', lzma.decompress(path.read_bytes()))
+
+        assert scenes == ({"scene"} if record == FIRST else set(SCENES))
+        assert files
+        assert [file for file in files if not file.startswith(b"/tmp/loom-")] == []

@@ -1,23 +1,27 @@
-"""Stage or finish a scene with the Loom that this process imports: `stage PLACE SOON_S` or `finish PLACE`.
+"""Stage or finish scenes with the Loom that this process imports: `stage PLACE SOON_S` or `finish PLACE...`.
 
 PLACE is a JSON object with the fields of `Place`. `finish` prints a line for each fault.
 """
 
 from __future__ import annotations
 
-import asyncio
 import json
 import sys
 from pathlib import Path
 
-from tests.compatibility.scene.finishing import finish
 from tests.compatibility.scene.place import Place
-from tests.compatibility.scene.staging import stage
+from tests.compatibility.scene.scenes import finish, list_staged, stage
+
+
+def read_place(text: str) -> Place:
+    """Return the place in an argument."""
+    fields = json.loads(text)
+    return Place(**fields | {"folder": Path(fields["folder"])})
+
 
 if __name__ == "__main__":
-    fields = json.loads(sys.argv[2])
-    place = Place(**fields | {"folder": Path(fields["folder"])})
     if sys.argv[1] == "stage":
-        asyncio.run(stage(place, float(sys.argv[3])))
+        stage(read_place(sys.argv[2]), float(sys.argv[3]))
     else:
-        sys.stdout.writelines(f"{fault}\n" for fault in asyncio.run(finish(place)))
+        places = [each for text in sys.argv[2:] for each in list_staged(read_place(text))]
+        sys.stdout.writelines(f"{fault}\n" for fault in finish(places))

@@ -5,25 +5,38 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from tests.compatibility.scene.place import Place
 
 PARTS = ("", "events", "park", "inbox", "children", "meta", "transcripts", "pins", "ownership")
-TIMED = re.compile(r"/executions($|/(timer|retrying|child|group)\b)")  # these, their children, and the list of all
+UNSTABLE = {
+    "now", "upcoming", "trouble", "revision", "look_at", "decided_at", "held_since",  # change with time
+    "text", "when", "evidence", "warnings",  # are written for people
+    "location",  # is a path of this machine
+}  # fmt: skip
+"""Members of the further responses that aren't noted."""
 REFERENCE = re.compile(r'"loom\.value": "([0-9a-f]{64})"')
 
 
-def read_responses(place: Place) -> dict[str, Any]:
-    """Return, by path, all that can be read about the scene and only changes when it continues."""
+def read_responses(place: Place, deleted: Iterable[str], others: Iterable[str]) -> dict[str, Any]:
+    """Return, by path, all that can be read about the scene and only changes when it continues.
+
+    `deleted`: the ids of executions that aren't listed. `others`: further paths to read.
+    """
     listed = place.path_of("")
-    ids = {head["execution_id"] for head in place.ask("GET", listed)["items"]} | {"archived", "deleted"}
+    ids = {head["execution_id"] for head in place.ask("GET", listed)["items"]} | set(deleted)
     paths = [listed, *(place.path_of(id, part) for id in sorted(ids) for part in PARTS)]
     responses = {path: _read(place, path) for path in paths}
-    for path in [*_list_stored(place, responses), *_list_others(place)]:
-        responses[path] = _read(place, path)
-    return responses
+    responses |= {path: _read(place, path) for path in _list_stored(place, responses)}
+    return responses | {path: _keep_stable(_read(place, path)) for path in others}
+
+
+def _keep_stable(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {member: _keep_stable(inner) for member, inner in value.items() if member not in UNSTABLE}
+    return [_keep_stable(item) for item in value] if isinstance(value, list) else value
 
 
 def _list_stored(place: Place, responses: dict[str, Any]) -> Iterator[str]:
@@ -35,29 +48,20 @@ def _list_stored(place: Place, responses: dict[str, Any]) -> Iterator[str]:
         yield f"/v1/namespaces/{place.namespace}/values/{digest}"
 
 
-def _list_others(place: Place) -> list[str]:
-    return [place.path_of("message", "timers"), place.path_of("archived", "archives"), "/v1/policies"]
-
-
 def _read(place: Place, path: str) -> Any:
     response = place.insist("GET", path)
     if response.is_error:
         return {"error": response.json()["code"]}
-    if response.headers["content-type"] == "application/octet-stream":
+    if response.headers["content-type"] != "application/json":
         return {"sha256": hashlib.sha256(response.content).hexdigest()}
     return response.json()
 
 
-def compare(place: Place, is_compared: Callable[[str], bool]) -> list[str]:
+def compare(place: Place, is_compared: Callable[[str], bool] = lambda path: True) -> list[str]:
     """Return a line for each difference between the noted responses and the current ones, for the chosen paths."""
     noted = {path: then for path, then in place.read_notes()["responses"].items() if is_compared(path)}
     assert noted, "nothing to compare"
     return [line for path, then in noted.items() for line in _list_differences(f"{path}:", then, _read(place, path))]
-
-
-def is_still(path: str) -> bool:
-    """Return whether the response stays the same while the services run and no worker does."""
-    return not TIMED.search(path)
 
 
 def _list_differences(where: str, then: Any, now: Any) -> Iterator[str]:

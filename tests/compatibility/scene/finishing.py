@@ -7,16 +7,14 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
+import json
 import secrets
 from typing import Any
 
 import loom
-from loom.errors import ExecutionFailed, LoomError
 from tests.compatibility.scene import workflows as w
-from tests.compatibility.scene.place import PATIENCE_S, Place
-
-Checks = dict[str, tuple[Any, Any]]
-"""For each thing that is checked: what was found, and what is right."""
+from tests.compatibility.scene.checks import Checks, list_faults, read_end
+from tests.compatibility.scene.place import Place
 
 SLEPT = ["before", None, "after"]
 ENDS = {
@@ -34,7 +32,7 @@ ENDS = {
     "child": ["before", SLEPT, "after"],
     "group": ["before", ["before", SLEPT], "after"],
     "blocked-by-bug": ["before", "fixed", "after"],
-    "blocked-by-step": ["before", 1, "after"],
+    "blocked-by-step": ["before", 2, "after"],
     "quarantined": "after",
     "cancel-requested": "cancelled: by request: no reason given",
     "continued": ["before", "inherited", "after"],
@@ -53,7 +51,7 @@ ENDS = {
 }
 """The result of each execution, or its error."""
 NEWER = ("aliased",)
-"""Executions that `make upgrade` stages, but the recorded data of e5541ca lacks."""
+"""Executions that the recorded data of 0.1.0 lacks."""
 
 
 async def finish(place: Place) -> list[str]:
@@ -62,17 +60,22 @@ async def finish(place: Place) -> list[str]:
     ids = [id for id in ENDS if id not in NEWER or place.path_of(id) in staged]
     async with place.client() as client:
         found = _use_credentials(place) | await _repeat_calls(client)
-        with place.running_worker("after"):
+        with place.running_worker(w, "after"):
             for id in {"message", "acquired", "unread", "large", "continued", "aliased"}.intersection(ids):
                 await client.send(id, "go", "late")
             for id in ("blocked-by-bug", "blocked-by-step"):
                 await client.resume(id)
-            ends = await asyncio.gather(*(_read_end(client, id) for id in ids))
-        found |= {id: (end, ENDS[id]) for id, end in zip(ids, ends, strict=True)}
+            ends = await asyncio.gather(*(read_end(client, id) for id in ids))
+        right = ENDS | _adapt_ends(staged[place.path_of("blocked-by-step", "events")])
+        found |= {id: (end, right[id]) for id, end in zip(ids, ends, strict=True)}
         found["the cleanup after the cancel request"] = await client.status("cancel-requested"), "after"
     found |= _check_archive(place)
-    wrong = {what: (got, right) for what, (got, right) in found.items() if got != right}
-    return [f"{place.namespace}: {what}: expected {right!r}, got {got!r}" for what, (got, right) in wrong.items()]
+    return list_faults(place, found)
+
+
+def _adapt_ends(blocked_log: Any) -> dict[str, Any]:
+    """Return the ends that differ for 0.1.0. It didn't record the attempt that blocks, so the count begins anew."""
+    return {} if "STEP_RETRIED" in json.dumps(blocked_log) else {"blocked-by-step": ["before", 1, "after"]}
 
 
 def _use_credentials(place: Place) -> Checks:
@@ -104,17 +107,6 @@ async def _repeat_calls(client: loom.Client) -> Checks:
         "a repeated start": (started.incarnation, (await client.get("completed")).incarnation),
         "a repeated message": (sent.inbox_seq, 1),
     }
-
-
-async def _read_end(client: loom.Client, id: str) -> Any:
-    try:
-        return await client.result(id, timeout=PATIENCE_S)
-    except ExecutionFailed as failure:
-        return f"{failure.type_name}: {failure.message}"
-    except LoomError as error:
-        return error.code
-    except TimeoutError:
-        return f"no end: {(await client.why(id)).sentence}"
 
 
 def _check_archive(place: Place) -> Checks:

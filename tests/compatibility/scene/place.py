@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from types import ModuleType
 from typing import Any, TypeVar
 
 import httpx
@@ -23,7 +24,7 @@ import loom
 T = TypeVar("T")
 
 PATIENCE_S = 120
-LOOK_S = 0.1
+LOOK_S = 0.2
 LEASE = "15s"  # the execution in a step is only taken over when this has passed
 SETTINGS = {
     "LOOM_ARCHIVE": "archive",  # in the folder of the scene
@@ -31,18 +32,26 @@ SETTINGS = {
     "LOOM_LIMITS_TOMBSTONE_DAYS": "36500",
 }
 """Settings of the services, with which a live lease and the tombstones of a scene last for decades."""
+FOREVER = dict.fromkeys(("completed", "failed", "cancelled", "continued"))
+"""The times of a policy that keeps everything."""
 
 _HTTP = httpx.Client(timeout=PATIENCE_S, trust_env=False, limits=httpx.Limits(max_keepalive_connections=0))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Place:
-    """`url` is that of the event store. `loom dev` serves timers and retention there, too."""
+    """`url` is that of the event store. `loom dev` serves timers and retention there, too.
+
+    `store_database`: the URL of the event store's database, or None for the SQLite file in `folder`.
+    `application_database`: the URL of the Postgres database that has the table of `loom.Outbox`.
+    """
 
     folder: Path
     url: str
     timers_url: str | None = None
     retention_url: str | None = None
+    store_database: str | None = None
+    application_database: str | None = None
     namespace: str = "scene"
 
     def path_of(self, id: str, part: str = "") -> str:
@@ -70,18 +79,43 @@ class Place:
         assert response.is_success, f"{method} {path}: {response.text}"
         return response.json()
 
-    def client(self) -> loom.Client:
+    def see(self, id: str, status: str, **fields: Any) -> dict[str, Any]:
+        """Return the head of an execution as soon as it has this status for people, and these fields."""
+
+        def find() -> dict[str, Any] | None:
+            head = self.ask("GET", self.path_of(id))
+            return head if ({"display_status": status} | fields).items() <= head.items() else None
+
+        return wait_for(f"{id} to be {status}", find)
+
+    def see_items(self, id: str, part: str) -> None:
+        """Wait until a list of the execution isn't empty, such as its timers."""
+        wait_for(f"the {part} of {id}", lambda: self.ask("GET", self.path_of(id, part))["items"])
+
+    def sweep_away(self, id: str) -> None:
+        """Let retention sweep until it has archived and deleted the execution. A sweep keeps what it fails to read."""
+
+        def sweep() -> bool:
+            self.ask("POST", "/v1/sweeps", {"dry_run": False})
+            return self.ask("GET", self.path_of(id))["status"] == "deleted"
+
+        wait_for(f"a sweep to delete {id}", sweep)
+
+    def client(self, codec: loom.Codec | None = None) -> loom.Client:
         """Return a client of the Loom that this process imports."""
-        return loom.Client(self.url, namespace=self.namespace)
+        return loom.Client(self.url, namespace=self.namespace, codec=codec)
 
     @contextmanager
-    def running_worker(self, side: str) -> Iterator[None]:
-        """Run a worker of the Loom that this process imports, and kill it at the end.
+    def running_worker(self, workflows: ModuleType, side: str, *flags: str) -> Iterator[None]:
+        """Run a worker of the Loom that this process imports, and kill it at the end. `flags` may name `{program}`.
 
         It runs a copy of the program, so that recorded tracebacks don't name the folder of the repository.
         """
-        program = shutil.copy(Path(__file__).with_name("workflows.py"), self.folder / f"{self.namespace}_{side}.py")
+        program = self.folder / f"{self.namespace.replace('-', '_')}_{side}.py"
+        if not program.exists():  # another worker may be reading it
+            shutil.copy(workflows.__file__, program)
         words = ["run", program, "--url", self.url, "-n", self.namespace, "--lease", LEASE, "--concurrency", "50"]
+        words += [flag.format(program=program) for flag in flags]
         with (
             (self.folder / f"{self.namespace}-{side}.txt").open("ab") as log,
             subprocess.Popen(
@@ -96,18 +130,23 @@ class Place:
             finally:
                 worker.kill()
 
+    @property
+    def notes(self) -> Path:
+        """The file with the notes, which exists once the scene is staged."""
+        return self.folder / f"{self.namespace}.json"
+
     def write_notes(self, notes: dict[str, Any]) -> None:
         """Save what the later side needs to know of the earlier one."""
-        (self.folder / f"{self.namespace}.json").write_text(json.dumps(notes, indent=1), "utf-8")
+        self.notes.write_text(json.dumps(notes, indent=1), "utf-8")
 
     def read_notes(self) -> dict[str, Any]:
         """Return the saved `responses` by path, and `credentials` by execution."""
-        return json.loads((self.folder / f"{self.namespace}.json").read_text("utf-8"))
+        return json.loads(self.notes.read_text("utf-8"))
 
 
 def service_of(path: str) -> str:
     """Return the name of the service that has a path."""
-    if path.startswith(("/v1/policies", "/v1/sweeps")) or path.endswith("/archives"):
+    if path.startswith(("/v1/policies", "/v1/sweeps")) or "/archives" in path:
         return "retention"
     return "timers" if path.endswith("/timers") else "event-store"
 

@@ -6,23 +6,23 @@ A release runs this module, so it only uses public names and routes. The id of e
 from __future__ import annotations
 
 import base64
-import secrets
+from itertools import count
 from typing import Any
 
 import loom
 from tests.compatibility.scene import workflows as w
 from tests.compatibility.scene.comparing import read_responses
-from tests.compatibility.scene.place import Place, wait_for
+from tests.compatibility.scene.place import FOREVER, Place, wait_for
 
 SHORT_MS = 250
-FOREVER = dict.fromkeys(("completed", "failed", "cancelled", "continued"))
+_GRANTS = count(1)
 
 
 async def stage(place: Place, soon_s: float) -> None:
     """Stage the scene, and kill its worker. Timers, delays and pauses between attempts are due `soon_s` from now."""
     async with place.client() as client:
         staging = _Staging(place, client)
-        with place.running_worker("before"):
+        with place.running_worker(w, "before"):
             await staging.archive()
             await staging.end()
             await staging.park()
@@ -31,7 +31,8 @@ async def stage(place: Place, soon_s: float) -> None:
         await staging.quarantine()
         staging.acquire()
         credentials = {"lease-live": staging.hold_lease(), "lease-expired": await staging.lose_lease()}
-    place.write_notes({"responses": read_responses(place), "credentials": credentials})
+    others = [place.path_of("message", "timers"), place.path_of("archived", "archives"), "/v1/policies"]
+    place.write_notes({"responses": read_responses(place, ["archived", "deleted"], others), "credentials": credentials})
 
 
 class _Staging:
@@ -46,10 +47,9 @@ class _Staging:
         place, policy = self._place, f"/v1/policies/{self._place.namespace}"
         await self._start("archived", w.carries, w.LARGE)
         await self._client.send("archived", "go")
-        self._see("archived", "completed")
+        self._place.see("archived", "completed")
         place.ask("PUT", policy, {"keep": FOREVER | {"completed": 0}})
-        place.ask("POST", "/v1/sweeps", {"dry_run": False})
-        self._see("archived", "deleted")
+        place.sweep_away("archived")
         place.ask("PUT", policy, {"keep": FOREVER})
 
     async def end(self) -> None:
@@ -57,7 +57,7 @@ class _Staging:
         place, client = self._place, self._client
         for id in ("completed", "pinned", "deleted"):
             await self._start(id, w.plain)
-            self._see(id, "completed")
+            self._place.see(id, "completed")
         place.ask("PUT", place.path_of("pinned", "pins/audit"), {"incarnation": "*", "reason": "an open audit"})
         place.ask("PUT", place.path_of("pinned", "note"), {"incarnation": "*", "note": "ask accounting"})
         place.ask("DELETE", place.path_of("deleted") + "?incarnation=*")
@@ -65,14 +65,14 @@ class _Staging:
         await self._start("timed-out", w.cleans_up, timeout=0.5)
         for id in ("cancelled", "terminated", "failed-by-operator"):
             await self._start(id, w.cleans_up)
-            self._see(id, "parked")
+            self._place.see(id, "parked")
         await client.cancel("cancelled", reason="not needed")
         await client.terminate("terminated", reason="stuck")
         await client.fail("failed-by-operator", {"type": "Operator", "message": "given up"})
         for id in ("cancelled", "terminated", "timed-out"):
-            self._see(id, "cancelled")
+            self._place.see(id, "cancelled")
         for id in ("failed", "failed-by-operator"):
-            self._see(id, "failed")
+            self._place.see(id, "failed")
 
     async def park(self) -> None:
         """Park executions for messages and for operators."""
@@ -88,23 +88,23 @@ class _Staging:
         await self._client.send("unread", "mail", w.LARGE)
         await self._client.send("continued", "mail", "inherited")
         await self._client.send("continued", "go")
-        self._see("continued", "parked", link=2)
+        self._place.see("continued", "parked", link=2)
         for id in (*waiting, "large", "aliased"):
-            self._see(id, "parked")
+            self._place.see(id, "parked")
         for id in ("blocked-by-bug", "blocked-by-step"):
-            self._see(id, "blocked")
-        self._see_items("message", "timers")
+            self._place.see(id, "blocked")
+        self._place.see_items("message", "timers")
 
     async def leave_under_way(self, soon_s: float) -> None:
         """Start the executions that continue by themselves."""
         await self._start("in-step", w.works)
-        self._see_items("in-step", "transcripts")
+        self._place.see_items("in-step", "transcripts")
         timed = {"timer": w.sleeps, "retrying": w.retries, "child": w.has_child, "group": w.has_group}
         for id, workflow in timed.items():
             await self._start(id, workflow, soon_s)
         for id in timed:
-            self._see(id, "parked")
-        self._see_items("timer", "timers")
+            self._place.see(id, "parked")
+        self._place.see_items("timer", "timers")
         wait_for("the children to park", lambda: self._list_running() == ["in-step"])
 
     async def leave_for_workers(self, soon_s: float) -> None:
@@ -114,20 +114,20 @@ class _Staging:
         await self._start("delayed", w.plain, delay=soon_s)
         await self._client.send("runnable", "go", "early")
         await self._client.cancel("cancel-requested", deadline=w.FAR_S)
-        self._see("runnable", "runnable")
-        assert self._see("delayed", "pending")["not_before"]
-        assert self._see("cancel-requested", "runnable")["cancel_requested_at"]
+        self._place.see("runnable", "runnable")
+        assert self._place.see("delayed", "pending")["not_before"]
+        assert self._place.see("cancel-requested", "runnable")["cancel_requested_at"]
 
     async def quarantine(self) -> None:
         """Claim an execution twice, and report each time that it can't be run."""
         await self._start("quarantined", w.plain)
         for _ in range(2):
             self._post("quarantined", "release", credential=self._claim("quarantined"), failure="its process died")
-        assert self._see("quarantined", "runnable")["quarantined_at"]
+        assert self._place.see("quarantined", "runnable")["quarantined_at"]
 
     def acquire(self) -> None:
         """Acquire a parked execution, as another engine does, and let the lease expire."""
-        head = self._see("acquired", "parked")
+        head = self._place.see("acquired", "parked")
         seen = {name: head[name] for name in ("incarnation", "park_seq", "token")}
         self._post("acquired", "acquire-if-parked", **seen, **_grant(SHORT_MS))
         self._see_expired("acquired")
@@ -168,20 +168,10 @@ class _Staging:
 
         wait_for(f"the lease of {id} to expire", is_expired)
 
-    def _see(self, id: str, status: str, **fields: Any) -> dict[str, Any]:
-        def find() -> dict[str, Any] | None:
-            head = self._place.ask("GET", self._place.path_of(id))
-            return head if ({"display_status": status} | fields).items() <= head.items() else None
-
-        return wait_for(f"{id} to be {status}", find)
-
-    def _see_items(self, id: str, part: str) -> None:
-        wait_for(f"the {part} of {id}", lambda: self._place.ask("GET", self._place.path_of(id, part))["items"])
-
     def _list_running(self) -> list[str]:
         heads = self._place.ask("GET", self._place.path_of(""))["items"]
         return [head["execution_id"] for head in heads if head["status"] in ("pending", "running")]
 
 
 def _grant(ttl_ms: int) -> dict[str, Any]:
-    return {"grant_secret": secrets.token_hex(16), "owner": "engine", "ttl_ms": ttl_ms}
+    return {"grant_secret": f"no-secret-only-a-scene-{next(_GRANTS)}", "owner": "engine", "ttl_ms": ttl_ms}

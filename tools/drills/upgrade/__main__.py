@@ -1,4 +1,4 @@
-"""`make upgrade`: upgrade from the newest recorded release to today's version, on SQLite and on Postgres."""
+"""`make upgrade`: upgrade from a release to today's version, on SQLite and on Postgres."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ import shutil
 import sys
 import tempfile
 import time
+from argparse import ArgumentParser
 from pathlib import Path
 
 from tests.compatibility.records import RECORDS, commit_of
-from tests.compatibility.scene.finishing import ENDS
 from tools.drills.upgrade.course import upgrade
 from tools.drills.upgrade.folder import upgrade_folder
 from tools.drills.upgrade.releases import NoRelease, extract_release
@@ -25,13 +25,17 @@ def say(text: str) -> None:
 
 def main() -> int:
     """Return 0 if nothing failed or was lost and the negative controls worked, 2 without the release."""
+    parser = ArgumentParser(prog="make upgrade")
+    newest = commit_of(RECORDS[-1])
+    parser.add_argument("revision", nargs="?", default=newest, help=f"tag or commit of the release (default: {newest})")
+    revision = parser.parse_args().revision
     folder = Path(tempfile.mkdtemp(prefix="loom-upgrade-"))
     try:
-        release = extract_release(commit_of(RECORDS[-1]), folder / "release")
+        release = extract_release(revision, folder / "release")
     except NoRelease as why:
         print(why, file=sys.stderr)
         return 2
-    print(f"Upgrading from {release.name}. A scene has executions in {len(ENDS)} states. The logs are in {folder}")
+    print(f"Upgrading from {release.name}. The logs are in {folder}")
     for store in ("sqlite", "postgres"):
         (folder / store).mkdir()
 

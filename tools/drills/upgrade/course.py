@@ -1,6 +1,7 @@
 """A rolling upgrade on Postgres, under load. Workers and services of each version use the other one's event store.
 
-The release stages a scene three times: before the migration, after it, and on today's event store.
+The release stages its scenes three times: before the migration, after it, and on today's event store. Their timers
+only come due when the last of its services has stopped, because the drill then moves the clock.
 """
 
 from __future__ import annotations
@@ -12,9 +13,9 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from random import Random
 
-from tests.compatibility.scene.comparing import compare, is_still
-from tests.compatibility.scene.finishing import finish
+from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.place import SETTINGS, Place
+from tests.compatibility.scene.scenes import finish, list_staged
 from tests.fixtures.replicas import ROLES, Process
 from tests.fixtures.stack import Stack, migrate, running_stack
 from tools.drills.storm.checker import Violation, check
@@ -24,7 +25,8 @@ from tools.drills.storm.history import Operation, read_histories
 from tools.drills.storm.load import Load
 from tools.drills.storm.replicas import WorkerReplica
 from tools.drills.storm.workflows import parent
-from tools.drills.upgrade.releases import SOON_S, Release
+from tools.drills.upgrade.clocks import AHEAD_S, SOON_S, advance_database
+from tools.drills.upgrade.releases import Release
 
 LEASE_MS = 120_000  # long enough that there are no takeovers, even on a slow machine
 EVERY_S = 1.0
@@ -35,8 +37,8 @@ WRITES = 50
 """Minimum of writes that each version must make to the other version's event store."""
 CLAIMS = '_N + "/claims"'
 """The path for claims, as the table of paths spells it."""
-START = "start_v2"
-"""The SQL function that the release's event store calls to start an execution."""
+STAGED = ("released", "migrated", "upgraded")
+"""The namespaces of the scenes, in the order in which they are staged."""
 PHASE_S = 300.0
 """The longest that a phase may take."""
 LOOK_S = 0.5
@@ -105,6 +107,7 @@ class Upgrade:
         self._over = asyncio.Event()
         self._old = self._worker("old", ReleasedWorker, **release.storm_worker)
         self._new = self._worker("new", WorkerReplica)
+        self._application = stack.postgres.database_url(asyncio.run(stack.postgres.create_database()))
         self._faults: list[str] = []  # of the scenes
         self._crossed = {"old": range(0), "new": range(0)}  # when the event store was of the other version
         for replica in stack.replicas.values():
@@ -145,12 +148,13 @@ class Upgrade:
 
     async def _is_missing_function_noticed(self) -> bool:
         """Does the release's event store start an execution on the migrated database, and fail without its function?"""
-        self._say(f"negative control: the release's event store without the SQL function {START}")
+        start = self._release.start_function
+        self._say(f"negative control: the release's event store without the SQL function {start}")
         store = self._stack["event-store-1"]
         await self._start(store)
         place = replace(self._place("control"), url=store.url)
         had_started = is_started(place, "with")
-        await self._stack.postgres.execute(f"ALTER FUNCTION event_store.{START} RENAME TO gone", self._stack.database)
+        await self._stack.postgres.execute(f"ALTER FUNCTION event_store.{start} RENAME TO gone", self._stack.database)
         is_noticed = had_started and not is_started(place, "without")
         await self._stop(store)
         return is_noticed
@@ -168,7 +172,7 @@ class Upgrade:
         return True
 
     async def _finish_all(self) -> None:
-        """Run the upgrade, and wait until every parent has ended."""
+        """Run the upgrade, and wait until every parent has ended, and finish the scenes."""
         async with asyncio.TaskGroup() as tasks:
             watching = tasks.create_task(self._watch())
             load = tasks.create_task(self._load.run(EVERY_S, self._over))
@@ -177,6 +181,7 @@ class Upgrade:
                 self._over.set()
                 await load
                 await self._await(lambda: self._finished == self._load.started)
+                await self._finish_scenes()
             except TimeoutError:
                 self._say(f"too few parents finished within {PHASE_S:g} s")
                 load.cancel()
@@ -189,15 +194,16 @@ class Upgrade:
 
         await self._start(old_store, *old_services, self._old)
         await self._see_finished("running only the release")
-        first = await self._stage("released")
+        first = await self._stage(STAGED[0])
 
         self._say("migrating the database while the release's services run")
         await asyncio.to_thread(migrate, self._stack.owner_url, {})
         await self._start(new_store)
-        self._faults += await asyncio.to_thread(compare, replace(first, url=new_store.url), is_still)
+        for place in list_staged(replace(first, url=new_store.url)):
+            self._faults += await asyncio.to_thread(compare, place)
         await self._stop(new_store)
         await self._see_finished("running only the release, on the migrated database")
-        second = await self._stage("migrated")
+        await self._stage(STAGED[1])
 
         await self._start(*new_services, self._new)
         await self._see_crossed("new", "running both versions on the release's event store")
@@ -208,20 +214,25 @@ class Upgrade:
 
         await self._stop(*old_services, self._old)
         await self._see_finished("running only today's version")
-        third = await self._stage("upgraded")
+        await self._stage(STAGED[2])
 
-        self._say("finishing the first scene with today's client and worker, and the others with the release's")
-        self._faults += await asyncio.to_thread(asyncio.run, finish(first))
-        for place in (second, third):
-            self._faults += await asyncio.to_thread(self._release.finish, place)
+    async def _finish_scenes(self) -> None:
+        """Move the clock and finish the scenes. The load must have ended, or its leases would expire."""
+        first, *others = map(self._place, STAGED)
+        self._say("moving the clock past the timers of the scenes")
+        await advance_database(self._stack.postgres, self._stack.database, AHEAD_S)
+        self._say("finishing the first scenes with today's client and worker, and the others with the release's")
+        self._faults += await asyncio.to_thread(finish, list_staged(first))
+        self._faults += await asyncio.to_thread(self._release.finish, *others)
 
     def _place(self, namespace: str) -> Place:
         stack = self._stack
         urls = {"url": stack.url, "timers_url": stack.url_of("timers"), "retention_url": stack.url_of("retention")}
-        return Place(folder=stack.folder, namespace=namespace, **urls)
+        databases = {"store_database": stack.owner_url, "application_database": self._application}
+        return Place(folder=stack.folder, namespace=namespace, **urls, **databases)
 
     async def _stage(self, namespace: str) -> Place:
-        self._say(f"staging executions in every state, in the namespace {namespace}")
+        self._say(f"staging the scenes in the namespace {namespace}")
         place = self._place(namespace)
         await asyncio.to_thread(self._release.stage, place, SOON_S)
         return place

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 import tarfile
@@ -15,8 +16,7 @@ from tests.compatibility.scene.place import Place
 from tests.fixtures.cli.processes import environ
 from tests.fixtures.paths import ROOT
 
-SOON_S = 60
-"""The delay of a scene's timers. The scene's worker must be killed before they are due."""
+SCENES = "tests.compatibility.scene"
 
 
 class NoRelease(Exception):
@@ -47,6 +47,13 @@ class Release:
         root, module = (self.folder / "tests", "storm") if in_tests else (self.folder, "tools.drills.storm")
         return {"python_path": os.pathsep.join([str(root), self.python_path]), "module": f"{module}.worker"}
 
+    @property
+    def start_function(self) -> str:
+        """The SQL function that its event store calls to start an execution: the newest version that it defines."""
+        files = self.folder.glob("services/event-store/src/**/functions/*.sql")
+        defined = re.findall(r"FUNCTION event_store\.start_v(\d+)\(", "".join(path.read_text() for path in files))
+        return f"start_v{max(map(int, defined))}"
+
     def run(self, *words: str) -> str:
         """Run Python with the release's packages, and return what it printed. Raises ReleaseFailed."""
         variables = environ(PYTHONPATH=self.python_path)
@@ -56,15 +63,12 @@ class Release:
         return done.stdout
 
     def stage(self, place: Place, soon_s: float) -> None:
-        """Stage the scene with the release's client and worker."""
-        self._run_scene("stage", place, str(soon_s))
+        """Stage the scenes with the release's client and worker."""
+        self.run("-m", SCENES, "stage", _encode(place), str(soon_s))
 
-    def finish(self, place: Place) -> list[str]:
-        """Finish the scene with the release's client and worker. Return a line for each fault."""
-        return self._run_scene("finish", place).splitlines()
-
-    def _run_scene(self, act: str, place: Place, *words: str) -> str:
-        return self.run("-m", "tests.compatibility.scene", act, json.dumps(asdict(place), default=str), *words)
+    def finish(self, *places: Place) -> list[str]:
+        """Finish the scenes with the release's client and worker. Return a line for each fault."""
+        return self.run("-m", SCENES, "finish", *map(_encode, places)).splitlines()
 
     def rename(self, before: str, after: str) -> None:
         """Change a path of the API, in its clients and event stores alike."""
@@ -72,6 +76,10 @@ class Release:
         text = table.read_text("utf-8")
         assert before in text, f"there is no {before} to rename"
         table.write_text(text.replace(before, after), "utf-8")
+
+
+def _encode(place: Place) -> str:
+    return json.dumps(asdict(place), default=str)
 
 
 def extract_release(revision: str, folder: Path) -> Release:
