@@ -49,8 +49,18 @@ async def _count_at_rest(data: Path, transactions: Counter[str]) -> Counter[str]
     return counted
 
 
-def test_an_idle_cluster_only_sends_heartbeats_and_sweeps(tmp_path: Path, transactions: Counter[str]):
+def _make_relay(*args: Any, is_alone: bool) -> Relay:
+    """Give the relay the virtual clock. On the real one, a slow machine would bring its next scan nearer."""
+    return Relay(*args, is_alone=is_alone, monotonic=asyncio.get_running_loop().time)
+
+
+def test_an_idle_cluster_only_sends_heartbeats_and_sweeps(
+    tmp_path: Path, transactions: Counter[str], monkeypatch: pytest.MonkeyPatch
+):
     """Everything else waits for a hint, a call or the time of the next timer."""
+    monkeypatch.setattr("loom_event_store.app.Relay", _make_relay)
+    monkeypatch.setattr("loom_servicekit.background.loops.JITTER", 0)
+
     counted = run_virtually(lambda: _count_at_rest(tmp_path, transactions))
 
     assert counted["heartbeat"] >= 40
