@@ -67,7 +67,7 @@ def read_parser(command: str, parser: ArgumentParser) -> Facts:
     yield command, {}
     arguments = [action for action in parser._actions if not action.option_strings]
     for action in parser._actions:
-        if SUPPRESS in (action.help, action.default):
+        if action.help == SUPPRESS or action.dest == "help":
             continue
         repeats = ["repeated"] if type(action).__name__ == "_AppendAction" else []
         for name in action.option_strings or [f"argument {arguments.index(action) + 1}"]:
