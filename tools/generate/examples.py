@@ -161,7 +161,7 @@ async def main(again: list[str]) -> None:
 def _tidy(text: str) -> str:
     """Replace the harness's workflow, the cluster's folder, and grant secrets, which scanners take for real ones."""
     text = re.sub(rf"{re.escape(tempfile.gettempdir())}/\w+", "/var/lib/loom", text)
-    return re.sub(r'(?<="grant_secret": ")\w+', "choose-128-random-bits", text.replace(f'"{WORKFLOW}', '"order'))
+    return re.sub(r'(?<="grant_secret": ")[\w-]+', "choose-128-random-bits", text.replace(f'"{WORKFLOW}', '"order'))
 
 
 if __name__ == "__main__":
