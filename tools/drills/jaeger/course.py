@@ -55,7 +55,7 @@ class TracedCourse(Course):
             await self.close()
 
     async def _has_parked(self) -> bool:
-        return (await self._read_head(self.parent)).status is Status.SUSPENDED
+        return (await self._read_head(self.parent)).status is Status.PARKED
 
     async def _read_trace(self) -> str:
         log = await self.store.ask(c.ReadEvents(namespace=NAMESPACE, execution_id=self.parent, limit=1))
