@@ -1,6 +1,6 @@
 {{- /* New keys at the first installation, the same ones afterwards. Only the workers' key is added if it is needed and missing. */}}
 {{- if .Values.auth.create }}
-{{- $scopes := dict "service-key" "read,serve:*" "key" "read,start,send,work,operate,admin:*" "worker-key" "read,work:*" }}
+{{- $scopes := dict "service-key" "read,serve:*" "key" "read,start,send,work,operate,admin,decide:*" "worker-key" "read,work:*" }}
 {{- $names := dict "service-key" "services" "key" "operator" "worker-key" "workers" }}
 {{- $data := dict }}
 {{- range $key, $value := (lookup "v1" "Secret" .Release.Namespace (include "loom.keys" .)).data }}
