@@ -31,6 +31,10 @@ class Selection:
     def list_kind(self, *kinds: str) -> Iterator[Entry]:
         return (entry for entry in self.copied if entry.kind in kinds)
 
+    def number(self, kind: str, member: str) -> dict[str, ids.Sequence]:
+        """Return the new sequences of the copied events of this kind, by one of their members."""
+        return {entry.form[member]: ids.Sequence(seq) for seq, entry in enumerate(self.copied, 1) if entry.kind == kind}
+
 
 def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping[str, NewResult]) -> Selection:
     """Return the events before the cut, the later events in `keep`, and then the new results.

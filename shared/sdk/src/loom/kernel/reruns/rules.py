@@ -9,20 +9,18 @@ from typing import Any
 from loom.errors import AlreadyExists, FleetBehind, IllegalTransition, Invalid, TooLarge, UnchangedMismatch
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.approvals import DECISION
-from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS, NewEvent
+from loom.kernel.model.events import TERMINAL_KINDS
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.gates import REPLAY_5
-from loom.kernel.model.heads import EDGE_STATUS, Head, InboxMessage, Status
+from loom.kernel.model.heads import EDGE_STATUS, Head, Status
 from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
-from loom.kernel.reruns import copies
+from loom.kernel.reruns import copies, inbox
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
 from loom.kernel.reruns.entries import Entry, read_entries
 from loom.kernel.reruns.previews import SUPERSEDED, UNREACHED, explain_served, sort_effects
 from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
-from loom.kernel.rules import approvals
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancelled_payload, close_log
 from loom.kernel.rules.fence import require_live
@@ -53,11 +51,6 @@ class _Plan:
     def keeps_keys(self) -> bool:
         return not self.call.new_keys and self.call.new_id is None
 
-    def number(self, kind: str, member: str) -> dict[str, Sequence]:
-        """Return the new sequences of the copied events of this kind, by one of their members."""
-        numbered = enumerate(self.selection.copied, 1)
-        return {entry.form[member]: Sequence(seq) for seq, entry in numbered if entry.kind == kind}
-
 
 def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
     """Start a run with a copy of the log. Unless it is a fork, it takes the id and the parents of the old one.
@@ -84,8 +77,8 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
     following = ChangeBuilder(view, tx, new)
     _copy_log(following, plan, result)
     _copy_edges(following, plan)
-    _copy_messages(following, plan, messages)
-    _reopen_approvals(following, plan)
+    inbox.copy_messages(following, plan.log, plan.selection, messages)
+    inbox.reopen_approvals(following, plan.selection)
     following.write(*([WriteMeta(new.row_id, meta)] if meta else ()))
     following.hint_runnable("continued")
     writes = () if call.new_id is not None else _hand_over(ChangeBuilder(view, tx, old), following, plan)
@@ -174,12 +167,12 @@ def _check_agreement(old: Head, log: list[Entry]) -> None:
 
 
 def _check_selection(plan: _Plan, replaced: set[str]) -> None:
-    consumed = plan.number(K.CHILD_OUTCOME, "key").keys()
+    consumed = plan.selection.number(K.CHILD_OUTCOME, "key").keys()
     if stray := consumed - plan.children.keys():
         raise Invalid(f"`keep` has the outcome of the child {min(stray)}, but not its start")
     if stray := plan.lost & (plan.children.keys() - consumed):
         raise UnchangedMismatch(f"the child {min(stray)} won't complete, so it can't be kept: preview the rerun again")
-    missing = replaced - plan.number(K.STEP_COMPLETED, "command").keys()
+    missing = replaced - plan.selection.number(K.STEP_COMPLETED, "command").keys()
     if missing and (plan.call.keep or not plan.call.dry_run):  # a dry replay needs a preview to find `keep`
         raise Invalid(f"the step {min(missing)} {UNREACHED}")
 
@@ -188,14 +181,16 @@ def _make_preview(plan: _Plan) -> c.RerunPreview:
     statuses = {key: child.status for key, child in plan.relatives.children.items()}
     anew = plan.lost | {plan.cut.start_at or ""}
     kept, again, behind = sort_effects(plan.log, plan.selection, statuses, anew, keeps_keys=plan.keeps_keys)
-    consumed = plan.number(K.CHILD_OUTCOME, "key")
+    consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
     waited = (child for key, child in plan.children.items() if key not in consumed and child.now.status != "removed")
     children = tuple(chain_id(child.now.child) for child in waited if not child.is_sound)
     return c.RerunPreview(kept=kept, again=again, behind=behind, children=children, notes=tuple(_list_notes(plan)))
 
 
 def _list_notes(plan: _Plan) -> Iterator[str]:
-    for step in sorted(find_replaced(plan.log, plan.call.results).keys() - plan.number(K.STEP_COMPLETED, "command")):
+    for step in sorted(
+        find_replaced(plan.log, plan.call.results).keys() - plan.selection.number(K.STEP_COMPLETED, "command")
+    ):
         yield f"the step {step} {UNREACHED}"
     if plan.cut.start_at is None and (
         failed := next(filter(lambda each: each.is_failure, plan.selection.copied), None)
@@ -271,7 +266,11 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
 
 def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:
     """Give the new run its own edges. A fork must not end children of the original."""
-    new, consumed, started = following.head, plan.number(K.CHILD_OUTCOME, "key"), plan.number(K.CHILD_STARTED, "key")
+    new, consumed, started = (
+        following.head,
+        plan.selection.number(K.CHILD_OUTCOME, "key"),
+        plan.selection.number(K.CHILD_STARTED, "key"),
+    )
     edges: list[Edge] = []
     for key, child in plan.children.items():
         edge = replace(child.edge if key in consumed else child.now, parent=new.ref, judged=False, awaited=False)
@@ -281,29 +280,6 @@ def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:
     digests = list_digests(text for edge in edges for text in (edge.outcome, edge.types))
     if stored := digests and following.view.stored_values(new.namespace, digests):
         following.write(UseValues(new.row_id, new.namespace, stored))
-
-
-def _copy_messages(following: ChangeBuilder, plan: _Plan, messages: tuple[InboxMessage, ...]) -> None:
-    """Copy the inbox. A message whose receipt isn't kept is unread again, and a decision is asked for again."""
-    consumed, decided = plan.number(K.MESSAGE_CONSUMED, "message_id"), plan.number(K.EXECUTION_APPROVAL_CLOSED, "key")
-    received = {entry.form["message_id"] for entry in plan.log if entry.kind == K.MESSAGE_CONSUMED}
-    replied = {entry.form["message_id"] for entry in plan.selection.list_kind(*REPLY_KINDS)}
-    for message in messages:
-        if message.message_id in received:
-            seq = consumed.get(message.message_id)
-            message = replace(message, consumed_at_seq=seq, consumed_at=message.consumed_at if seq else None)
-            if seq is None or message.message_id not in replied:
-                message = replace(message, reply_status=None, reply=None, reply_types=None)
-        if message.name != DECISION or message.consumed_at_seq is not None or message.key in decided:
-            following.write_message(message)
-
-
-def _reopen_approvals(following: ChangeBuilder, plan: _Plan) -> None:
-    closed = plan.number(K.EXECUTION_APPROVAL_CLOSED, "key")
-    for entry in plan.selection.list_kind(K.EXECUTION_APPROVAL_REQUESTED):
-        if entry.form["key"] not in closed:
-            request = NewEvent(kind=entry.kind, payload=entry.event.payload)
-            following.write_approval(approvals.read_request(following, request))
 
 
 def _hand_over(ended: ChangeBuilder, following: ChangeBuilder, plan: _Plan) -> tuple[Any, ...]:
