@@ -242,7 +242,7 @@ async def test_a_rerun_keeps_delayed_steps_and_repeats_the_failed_one(env, with_
 
     await env.client.rerun("w", code=DryReplay(job) if with_code else None)
 
-    assert (await env.until("w", "completed")).replay == 6
+    assert (await env.until("w", "completed")).replay == 7
     assert calls == [0, 1, 2, 2, 3]
 
 

@@ -8,7 +8,6 @@ from loom.kernel.model.gates import REPLAY_5
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness
-from loom_conformance.subject import NotReachable
 
 SUITE = Suite("subjects")
 
@@ -54,14 +53,9 @@ async def a_tombstone_has_no_subject(harness: Harness) -> None:
 @SUITE.case
 async def a_subject_needs_its_feature_gate(harness: Harness) -> None:
     """I56: an older event store would start the next link without it."""
-    if harness.subject.hook is None:
-        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
-    await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=False))
-    try:
+    async with harness.gate_off(REPLAY_5):
         await check_refused(FleetBehind, harness.start(subject=CUSTOMER))
         await harness.start()
-    finally:
-        await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=True))
 
 
 async def _list_subjects(*executions: Execution) -> list[str | None]:

@@ -6,11 +6,10 @@ from typing import Any
 
 from loom.errors import Gone, IllegalTransition, Invalid, KeyReused, LeaseHeld, Stale, UnchangedMismatch
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_5
+from loom.kernel.model.gates import REPLAY, REPLAY_5, REPLAY_7
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
-from loom_conformance.subject import NotReachable
 from loom_conformance.waits import message
 
 SUITE = Suite("deploys")
@@ -108,7 +107,8 @@ async def a_repeated_move_writes_nothing(harness: Harness) -> None:
 @SUITE.case
 async def a_patch_keeps_older_workers_away(harness: Harness) -> None:
     """I56: they would ignore the event. The log keeps its rules."""
-    execution = await harness.start_owned(queue=(queue := mint("queue")))
+    async with harness.gate_off(REPLAY_7):
+        execution = await harness.start_owned(queue=(queue := mint("queue")))
     rules = (await execution.head()).replay_rules
     await execution.append("STEP_COMPLETED", PATCHED)
     await execution.release()
@@ -131,17 +131,13 @@ async def a_patch_needs_a_name(harness: Harness) -> None:
 @SUITE.case
 async def a_patch_needs_its_feature_gate(harness: Harness) -> None:
     """I56: an older event store would take it for the answer to a park."""
-    if harness.subject.hook is None:
-        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
-    execution = await harness.start_owned()
-    await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=False))
-    try:
+    async with harness.gate_off(REPLAY_7):
+        execution = await harness.start_owned()
+    async with harness.gate_off(REPLAY_5):
         await check_refused(IllegalTransition, execution.append(PATCHED))
-    finally:
-        await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=True))
 
 
-async def _poll(execution: Execution, queue: str, version: str, replay: int = 5) -> int:
+async def _poll(execution: Execution, queue: str, version: str, replay: int = REPLAY) -> int:
     """Return how many executions a worker of this version gets."""
     call = c.ClaimRunnable(
         namespace=execution.ref.namespace,

@@ -135,6 +135,17 @@ class Harness:
         call = c.Heartbeat(instance=instance, role="conformance", version="0.1.0", features=features)
         return (await self.store.ask(call)).features
 
+    @asynccontextmanager
+    async def gate_off(self, name: str) -> AsyncIterator[None]:
+        """Keep a feature gate off within the block. Raises `NotReachable` unless the store exists only for tests."""
+        if self.subject.hook is None:
+            raise NotReachable("switches a feature gate, so it needs a store for tests only, with a test hook")
+        await self.store.ask(c.SwitchFeature(name=name, on=False))
+        try:
+            yield
+        finally:
+            await self.store.ask(c.SwitchFeature(name=name, on=True))
+
     def mint_id(self) -> ExecutionId:
         return ExecutionId(mint(self._prefix))
 

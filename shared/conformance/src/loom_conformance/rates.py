@@ -9,13 +9,12 @@ from typing import Any
 from loom.errors import FleetBehind, Invalid
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_6
+from loom.kernel.model.gates import REPLAY_6, REPLAY_7
 from loom.kernel.store.rates import make_wait
 from loom_conformance.auditing import check_repaired, damage
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
-from loom_conformance.subject import NotReachable
 
 SUITE = Suite("rates")
 
@@ -163,7 +162,8 @@ async def an_interval_must_be_positive_and_finite(harness: Harness) -> None:
 @SUITE.case
 async def a_delay_keeps_older_workers_away(harness: Harness) -> None:
     """I56: they couldn't replay the park that follows. The log keeps its rules."""
-    execution = await harness.start_owned(queue=(queue := mint("queue")))
+    async with harness.gate_off(REPLAY_7):
+        execution = await harness.start_owned(queue=(queue := mint("queue")))
     rules = (await execution.head()).replay_rules
     await execution.append(DELAYED)
     await execution.release()
@@ -175,7 +175,8 @@ async def a_delay_keeps_older_workers_away(harness: Harness) -> None:
 @SUITE.case
 async def a_repair_restores_the_replay_number_of_a_delay(harness: Harness) -> None:
     """I56: also if later events need a lower one."""
-    execution = await harness.start_owned()
+    async with harness.gate_off(REPLAY_7):
+        execution = await harness.start_owned()
     await execution.append(DELAYED, event("EXECUTION_PATCHED", {"name": "fix"}))
     await execution.release()
     await damage(execution, replay=5)
@@ -187,15 +188,11 @@ async def a_repair_restores_the_replay_number_of_a_delay(harness: Harness) -> No
 @SUITE.case
 async def a_rate_needs_its_feature_gate(harness: Harness) -> None:
     """I56: an older event store would take the event for the answer to a park."""
-    if harness.subject.hook is None:
-        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
-    line = await _open_line(harness)
-    await harness.store.ask(c.SwitchFeature(name=REPLAY_6, on=False))
-    try:
+    async with harness.gate_off(REPLAY_7):
+        line = await _open_line(harness)
+    async with harness.gate_off(REPLAY_6):
         await check_refused(FleetBehind, line.ask())
         await check_refused(FleetBehind, line.owner.append(DELAYED))
-    finally:
-        await harness.store.ask(c.SwitchFeature(name=REPLAY_6, on=True))
 
 
 @SUITE.case

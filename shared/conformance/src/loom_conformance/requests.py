@@ -8,6 +8,7 @@ from typing import Any
 from loom.errors import IllegalTransition, NotFound, Stale
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
+from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
@@ -206,7 +207,8 @@ async def a_withdrawal_and_a_consumption_exclude_each_other(harness: Harness) ->
 @SUITE.case
 async def a_reply_keeps_older_workers_away(harness: Harness) -> None:
     """I56: the first reply raises the replay number, and the log keeps its rules."""
-    execution = await _start_receiving(harness)
+    async with harness.gate_off(REPLAY_7):
+        execution = await _start_receiving(harness)
     before = await execution.head()
 
     await execution.append(replied())

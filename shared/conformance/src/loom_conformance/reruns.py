@@ -18,7 +18,7 @@ from loom.errors import (
 )
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_5
+from loom.kernel.model.gates import REPLAY_5, REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.approvals import FOR_DECISION, decide_call, requested
@@ -26,7 +26,6 @@ from loom_conformance.auditing import damage, repair
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
-from loom_conformance.subject import NotReachable
 from loom_conformance.waits import child, message, operator
 
 SUITE = Suite("reruns")
@@ -358,7 +357,8 @@ async def a_replaced_run_leaves_the_list_and_can_be_deleted(harness: Harness) ->
 @SUITE.case
 async def older_workers_do_not_claim_a_rerun(harness: Harness) -> None:
     """I56: the log keeps its replay rules."""
-    old = await start_failed(harness)
+    async with harness.gate_off(REPLAY_7):
+        old = await start_failed(harness)
     rules = (await old.head()).replay_rules
     new = await _rerun(old)
 
@@ -380,11 +380,6 @@ async def older_workers_do_not_claim_a_rerun(harness: Harness) -> None:
 @SUITE.case
 async def a_rerun_needs_its_feature_gate(harness: Harness) -> None:
     """I56: an older event store would take its event for the answer to a park."""
-    if harness.subject.hook is None:
-        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
     old = await start_failed(harness)
-    await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=False))
-    try:
+    async with harness.gate_off(REPLAY_5):
         await check_refused(FleetBehind, harness.store.ask(rerun_call(old)))
-    finally:
-        await harness.store.ask(c.SwitchFeature(name=REPLAY_5, on=True))

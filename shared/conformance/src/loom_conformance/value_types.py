@@ -13,7 +13,6 @@ from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint
 from loom_conformance.large_values import forget_unused_values, read_value, store_value
-from loom_conformance.subject import NotReachable
 from loom_conformance.waits import child, message
 
 SUITE = Suite("types")
@@ -199,21 +198,16 @@ async def types_keep_the_large_value_that_they_refer_to(harness: Harness) -> Non
 @SUITE.case
 async def types_are_kept_while_their_gate_is_off(harness: Harness) -> None:
     """I56: the next link may begin after it is turned on, and then needs those of the messages that it inherits."""
-    if harness.subject.hook is None:
-        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
-    await harness.store.ask(c.SwitchFeature(name=REPLAY_4, on=False))
-    try:
+    async with harness.gate_off(REPLAY_4):
         first = await harness.start_owned(types=TYPES)
         await first.send(message_id="m", types=OTHER)
         check_equal(((await first.head()).replay, await _list_types(first)), (3, [TYPES]))
-    finally:
-        await harness.store.ask(c.SwitchFeature(name=REPLAY_4, on=True))
 
     following = await first.continue_as_new()
     await following.claim()
     await following.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))
 
-    check_equal(((await following.head()).replay, await _list_types(following)), (4, [None, OTHER]))
+    check_equal(((await following.head()).replay, await _list_types(following)), (7, [None, OTHER]))
     check_equal((await (await harness.start()).head()).replay, 4)
 
 

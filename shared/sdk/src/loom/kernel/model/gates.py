@@ -20,6 +20,9 @@ REPLAY_5 = "replay-5"
 REPLAY_6 = "replay-6"
 """Steps may have a rate. Older event stores have no permits, and would take its event for the answer to a park."""
 
+REPLAY_7 = "replay-7"
+"""New executions use the seventh set of replay rules, and any log may get its events, which older services misread."""
+
 POLICIES = "workflow-policies"
 """Policies of workflows, and a stored default. An older retention service doesn't know them."""
 
@@ -30,14 +33,14 @@ SCHEDULES = "schedules"
 """Schedules can be set. An older timers service would never fire them."""
 
 FEATURES: tuple[str, ...] = tuple(
-    sorted((REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, REPLAY_6, POLICIES, FLOW_CONTROL, SCHEDULES))
+    sorted((REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, REPLAY_6, REPLAY_7, POLICIES, FLOW_CONTROL, SCHEDULES))
 )
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
-REPLAY = 6
+REPLAY = 7
 """The newest replay number. A worker only claims logs whose `Head.replay` is at most its own.
 
-Numbers 1 to 4 are sets of rules. A log keeps the set it began with. Otherwise new workers would block old executions.
+Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new workers would block old executions.
 
 1: the default key of a child is `<branch>/<name>/<index>`, the same in every run of a chain.
 2: it is `<branch>/<name>/<index>@<run>`, so that a later run does not get the child of an earlier one.
@@ -48,13 +51,14 @@ Numbers 1 to 4 are sets of rules. A log keeps the set it began with. Otherwise n
    compared field by field. Messages arrive in order. A codec covers more than values.
 5: adds kinds of events and changes no rule. A log only gets this number with its first such event, under any rules.
 6: adds the event and the wait of a step that a rate holds, in the same way.
+7: includes 4 to 6. An older log that gets one of its events gets the number, and keeps its rules.
 """
 
 
 def replay_of(features: tuple[str, ...]) -> int:
     """Return the set of replay rules for a new log while these features are on."""
     if REPLAY_4 in features:
-        return 4
+        return 7 if REPLAY_5 in features and REPLAY_6 in features and REPLAY_7 in features else 4
     if REPLAY_3 in features:
         return 3
     return 2 if REPLAY_2 in features else 1
