@@ -34,16 +34,16 @@ async def test_a_service_is_unready_until_the_database_is_migrated(postgres: Pos
 
         await migrate(postgres.database_url(name), SCHEMAS)
         await postgres.execute("INSERT INTO loom.migrations VALUES ('timers', 99, 'later', 'c')", name)
-        await postgres.execute("DELETE FROM loom.migrations WHERE schema = 'retention' AND number = 2", name)
+        last = migrations_of(SCHEMAS[-1])[-1]
+        await postgres.execute(f"DELETE FROM loom.migrations WHERE checksum = '{last.checksum}'", name)
         await check.wait_for_new_check()
-        assert check.why_unready() == "run `loom migrate`: retention is at 1 of 2"
+        assert check.why_unready() == f"run `loom migrate`: retention is at {last.number - 1} of {last.number}"
 
-        await postgres.execute("INSERT INTO loom.migrations VALUES ('retention', 2, 'x', 'c')", name)
+        await postgres.execute(f"INSERT INTO loom.migrations VALUES ('retention', {last.number}, 'x', 'c')", name)
         await check.wait_for_new_check()
         assert "was applied with a different text" in str(check.why_unready())
 
-        second = migrations_of(SCHEMAS[-1])[1]
-        await postgres.execute(f"UPDATE loom.migrations SET checksum = '{second.checksum}' WHERE name = 'x'", name)
+        await postgres.execute(f"UPDATE loom.migrations SET checksum = '{last.checksum}' WHERE name = 'x'", name)
         await check.wait_for_new_check()
         assert check.why_unready() is None
         await check.stop()
