@@ -302,6 +302,8 @@ def _is_parkable(waits: tuple[Wait, ...]) -> bool:
 
 
 def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Resumed] | None:
+    if call.keep_names or call.repeat_names:
+        return None  # the function doesn't record answers
     shown = call.credential
     if acting.current_operator() is not None or (
         shown is not None and call.incarnation not in (ANY, shown.incarnation)

@@ -24,22 +24,29 @@ class PastEffect:
 
     `id`: the step's id, the child's key, or the name of anything else. `type`: `step`, `child`, `send`, `emit`,
     `message`, `reply` or `approval`. `status`: `completed`, `failed`, `cancelled` or `unfinished`.
-    `keeps_key`: it runs again with its old idempotency key, unless its arguments have changed.
+    `keeps_key`: it runs again with its old idempotency key, unless its arguments have changed. `is_rerun`: it is a
+    child that goes on from its own log. `name`: the name for `keep_names` and `repeat_names`. `label`: a step's label.
     """
 
     id: str
     type: str
     status: Literal["completed", "failed", "cancelled", "unfinished"]
     keeps_key: bool = False
+    is_rerun: bool = False
+    name: str = ""
+    label: str | None = None
 
 
 @lenient_dataclass
 class RerunPreview:
     """The consequences of a rerun.
 
-    `kept`: the effects that the new run takes over. `again`: those that it begins with. `behind`: those that the old
-    run had after the cut. Nothing undoes them, and they happen again if the workflow reaches them.
-    `children`: the kept children that have failed or were cancelled. Rerun them first.
+    `kept`: the effects that the new run takes over. `again`: those that it is meant to run again. `behind`: all
+    others that the old run had after the cut. Nothing undoes them.
+    `asks`: those of `behind` before which the new run blocks. `twice`: those of `again` and `behind` that have
+    completed, and happen again if the workflow reaches them. `after_failure`: the steps, sends and children that the
+    old run began after its failure or its cancel request, such as a refund.
+    `children`: the children that have failed or were cancelled, and go on from their own logs.
     `notes`: further consequences, in words.
     """
 
@@ -48,6 +55,9 @@ class RerunPreview:
     behind: tuple[PastEffect, ...]
     children: tuple[ExecutionId, ...]
     notes: tuple[str, ...]
+    asks: tuple[PastEffect, ...] = ()
+    twice: tuple[PastEffect, ...] = ()
+    after_failure: tuple[PastEffect, ...] = ()
 
 
 @lenient_dataclass
@@ -81,12 +91,15 @@ class NewResult:
 class Rerun(Call[RerunResult]):
     """Run a failed, cancelled, blocked or completed execution again. A new run gets a copy of its log up to a cut.
 
-    `start_at`: the id or name of a step, wait or child, or the sequence of an event. By default it is the failure.
+    `start_at`: the id or name of a step, wait or child, or the sequence of an event. By default it is the failure,
+    and no step or child that has completed runs again: the new run keeps its outcome, or blocks and asks first.
+    `keep_names`, `repeat_names`: the answers to such questions, by the names of steps and children.
+    `guarded`: keep and ask in the same way behind a `start_at`. Otherwise all but `keep_names` runs again there.
     `dry_run`: change nothing, and return a preview. To apply just that, send its `incarnation`, `last_seq` and `cut`.
     `new_id`: fork the execution under this id, and leave it as it is. `results`: replace the results of these steps.
     `new_keys`: give new idempotency keys to the steps that are open at the cut. A fork always does.
     `keep`: later events to copy too, in their new order. `loom rerun --code` finds them.
-    `keep_children`: keep failed and cancelled children, because you rerun them first. Otherwise they start anew.
+    `keep_children`: keep failed and cancelled children, because you rerun them first. Only needed with `start_at`.
     `code_version`: the version of the workflow for the new run, by default that of the old one.
     """
 
@@ -101,6 +114,9 @@ class Rerun(Call[RerunResult]):
     new_keys: bool = False
     keep: tuple[Sequence, ...] = ()
     keep_children: bool = False
+    keep_names: tuple[str, ...] = ()
+    repeat_names: tuple[str, ...] = ()
+    guarded: bool = False
     code_version: str | None = None
     dry_run: bool = False
     batch_id: str | None = None

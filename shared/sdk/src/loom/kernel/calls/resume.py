@@ -30,6 +30,9 @@ class Resume(Call[Resumed]):
     Without a `wait` the execution continues although none of its waits is satisfied. Only operators should do this.
 
     `credential`: the one from `acquire-if-parked`, if you have called it. The token then stays the same.
+
+    `keep_names`, `repeat_names`: the steps and children whose old outcomes a rerun keeps, and those that it runs again.
+    They answer a park with the wait `question`, and count until the run ends.
     """
 
     namespace: Namespace
@@ -38,6 +41,8 @@ class Resume(Call[Resumed]):
     park_seq: Sequence
     wait: str | None = None
     keys: tuple[str, ...] = ()
+    keep_names: tuple[str, ...] = ()
+    repeat_names: tuple[str, ...] = ()
     credential: Credential | None = None
     batch_id: str | None = None
 

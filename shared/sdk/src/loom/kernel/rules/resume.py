@@ -22,6 +22,7 @@ from loom.kernel.model.parks import (
     is_group_met,
     is_unnamed,
 )
+from loom.kernel.model.questions import check_answers, locate_question
 from loom.kernel.model.raw_json import encode
 from loom.kernel.rules.awaited import find_awaited_edges
 from loom.kernel.rules.change_builder import ChangeBuilder
@@ -87,6 +88,8 @@ def is_parked_at(head: Head, park_seq: Sequence) -> bool:
 
 def _answer(changes: ChangeBuilder, call: c.Resume) -> Sequence:
     bump = call.credential is None
+    if call.keep_names or call.repeat_names:
+        return _answer_question(changes, call)
     if call.wait is None:
         return reopen(changes, by="operator" if bump else "resume", bump=bump)
     wait = _find_wait(changes.head, call.wait)
@@ -95,6 +98,23 @@ def _answer(changes: ChangeBuilder, call: c.Resume) -> Sequence:
     if bump:
         take_token(changes)
     return answer_with_outcomes(changes, wait, edges, by="operator" if isinstance(wait, OperatorWait) else "resume")
+
+
+def _answer_question(changes: ChangeBuilder, call: c.Resume) -> Sequence:
+    """Raises IllegalTransition if the park asks nothing, because no worker would act on the answers."""
+    head = changes.head
+    check_answers(call.keep_names, call.repeat_names)
+    if locate_question(head.waits) is None:
+        raise IllegalTransition(
+            f"{head.execution_id} doesn't ask what to keep or repeat: resume it without an answer",
+            execution_id=head.execution_id,
+        )
+    wait = _find_wait(head, call.wait or head.waits[0].id)
+    if call.credential is None:
+        take_token(changes)
+    return _record_answer(
+        changes, wait=wait.id, keys=None, by="operator", keep=call.keep_names, repeat=call.repeat_names
+    )
 
 
 def answer_with_outcomes(changes: ChangeBuilder, wait: Wait, edges: tuple[Edge, ...], *, by: str) -> Sequence:
@@ -214,8 +234,10 @@ def answer_with_message(changes: ChangeBuilder, message: InboxMessage, wait: Mes
     return _record_answer(changes, wait=wait.id, keys=None, by=by)
 
 
-def _record_answer(changes: ChangeBuilder, *, wait: str | None, keys: tuple[str, ...] | None, by: str) -> Sequence:
-    payload = encode({"wait": wait, "keys": keys or None, "by": by})
+def _record_answer(
+    changes: ChangeBuilder, *, wait: str | None, keys: tuple[str, ...] | None, by: str, **more: object
+) -> Sequence:
+    payload = encode({"wait": wait, "keys": keys or None, "by": by, **more})
     seq = changes.add(EventKind.EXECUTION_RESUMED, payload, answers_park=changes.head.park_seq)
     if by != "park":  # then no hint about its timers has been sent yet
         changes.hint_unpark(wait)

@@ -1,0 +1,23 @@
+"""The question of a rerun: whether to keep the outcome that the old run has for a step or child, or to repeat it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+from loom.errors import Invalid
+from loom.kernel.model.parks import OperatorWait, Wait
+
+WAIT_ID = "question"
+"""The id of the operator's wait. Its `at` is the id of the command that the run has reached."""
+
+
+def locate_question(waits: Iterable[Wait]) -> str | None:
+    """Return the name of the step or child about which a blocked rerun asks, or None."""
+    asked = next((wait.operator.at for wait in waits if isinstance(wait, OperatorWait) and wait.id == WAIT_ID), None)
+    return asked and asked.partition("/")[2].rpartition("/")[0]
+
+
+def check_answers(keep: Collection[str], repeat: Collection[str]) -> None:
+    """Raise Invalid if a name has both answers."""
+    if both := set(keep) & set(repeat):
+        raise Invalid(f"{min(both)} can't be both kept and repeated: choose one")
