@@ -16,6 +16,7 @@ from loom_conformance.subject import Subject
 from loom_event_store.postgres import calls
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite.store import SqliteEventStore
+from loom_event_store.storage.rows import rate_from
 from tests.fixtures.event_stores import DatabaseClock, migrated_database
 
 DAY_MS = 24 * 3_600_000
@@ -27,10 +28,13 @@ async def play(store, clock, monkeypatch=None):
     With `monkeypatch`, leave every other request to the kernel.
     """
     harness, rng, permits = Harness(Subject("rates", store), "rates"), Random(1), []
-    owner = await harness.start_owned(DAY_MS)
-    for number in range(120):
+    owners = [await harness.start_owned(DAY_MS, priority=priority) for priority in (-5, -5, 0, 0, 7, -9)]
+    await owners[-1].cancel(deadline_ms=DAY_MS)
+    for number in range(240):
+        owner = rng.choice(owners)
         clock.advance(rng.choice((0, 0, 0, 30, 900, 4_000)))
         asked = {"key": rng.choice("aaab"), "interval_us": rng.choice((333_334, 3_000_000, 9_000_000, 9_000_000))}
+        asked["cleanup"] = number % 11 == 0
         if monkeypatch:
             monkeypatch.setitem(calls._BUILDERS, c.RequestPermit, calls._permit if number % 2 else None)
         permit = await owner.request_permit(rate="r", overdue_ms=rng.choice((None, None, 0, 20_000)), **asked)
@@ -48,7 +52,7 @@ async def expected():
     clock = ManualClock()
     permits, needs = await play(MemoryEventStore(clock), clock)
     assert needs.endswith('The rate "r" holds 2 executions')
-    assert 20 < sum(granted for granted, _ in permits) < 100
+    assert 20 < sum(granted for granted, _ in permits) < 200
     return permits, needs
 
 
@@ -75,3 +79,24 @@ async def test_sqlite_agrees_and_forgets_idle_keys(tmp_path, expected):
     with closing(SqliteEventStore.open(file, clock=clock)) as store, closing(sqlite3.connect(file)) as reader:
         assert await play(store, clock) == expected
         assert reader.execute("SELECT count(*) FROM rates").fetchone() == (1,)
+
+
+async def test_older_services_share_the_lines_with_newer_ones(postgres):
+    """They call the first function, or write a row with one line, which is then that of priority 0."""
+    async with migrated_database(postgres) as database:
+        store, old = await PostgresEventStore.open(database.application, size=2), await asyncpg.connect(database.owner)
+        try:
+            owner = await Harness(Subject("rates", store), "rates").start_owned(DAY_MS)
+            call = c.RequestPermit(**owner.as_owner, rate="r", interval_us=DAY_MS * 1000)
+            given = calls._permit(call, None, None).parameters
+            del given["cleanup"]
+            first = await store.ask(call)
+            second = await old.fetchrow("SELECT * FROM event_store.request_permits_v1($1)", [given])
+            await old.execute("UPDATE event_store.rates SET ends_us = NULL")
+            row = rate_from(await old.fetchrow("SELECT * FROM event_store.rates"))
+            third = await store.ask(call)
+        finally:
+            await old.close()
+            await store.close()
+
+    assert [(at - first.at) / DAY_MS for at in (second["at"], row.ends_us[0] / 1000, third.at)] == [1, 2, 2]

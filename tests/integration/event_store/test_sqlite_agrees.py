@@ -393,7 +393,8 @@ class Script:
         owned, ref = self._credential_or_place(), self.random.choice(("a", "a/b"))
         if "credential" in owned and self.random.random() < 0.4:
             overdue_ms, interval_us = self.random.choice((None, 0, 9_000)), self.random.choice((50_000, 9_000_000))
-            return c.RequestPermit(**owned, rate="r", interval_us=interval_us, overdue_ms=overdue_ms)
+            cleanup = overdue_ms is None and interval_us > 50_000
+            return c.RequestPermit(**owned, rate="r", interval_us=interval_us, overdue_ms=overdue_ms, cleanup=cleanup)
         if self.random.random() < 0.3:
             return c.DeleteTranscript(**owned, ref=ref)
         if self.random.random() < 0.3:

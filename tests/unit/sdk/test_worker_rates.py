@@ -294,6 +294,82 @@ async def test_a_step_that_nothing_awaits_gets_its_turn_within_the_drain_limit(e
     assert "ends without the steps that a rate still holds: 0/notify/2" in caplog.text
 
 
+# --- priorities -------------------------------------------------------------------------------------------------------
+
+
+def make_trip(rate, began):
+    """Return a workflow with one step at the rate, and another one if it is cancelled. Both note their time."""
+
+    @loom.step(rate=rate)
+    async def call(what: str) -> None:
+        began.append((now(), what))
+
+    @loom.workflow
+    async def trip(ctx: loom.Context, what: str, days: int = 0) -> None:
+        try:
+            await call(what)
+            await ctx.sleep(days * 86_400)
+        except asyncio.CancelledError:
+            await call("refund")
+            raise
+
+    return trip
+
+
+@pytest.mark.parametrize("interval_s", [0.2, 2, 3, 6, 60])
+@virtually
+async def test_higher_priorities_go_first_and_every_permit_is_used(env, interval_s):
+    """I69."""
+    trip = make_trip(loom.Rate("api", 1, per=interval_s), began := [])
+    env.work(trip)
+    executions = [await env.client.start(trip.options(priority=-100), "low") for _ in range(40)]
+    await asyncio.sleep(2.5 * interval_s)
+
+    for what, priority in [("middle", 0), ("high", 100)] * 3:
+        executions.append(await env.client.start(trip.options(priority=priority), what))
+    for execution in executions:
+        await execution.result()
+
+    order, slack = (
+        [what for _, what in began],
+        int(2.5 / interval_s),
+    )  # at a high rate, some lower steps keep their turn
+    assert order[: 6 + slack].count("high") == 3
+    assert order[: 9 + slack].count("middle") == 3
+    assert gaps(at for at, _ in began) == pytest.approx([interval_s] * 45, abs=0.01)
+
+
+@virtually
+async def test_the_cleanup_after_a_cancel_goes_before_the_highest_priority(env):
+    trip = make_trip(loom.Rate("api", 1, per=60), began := [])
+    env.work(trip)
+    await env.client.start(trip.options(id="w", priority=-100), "low", 1)
+    await env.until("w", "parked")
+    executions = [await env.client.start(trip.options(priority=100), "high") for _ in range(3)]
+    await asyncio.sleep(1)
+
+    await env.client.cancel("w")
+
+    for execution in executions:
+        await execution.result()
+    assert [what for _, what in began] == ["low", "refund", "high", "high", "high"]
+    assert gaps(at for at, _ in began) == pytest.approx([60] * 4, abs=0.01)
+
+
+@virtually
+async def test_the_turn_of_a_cancelled_higher_step_goes_to_a_lower_one(env):
+    job = make_job(HOURLY, times := [])
+    env.work(job)
+    execution = await start_held(env, job)
+    await env.client.start(job.options(id="high", priority=1), "a")
+    await env.until("high", "parked")
+
+    await env.client.cancel("high")
+
+    await execution.result()
+    assert gaps(times) == [pytest.approx(3605, abs=0.1)]
+
+
 # --- keys -------------------------------------------------------------------------------------------------------------
 
 

@@ -354,7 +354,7 @@ MUTANTS = (
     Mutant(
         "permits without the lock of their key",
         (_make_meeting(scenarios.two_running_executions, ("request_permit", 0), ("request_permit", 1)),),
-        functions=partial(_replace_in, what="pg_advisory_xact_lock(number)", by="number", of="request_permits_v1"),
+        functions=partial(_replace_in, what="pg_advisory_xact_lock(number)", by="number", of="request_permits_v2"),
     ),
     Mutant(
         "hints without the trace of their call",

@@ -406,6 +406,8 @@ def add_report(scenario: Scenario) -> Iterator[Any]:
 def request_permit(scenario: Scenario) -> Iterator[Any]:
     for driver in _owners(scenario):
         yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000)
+    for driver in _owners(scenario):
+        yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000, overdue_ms=0, cleanup=True)
 
 
 @_offer

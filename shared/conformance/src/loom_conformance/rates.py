@@ -114,6 +114,89 @@ async def nobody_waits_behind_an_abandoned_line(harness: Harness) -> None:
     check_equal(_describe(permits, permits[0]), [(True, 0), (False, 1)])
 
 
+async def _start_ranked(harness: Harness, *priorities: int) -> list[Execution]:
+    return [await harness.start_owned(24 * HOUR_MS, priority=priority) for priority in priorities]
+
+
+@SUITE.case
+async def a_step_books_behind_its_own_and_higher_priorities(harness: Harness) -> None:
+    """It doesn't wait for lower ones."""
+    line, (low, high) = await _open_line(harness), await _start_ranked(harness, -100, 100)
+
+    permits = [await line.ask(owner) for owner in (low, low, low, low, high, high, line.owner, high, low)]
+
+    check_equal([hours for _, hours in _describe(permits, permits[0])], [0, 1, 2, 3, 1, 2, 3, 3, 4])
+
+
+@SUITE.case
+async def cleanups_go_before_every_priority(harness: Harness) -> None:
+    """These are the steps of a cancelled execution, and those that say so."""
+    line, (low, cancelled, high) = await _open_line(harness), await _start_ranked(harness, -100, -100, 100)
+    first, *_ = [await line.ask(high) for _ in range(5)]
+    await cancelled.cancel()
+
+    permits = [await line.ask(cancelled), await line.ask(low, cleanup=True), await line.ask(low)]
+
+    check_equal(_describe(permits, first), [(False, 1), (False, 2), (False, 5)])
+
+
+async def _book_one_turn_twice(harness: Harness, interval_ms: int) -> tuple[Line, Execution, c.Permit]:
+    """Let the line's owner book three turns, and a higher step the first of them. Return that, and the first permit."""
+    line, (high,) = await _open_line(harness, interval_ms), await _start_ranked(harness, 1)
+    first, *_ = [await line.ask(owner) for owner in (*[line.owner] * 4, high)]
+    return line, high, first
+
+
+@SUITE.case
+async def a_lower_step_yields_its_turn_and_leaves_no_gap(harness: Harness) -> None:
+    """Although it asks first. It gets the first turn that nobody has, even if another higher step has booked."""
+    line, high, first = await _book_one_turn_twice(harness, HOUR_MS)
+    await line.ask(high)
+    await harness.turn_clock(HOUR_MS)
+
+    yielded, taken = await line.ask(overdue_ms=0), await line.ask(high, overdue_ms=0)
+    await harness.turn_clock(yielded.wait_ms)
+    again = await line.ask(overdue_ms=0)
+
+    check_equal((yielded.granted, taken.granted), (False, True))
+    check_equal(_describe([again], first), [(False, 4)])
+
+
+@SUITE.case
+async def a_lower_step_gets_the_permit_that_a_higher_one_leaves(harness: Harness) -> None:
+    """The higher one was cancelled, or has no worker."""
+    line, _, _ = await _book_one_turn_twice(harness, HOUR_MS)
+    await harness.turn_clock(HOUR_MS)
+
+    yielded = await line.ask(overdue_ms=0)
+    check(not yielded.granted and yielded.wait_ms <= 5_001, f"it asks again within seconds: {yielded}")
+    await harness.turn_clock(yielded.wait_ms)
+
+    check((await line.ask(overdue_ms=0)).granted, "the permit isn't wasted")
+
+
+@SUITE.case
+async def at_a_high_rate_a_lower_step_keeps_its_turn(harness: Harness) -> None:
+    """The higher step gets the permit after it, which is soon enough."""
+    line, (high,) = await _open_line(harness, 1_000), await _start_ranked(harness, 1)
+    for _ in range(30):
+        await line.ask(high)
+
+    permits = [await line.ask(overdue_ms=0), await line.ask(high, overdue_ms=0)]
+
+    check_equal([permit.granted for permit in permits], [True, True])
+
+
+@SUITE.case
+async def a_line_ends_with_its_last_permit(harness: Harness) -> None:
+    """Also for a lower step with a higher rate, whose next permit is before the line's end."""
+    line, high, _ = await _book_one_turn_twice(harness, HOUR_MS)
+    await harness.turn_clock(HOUR_MS)
+    await line.ask(high, overdue_ms=0)
+
+    check((await line.ask(overdue_ms=0, interval_us=3_000_000)).granted, "no higher step waits any more")
+
+
 @SUITE.case
 async def a_higher_rate_applies_at_once(harness: Harness) -> None:
     """Between two permits, the shorter of their intervals counts."""
@@ -131,10 +214,15 @@ async def a_clock_that_goes_back_stops_no_rate(harness: Harness) -> None:
     await harness.turn_clock(-HOUR_MS)
     try:
         permit = await line.ask()
+        await harness.turn_clock(-HOUR_MS)
+        try:
+            second = await line.ask()
+        finally:
+            await harness.turn_clock(HOUR_MS)
     finally:
         await harness.turn_clock(HOUR_MS)
 
-    check_equal((permit.granted, permit.wait_ms), (False, 60_000))
+    check_equal([(each.granted, each.wait_ms) for each in (permit, second)], [(False, 60_000), (False, 120_000)])
 
 
 @SUITE.case

@@ -393,6 +393,7 @@ def _permit(call: c.RequestPermit, limits: Limits, incarnations: Incarnations) -
         key=call.key or "",
         interval_us=call.interval_us,
         overdue_ms=call.overdue_ms,
+        cleanup=call.cleanup,
     )
 
 

@@ -630,9 +630,10 @@ CREATE TABLE event_store.rates (
     key         text COLLATE "C" NOT NULL,
     last_us     bigint NOT NULL,
     interval_us bigint NOT NULL,
-    booked_us   bigint NOT NULL,
+    booked_us   bigint NOT NULL, -- the end of all lines, for older services
     written_at  bigint NOT NULL,
     expires_at  bigint NOT NULL,
+    ends_us     text, -- a JSON object with the end of each rank's line; null if an older service has written the row
     PRIMARY KEY (namespace, rate, key)
 );
 

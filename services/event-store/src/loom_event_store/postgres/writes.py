@@ -86,7 +86,7 @@ def _encode_write(write: JsonWrite) -> _Form:
         case k.WriteDescription(namespace=namespace, queue=queue, item=item):
             return _row("description", {"namespace": namespace, "queue": queue, **rows.plain_row(item)})
         case k.WriteRate(row=rate):
-            return _row("rate", rows.plain_row(rate))
+            return _row("rate", rows.rate_row(rate))
         case k.ForgetRates():
             return _row("forget_rates", rows.plain_row(write))
         case WriteLimits(queue_ref=queue_ref, group=group, limits=limits, changed=changed):

@@ -4,7 +4,7 @@
 SELECT * FROM own.rates WHERE namespace = :namespace AND rate = :rate AND key = :key;
 
 -- name: make_permits (postgres)
-SELECT * FROM own.request_permits_v1(:calls);
+SELECT * FROM own.request_permits_v2(:calls);
 
 -- name: lock_rate (postgres)
 -- waits for a transaction that decides about this key
@@ -21,11 +21,11 @@ SELECT * FROM heads INDEXED BY heads_held WHERE status = 'parked' AND instr(wait
  ORDER BY namespace DESC, wake_at DESC, head DESC LIMIT :limit;
 
 -- name: write_rate (sqlite)
-INSERT INTO rates (namespace, rate, key, last_us, interval_us, booked_us, written_at, expires_at)
-VALUES (:namespace, :rate, :key, :last_us, :interval_us, :booked_us, :written_at, :expires_at)
+INSERT INTO rates (namespace, rate, key, last_us, interval_us, booked_us, ends_us, written_at, expires_at)
+VALUES (:namespace, :rate, :key, :last_us, :interval_us, :booked_us, :ends_us, :written_at, :expires_at)
 ON CONFLICT (namespace, rate, key) DO UPDATE SET
     last_us = excluded.last_us, interval_us = excluded.interval_us, booked_us = excluded.booked_us,
-    written_at = excluded.written_at, expires_at = excluded.expires_at;
+    ends_us = excluded.ends_us, written_at = excluded.written_at, expires_at = excluded.expires_at;
 
 -- name: forget_rates (sqlite)
 DELETE FROM rates WHERE rowid IN (SELECT rowid FROM rates WHERE expires_at < :before ORDER BY expires_at LIMIT :limit);

@@ -103,7 +103,7 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
         case k.WriteDescription(namespace=namespace, queue=queue, item=item):
             statements.run("write_description", namespace=namespace, queue=queue, **rows.plain_row(item))
         case k.WriteRate(row=rate):
-            statements.run("write_rate", **rows.plain_row(rate))
+            statements.run("write_rate", **rows.rate_row(rate))
         case k.ForgetRates():
             statements.run("forget_rates", **rows.plain_row(write))
         case WriteLimits():

@@ -238,8 +238,10 @@ def refusal_from(row: Row) -> RefusalRow:
 
 
 def rate_from(row: Row) -> RateRow:
-    """Read a row of `rates`."""
-    return RateRow(**{name: row[name] for name in _columns(RateRow)})
+    """Read a row of `rates`. One that an older service has written has a single line."""
+    ends = {"0": row["booked_us"]} if row["ends_us"] is None else json.loads(row["ends_us"])
+    values = {name: row[name] for name in _columns(RateRow)}
+    return RateRow(**{**values, "ends_us": {int(rank): end_us for rank, end_us in ends.items()}})
 
 
 def leader_lease_from(row: Row) -> LeaderLease:
@@ -257,6 +259,11 @@ def node_from(row: Row) -> Node:
 def plain_row(instance: Any) -> Parameters:
     """Return the columns of a dataclass whose fields have the same names."""
     return {name: getattr(instance, name) for name in _columns(type(instance))}
+
+
+def rate_row(rate: RateRow) -> Parameters:
+    """Return the columns of a row of `rates`. Older services only read the end of all lines, `booked_us`."""
+    return plain_row(rate) | {"ends_us": json.dumps(rate.ends_us), "booked_us": max(rate.ends_us.values(), default=0)}
 
 
 def hint_row(write: WriteHint) -> Parameters:

@@ -21,14 +21,17 @@ class Permit:
 
 @strict_dataclass
 class RequestPermit(Call[Permit]):
-    """Ask for a permit for one attempt at a step. If there is none, book a turn at the end of the line.
+    """Ask for a permit for one attempt at a step. If there is none, book a turn at the end of your line.
 
     The permits of one rate and key are at least `interval_us` apart. A call that you repeat takes another permit or
     turn, which costs time but never exceeds the rate. This needs the feature gate `replay-6`.
 
+    Each priority of executions has its own line, and higher lines go first. The highest is that of cleanups, which has
+    all steps of executions with a cancel request.
+
     `rate`: its name, which all executions of the namespace share. `key`: each key has the whole rate for itself. Send a
     digest instead of personal data. `interval_us`: the time between two permits, in microseconds. `overdue_ms`: how
-    long ago your turn came, if you have booked one.
+    long ago your turn came, if you have booked one. `cleanup`: use the line of cleanups, also without a cancel request.
     """
 
     namespace: Namespace
@@ -38,3 +41,4 @@ class RequestPermit(Call[Permit]):
     key: str | None = None
     interval_us: int
     overdue_ms: int | None = None
+    cleanup: bool | None = None

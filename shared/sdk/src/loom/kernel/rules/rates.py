@@ -1,7 +1,10 @@
-"""Decisions about rates. `request_permits_v1.sql` has the same rule.
+"""Decisions about rates. `request_permits_v2.sql` has the same rule.
 
-A key has two times. The last permit alone enforces the rate. The end of the line only gives each waiting step its own
-time to ask again, so that they don't all ask at once. A booking promises nothing, and so nobody has to cancel one.
+The last permit alone enforces the rate. The lines only give each waiting step its own time to ask again, so that they
+don't all ask at once. A booking promises nothing, and so nobody has to cancel one.
+
+Each *rank* has a line: the priorities, and cleanups above them. A step books behind its own and all higher lines, so it
+may get the same turn as a lower step. That one then yields and books again. No other turn moves, and none stays empty.
 """
 
 from __future__ import annotations
@@ -18,14 +21,17 @@ from loom.kernel.model.legality import check_legal
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize, check_own
 from loom.kernel.store.change import Change, ForgetRates, TxContext, WriteRate
+from loom.kernel.store.flow_control import PRIORITY_MAX
 from loom.kernel.store.rates import INTERVAL_MAX_US, RateRow
 from loom.kernel.store.view import View
 
 AHEAD_US = 100_000  # how far ahead a permit may be for a step that hasn't waited
 DUE_AHEAD_US = 5_000_000  # and for one whose turn has come; with less, late timers would cost steps their turns
+OUTRANKED_AHEAD_US = 2_500_000  # by then the permit after that of a step must be free, if higher steps wait
 IDLE_US = 5_000_000  # if a free permit isn't taken for so long, the steps in the line were cancelled or have no worker
 EXPIRY_MS = 60_000  # rows expire at multiples of this, so that most writes change no index
 FORGOTTEN = 2  # expired rows that each new row deletes; with 1 they would never become fewer
+CLEANUP = PRIORITY_MAX + 1  # the highest rank
 
 
 def request_permit(view: View, call: c.RequestPermit, tx: TxContext) -> Change:
@@ -37,11 +43,16 @@ def request_permit(view: View, call: c.RequestPermit, tx: TxContext) -> Change:
     check_legal(EventKind.EXECUTION_STEP_DELAYED, writer, head)
     check_gate(head, tx)
     stored = view.rate(call.namespace, call.rate, call.key or "")
-    row, granted, at_us = decide_turn(bring_up_to_date(stored, call, tx.now), call, tx.now * 1000)
+    row, granted, at_us = decide_turn(bring_up_to_date(stored, call, tx.now), call, rank_of(head, call), tx.now * 1000)
     idle_at = (row.last_us + row.interval_us + IDLE_US) // 1000
     write = WriteRate(replace(row, expires_at=Instant((idle_at // EXPIRY_MS + 1) * EXPIRY_MS)))
     permit = c.Permit(granted=granted, at=Instant(at_us // 1000), wait_ms=at_us // 1000 - tx.now)
     return Change((write,) if stored else (write, ForgetRates(tx.now, FORGOTTEN)), permit)
+
+
+def rank_of(head: Head, call: c.RequestPermit) -> int:
+    """Return the rank of the caller's line."""
+    return CLEANUP if call.cleanup or head.cancel_seq is not None else head.priority or 0
 
 
 def bring_up_to_date(stored: RateRow | None, call: c.RequestPermit, now: Instant) -> RateRow:
@@ -51,7 +62,8 @@ def bring_up_to_date(stored: RateRow | None, call: c.RequestPermit, now: Instant
     """
     if stored is not None:
         back_us = max(0, stored.written_at - now) * 1000
-        row = replace(stored, last_us=stored.last_us - back_us, booked_us=stored.booked_us - back_us, written_at=now)
+        ends_us = {rank: end_us - back_us for rank, end_us in stored.ends_us.items()}
+        row = replace(stored, last_us=stored.last_us - back_us, ends_us=ends_us, written_at=now)
         if not is_abandoned(row, call, now * 1000):
             return row
     return RateRow(
@@ -60,7 +72,7 @@ def bring_up_to_date(stored: RateRow | None, call: c.RequestPermit, now: Instant
         key=call.key or "",
         last_us=0,
         interval_us=0,
-        booked_us=0,
+        ends_us={},
         written_at=now,
         expires_at=now,
     )
@@ -76,15 +88,44 @@ def locate_free(row: RateRow, call: c.RequestPermit) -> int:
     return row.last_us + min(row.interval_us, call.interval_us)
 
 
-def decide_turn(row: RateRow, call: c.RequestPermit, now_us: int) -> tuple[RateRow, bool, int]:
+def locate_end(row: RateRow, rank: int) -> int:
+    """Return the first turn behind the line of this rank and all higher ones."""
+    return max((end_us for other, end_us in row.ends_us.items() if other >= rank), default=0)
+
+
+def decide_turn(row: RateRow, call: c.RequestPermit, rank: int, now_us: int) -> tuple[RateRow, bool, int]:
     """Return the changed row, whether the caller gets a permit, and the time of that permit or of its turn."""
-    next_us = max(locate_free(row, call), now_us)
-    end_us = max(min(row.booked_us, now_us + INTERVAL_MAX_US), next_us)
-    if end_us <= now_us + AHEAD_US if call.overdue_ms is None else next_us <= now_us + DUE_AHEAD_US:
-        return replace(row, last_us=next_us, interval_us=call.interval_us), True, next_us
-    if is_next(row, call, now_us):
+    free_us = locate_free(row, call)
+    next_us = max(free_us, now_us)
+    end_us = max(min(locate_end(row, rank), now_us + INTERVAL_MAX_US), next_us)
+    if call.overdue_ms is None:
+        if end_us <= now_us + AHEAD_US:
+            return take_permit(row, call, next_us), True, next_us
+    elif must_yield(row, call, rank, now_us):
+        if is_unused(free_us, now_us):
+            return row, False, free_us + IDLE_US + 1_000
+    elif next_us <= now_us + DUE_AHEAD_US:
+        return take_permit(row, call, next_us), True, next_us
+    elif is_next(row, call, now_us):
         return row, False, next_us
-    return replace(row, booked_us=end_us + call.interval_us), False, end_us
+    return replace(row, ends_us=row.ends_us | {rank: end_us + call.interval_us}), False, end_us
+
+
+def take_permit(row: RateRow, call: c.RequestPermit, at_us: int) -> RateRow:
+    """Return the row with this permit as its last, and without the lines that have no later turn."""
+    ends_us = {rank: end_us for rank, end_us in row.ends_us.items() if end_us > at_us + call.interval_us}
+    return replace(row, last_us=at_us, interval_us=call.interval_us, ends_us=ends_us)
+
+
+def must_yield(row: RateRow, call: c.RequestPermit, rank: int, now_us: int) -> bool:
+    """Return whether a higher step has booked the next permit, and would wait long for the one after it."""
+    next_us = max(locate_free(row, call), now_us)
+    return locate_end(row, rank + 1) > next_us and next_us + call.interval_us > now_us + OUTRANKED_AHEAD_US
+
+
+def is_unused(free_us: int, now_us: int) -> bool:
+    """Return whether the higher step hasn't come for its permit. The lower one asks again once that is abandoned."""
+    return free_us <= now_us
 
 
 def is_next(row: RateRow, call: c.RequestPermit, now_us: int) -> bool:

@@ -24,7 +24,7 @@ class RateRow:
     key: str  # empty for a rate without keys
     last_us: int  # the time of the last permit
     interval_us: int  # with which that was requested
-    booked_us: int  # the first turn that nobody has booked
+    ends_us: dict[int, int]  # by the rank of a line: the first turn after those that its steps have booked
     written_at: Instant
     expires_at: Instant  # from then on, the row makes no difference
 

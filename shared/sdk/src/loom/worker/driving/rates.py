@@ -82,6 +82,7 @@ class Permits:
             rate=rate.name,
             key=rate.key and digest_key(rate, request.step.plain, *request.copy_arguments()),
             interval_us=interval_us_of(rate),
+            cleanup=request.is_cleanup or None,
         )
 
     def _count_overdue_ms(self, command: Command, rate: Rate) -> int | None:

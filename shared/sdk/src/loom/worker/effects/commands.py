@@ -42,6 +42,7 @@ class RunStep:
     context: object  # as an argument, which it is in older workflows, it has no JSON form
     result_type: Any
     variables: contextvars.Context = field(default_factory=contextvars.copy_context)  # as they were at the call
+    is_cleanup: bool = False  # it goes first at a rate, as all steps of a cancelled execution do
 
     @property
     def digested(self) -> Any:
