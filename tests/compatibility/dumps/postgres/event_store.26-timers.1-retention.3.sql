@@ -2348,7 +2348,7 @@ BEGIN
 END
 $$;
 CREATE FUNCTION event_store.request_permits_v1(p_calls event_store.permit_call_v1[]) RETURNS TABLE(item integer, granted boolean, at bigint, wait_ms bigint)
-    LANGUAGE plpgsql SECURITY DEFINER
+    LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
     AS $$
 BEGIN
@@ -3369,7 +3369,8 @@ CREATE TABLE retention.policies (
 CREATE TABLE retention.sweeps (
     started_at bigint NOT NULL,
     dry_run boolean NOT NULL,
-    report text NOT NULL
+    report text NOT NULL,
+    number integer DEFAULT 0 NOT NULL
 );
 CREATE TABLE timers.timers (
     namespace text NOT NULL,
@@ -3386,256 +3387,260 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 19, 'conformance', 'dump-4aad75d693d1', 7680164650106019338, 7680164650106019338, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798330473903, NULL, NULL, NULL, NULL, NULL);
+	(1, 19, 'conformance', 'dump-dabe685ffa46', 4707416898947982046, 4707416898947982046, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798330705095, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 929623179125409178, true, 1, 'ff0334dba7d5819169b1737740379eb7aed6e7dffecce809f7ff78dab7a13074', '{"port_version":12,"fold":{"last_seq":1},"digest":"ff0334dba7d5819169b1737740379eb7aed6e7dffecce809f7ff78dab7a13074","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 8642058050225232687, true, 1, '60fd449db518195b6dac86cab026fbeed16272e7318e564808345065d1e5b0ee', '{"port_version":12,"fold":{"last_seq":1},"digest":"60fd449db518195b6dac86cab026fbeed16272e7318e564808345065d1e5b0ee","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(20, 1, 6750162725376728490, true, 2, 'b6f5a3958bff5df1e94f7a95f4b37a24de1060f70336e5596667fa7f067bbeac', '{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"b6f5a3958bff5df1e94f7a95f4b37a24de1060f70336e5596667fa7f067bbeac","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798330473898,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 853672176306612892, true, 1, '22c4199818f09bb43ad91957f1495969b7f3c730295665e1aa16bb4c625f0419', '{"port_version":12,"fold":{"last_seq":1},"digest":"22c4199818f09bb43ad91957f1495969b7f3c730295665e1aa16bb4c625f0419","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 667222559160350694, true, 1, '890ac060dfd8d99183bd1f71d01ac6728384d4867c9965f68b422cea5e1cc5e9', '{"port_version":12,"fold":{"last_seq":1},"digest":"890ac060dfd8d99183bd1f71d01ac6728384d4867c9965f68b422cea5e1cc5e9","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(20, 1, 8564037857685320960, true, 2, 'be69f070e5283279412fc73b65d390ed1bea2380d134df7f207f4737aa171d02', '{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"be69f070e5283279412fc73b65d390ed1bea2380d134df7f207f4737aa171d02","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798330705077,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 2246182964826238997, 'open', 'conformance', 'dump-1b3c55a4d08f~crxmmqpzx6vllr2zyupbqn4vj23', 7621106932626894510, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 2246182964826238997, 'done', 'conformance', 'dump-1b3c55a4d08f~csur56mad2ov6hfnoqyeiltfboe', 2815925959769873295, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 17, 5059813518273334395, 'kept', 'conformance', 'dump-2b67f1145322~cznfynblikpmln7pymvmscnaeh6', 2090374923076130292, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 7360019119013865559, 'open', 'conformance', 'dump-8c9201915e91~cmbobaqrj53ggqgw22vujp3cwmw', 3186332409062062829, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 7360019119013865559, 'done', 'conformance', 'dump-8c9201915e91~cbx7lmsoxsnu4btqcdw5qsmvewi', 3067768258521589173, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 17, 4211263706525963767, 'kept', 'conformance', 'dump-18846112184f~cdlg6ywddflvkwphatj44smvox3', 6251632926035924315, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ee91d97e8d9f', 'de78ea25189a2a50e788094341275c79ffe07fb5bd1049186a0b2ed6a54cb225', NULL, 1798330439402, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0660621d3655', '5d13bda1b36904635f6ea265cca94d65a044284c32de6d239140a5a4d1344c45', NULL, 1798330441941, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3480383278e7","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-80d87a348d4e', 'efa7111e13b1da5a8545327a60e91b4e3e44fe4a174c54d26904828d5af4ae99', NULL, 1798330444535, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3480383278e7","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1513741affc2', '1f9c33d97cdd6add8b5eb9dd9cc0364b3fce522ab72c734b3aee9ffc113c2d47', NULL, 1798330446825, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-57766637fb9d', 'fcf399142ccdc28c28d12fdbbdf8096d08bb0015775472e65c89969b55133343', NULL, 1798330448438, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-50e9ce863fd2', 'ac73dc1008a9e26160f51901378cf962b63d362d3ae69f70c91577fe8207eaa2', NULL, 1798330450195, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":{"namespace":"conformance","execution_id":"dump-1b3c55a4d08f","incarnation":"2246182964826238997","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330450250, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-1b3c55a4d08f~csur56mad2ov6hfnoqyeiltfboe","incarnation":"2815925959769873295"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-5aef3df0f03b', 'ad5d6df2a3ab05b9f49ebc7a9a2b3bae2a2d51c6a5b2e06ba2d5895478f7704d', NULL, 1798330450250, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":{"namespace":"conformance","execution_id":"dump-1b3c55a4d08f","incarnation":"2246182964826238997","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330450288, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-1b3c55a4d08f~crxmmqpzx6vllr2zyupbqn4vj23","incarnation":"7621106932626894510"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-083c041fea45', 'a8408d4575b1eafe8311e3c03ff346280d1ace4b58cf6c0525633e9f1b8a3c61', NULL, 1798330450288, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-44895fcc67f2', 'ed8efecb11ed53c974193f48fd555c504c161316f00655a563d85f9999342051', NULL, 1798330450449, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e214420263d6', '6da175b13dc14e9c0c50947af314e70431860469f6925a28fd8b08b647e8ba17', NULL, 1798330450539, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-be8d88369ba3', 'fd82c679288bf69598a80eaf4fdb2d1318877e7139d4f20699930f0b973333ce', NULL, 1798330450711, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-24d0592cc289', 'e5ee85462866135a1201af68a32fe4d6fdd17f0c6705a8ca23532ca0836a528b', NULL, 1798330452374, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-8a6d05203d1f","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798330452424, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798330452424, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ca24ab8f3de6', '8d2a86c099ff9fe70a97d318c469bf4a8c2f91d62e51fcea259e4e23c448a604', NULL, 1798330452493, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798334054842,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-cb633a648cdf', '9a0cb5415517923a0e5ad10ab956542bb36c43ede960c21f2e6f0bb571072a01', NULL, 1798330454842, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798330454847, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798330454847, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-45576b88b2c1', '26fad526b8a6fb8c0a64c025d38f552584249bccc1d25ba30009caae4253ae96', NULL, 1798330454902, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-2be24cce250e', '38dc23d8629a56ec906e78c68cc9b1ccd47cea7ceae5edb87247b55f09d0fee1', NULL, 1798330456709, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e9403dfcc1ba', '70f3364b1e98453f3774a995d53b18a503182d59f97cb087683a53fa1f0d1bb8', NULL, 1798330456777, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-49dc7c3baecc', '83b699598263528544e1af0aa1a54703bd054d5c5df7995dd85e0588d6ace0cf', NULL, 1798330458978, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f151c21d9747', 'f58be2d3795894d0c7f35e910935d2356c44b08c5281a161c937bb68343c59db', NULL, 1798330459039, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798330460939, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-15470ff2f0aa', '2a93856328f21228205e24798691c3ec9af52ec34b54259073aee52f88c97c29', NULL, 1798330460947, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2919873f0b57', '9087090caf1d4074ad3bb83dbd7f1564811318bc5c11d4eee9eaece9d6c8a5c6', NULL, 1798330461033, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-dd0431e2230d', '3d6e9a09ceb788823874029f0ae8f39b7323f126dad47f40be6875f32a543cad', NULL, 1798330463307, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-237e21785a4c', '6a2bc106b6637d2f1e7076dee125c579a8f6c6a0159e2f57571717fd2e9bb019', NULL, 1798330465780, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":{"namespace":"conformance","execution_id":"dump-2b67f1145322","incarnation":"2057095333228839712","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330467520, NULL),
-	(15, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-2b67f1145322~cznfynblikpmln7pymvmscnaeh6","incarnation":"2090374923076130292"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-7c51576862e9', 'af1f2ceeca480245cae5d2a3b12e77cc4a0dd1c96386f07eace11da270e14805', NULL, 1798330467520, NULL),
-	(15, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-2b67f1145322","incarnation":"5059813518273334395"}}', NULL, 4294967297, true, NULL, NULL, 'key-cb4b9f7fd8ac', 'c377f069773be4dc431302a1b2170f3f0b2ee3fa897a0ded529327d44b4684e7', NULL, 1798330467629, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798330467629, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-34da9e4a2f88', '5662853e8288c75f6633b46b8f52f7738f0f8d1dc89fc1b5be9046cce9812ae6', NULL, 1798330467712, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-35fb8d82f1f4', '70540446ebc9d2e3d7e8aef21e1bfb0a2900250f0e49055d78526f06bf8bc42d', NULL, 1798330469692, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f350f31a27ed","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d6b59ba79b47', '49a987b9357fd51b4d24329f47048159f3363f4ac0341b5663e93265babf7542', NULL, 1798330471859, NULL),
-	(20, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798330473898,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-0ed559f4e810', '7fd0dd3093de545f0f65bcceffc7dfda61c1455617f059d5a5627169d0e82b51', NULL, 1798330473898, NULL),
-	(19, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-7cf51d855e85', '22f3bc5952dbb71328e74584d8558dcad1dd796398ced94d72813e6a9178fa5f', NULL, 1798330473903, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798330474000,"offset_s":3600}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330474099, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-895f3be06ddb', 'e833b695e2a2f9b8830e87039bad6f60953405188f5dc28cf37998c6ee645299', NULL, 1798330631074, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8a9b5dfd4741', '6e552b2e50c3664f1895568d3ba6fa6bd8ce6d2f7e89f5aac9b85db269d4cbd7', NULL, 1798330634017, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1a5158ad0dfc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-57c8a757b64b', 'ad94b0e0af0d3308deffddf4922dfc7e3f31a732122ae56d53fb504c55fdc370', NULL, 1798330638845, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1a5158ad0dfc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4c89b58fecef', '2c89a5791b70863f9129e99dbed56ebf5a3f9a57a590d9af9362f850fce81abf', NULL, 1798330642366, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bd303f5b2964', 'a91d31e0d72e88ab26843730f64f6ecedf28f48354790df28c3f93da93927034', NULL, 1798330646010, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-46898bc58998', '8c0de855820d87a0acc4629a54b286069746c54c2f94ed8987c4a6cda1c8d834', NULL, 1798330650439, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":{"namespace":"conformance","execution_id":"dump-8c9201915e91","incarnation":"7360019119013865559","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330650596, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-8c9201915e91~cbx7lmsoxsnu4btqcdw5qsmvewi","incarnation":"3067768258521589173"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-827b269fc221', 'bbf1f133909037a68ed962691cd0945837163286a69312de0230f309ff27cde1', NULL, 1798330650596, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":{"namespace":"conformance","execution_id":"dump-8c9201915e91","incarnation":"7360019119013865559","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330650675, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-8c9201915e91~cmbobaqrj53ggqgw22vujp3cwmw","incarnation":"3186332409062062829"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-56450ccb30ce', 'fb945441acb29f880dc9c530465babc3965782c5b4e54949299462de9f884ab3', NULL, 1798330650675, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-6baed58394f5', '4cd3abf47e5ab70dbb44bfa14781466f23aba150215a4e04093098a0d07bec12', NULL, 1798330651020, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-6f9f3ea3b75e', 'ac0b8a29fed813f8005e395489995ba479b8d66cb68957b8e68687d367452654', NULL, 1798330651181, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f1b22ae5c1f6', 'a5fb67be6ff32fe152eabeb263a3b65ab7d578505539e42bcd48337487eea669', NULL, 1798330651534, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-b2785c7e1108', 'c3761a5a6e2d0196b93c8873b033138b3b901a548e341b61c641380efb5c431d', NULL, 1798330654748, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-7ef38b51c1f8","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798330654874, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798330654874, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-49224ef5f183', 'e1f85192ef539c890f7d83f9c61e07c827ee12092daa883d33d6d039ef47114b', NULL, 1798330655068, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798334260285,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-380bd04914b5', 'a00a2b4442b413787d4c12958e1b716d15c7b14bee9a072fe948b26ca10ccbdc', NULL, 1798330660285, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798330660304, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798330660304, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5923a5c704ae', 'bc6c66e4febc8a2c1cb5e52e6e3a3692865742aabf7c6026e926c6ea411a8f5f', NULL, 1798330660502, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-b9dc88cd9edc', 'a9b9237e5845b63693c95d8258d5dd30b3ebc341b7d373078e15272a8610677b', NULL, 1798330664769, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-104ff677bab4', 'f642f23b54e9803b964a499ef01727331c8898a6a1faf75e85b9e72d69db8143', NULL, 1798330664947, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-e23073bd414a', 'cfe368dbaf8147a91a29178531d7340690983fa1a111d30c1de696cf639122f3', NULL, 1798330668841, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0f8e1b9fc7d1', '8ed91bd3429354a4826a5d0734f15a50547a537c1465b09b6e12070226b91ebd', NULL, 1798330668966, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798330673264, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-9b5d44d06b41', '8f2e5ee154363c878fcc3e6a0b326436069730324152bda0e34338867e4b0145', NULL, 1798330673277, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c7250b7f661b', 'b803c3a3c8491b9a4971e4f72194ca47874c09fbe2185a4c4d5e3cf10135c0fa', NULL, 1798330673402, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-849f1f70acee', '23b45baa14d09725092509fd43f618a12800e51441eb92fe16df45ad3e774004', NULL, 1798330678450, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3fbbc3fda0b3', 'a882131ac4caa73ee3b60dbb56749d23cacf9b41c7958682a9a21916ac41e1d1', NULL, 1798330683866, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":{"namespace":"conformance","execution_id":"dump-18846112184f","incarnation":"8376100389128877485","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330690010, NULL),
+	(15, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-18846112184f~cdlg6ywddflvkwphatj44smvox3","incarnation":"6251632926035924315"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-f5672dce46e4', '5c00c541f47d224112f6c9076cd79a476b6683aa257f07a824449135a686af76', NULL, 1798330690010, NULL),
+	(15, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-18846112184f","incarnation":"4211263706525963767"}}', NULL, 4294967297, true, NULL, NULL, 'key-2f0cfcf894f6', '28e2e9dc5381e0f06a448a0f7b6c11ed0ac8689d30964d50955193837a5e4916', NULL, 1798330690366, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798330690366, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5036d3a2f5f8', '97d088e8c6a593fe440c37bdc66d4e0e7191961d9adc594ff4b375e84a9efbfb', NULL, 1798330690652, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4acd4bd51001', 'fde0ff853c9e15dee22328a1ccca6cbfa7013417ae48e14eca82c3da7ca78bab', NULL, 1798330696459, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4738d614f298","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-26c8a02458bb', 'bc3a211d3afe0707d75ad54605e0274cb7f581465907407453e10de140c1cf9f', NULL, 1798330699972, NULL),
+	(20, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798330705077,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-3abfc05b41bc', '8d1149dc3a152921d9633f16ae797949ef73b098ba7cdd79743ea795069c08ac', NULL, 1798330705077, NULL),
+	(19, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-c0d9e7f2ac56', '1dcff35b6f77d456402dbeed5137f7db2876c6192a7838fad49b67eeac5cb6b5', NULL, 1798330705095, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798330705000,"offset_s":3600}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798330705618, NULL);
 INSERT INTO event_store.firings VALUES
-	(4079191494626175452, 1, 1798330474000, NULL, 1798330474099, 'run', 'started', 'nightly~run-58c5da702645', NULL);
+	(5073548010501331759, 1, 1798330705000, NULL, 1798330705618, 'run', 'started', 'nightly~run-58d313956f99', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-4e61437cc6dc', 1798330450150),
-	(6, 4294967297, 'claim', 'owner-5bf7c560e95d', 1798330450354),
-	(8, 4294967297, 'claim', 'owner-b9b29656b22a', 1798330452307),
-	(9, 4294967297, 'claim', 'owner-cd7dedb9dca0', 1798330454797),
-	(10, 4294967297, 'claim', 'owner-172a0e92c5c0', 1798330456604),
-	(11, 4294967297, 'claim', 'owner-d2654de769b0', 1798330458904),
-	(12, 4294967297, 'claim', 'owner-26cc251cab6b', 1798330460933),
-	(13, 4294967297, 'claim', 'owner-e834c9d4b3a0', 1798330463194),
-	(15, 4294967297, 'claim', 'owner-cd2d401db1d9', 1798330467506),
-	(18, 4294967297, 'claim', 'owner-fa72382e69ba', 1798330469209),
-	(18, 4294967298, 'claim', 'owner-8327c7316fb0', 1798330469393),
-	(19, 4294967297, 'claim', 'owner-182b0ddb0c3e', 1798330471819),
-	(20, 4294967297, 'claim', 'owner-6c0535eb2bb0', 1798330473827);
+	(5, 4294967297, 'claim', 'owner-23d786a9d051', 1798330650325),
+	(6, 4294967297, 'claim', 'owner-81820aec35ac', 1798330650820),
+	(8, 4294967297, 'claim', 'owner-aea4a3c29e46', 1798330654634),
+	(9, 4294967297, 'claim', 'owner-2529aadfb4d9', 1798330660113),
+	(10, 4294967297, 'claim', 'owner-b2af24a70bd1', 1798330664650),
+	(11, 4294967297, 'claim', 'owner-23a768f2e7fc', 1798330668710),
+	(12, 4294967297, 'claim', 'owner-72a6acf39f5e', 1798330673254),
+	(13, 4294967297, 'claim', 'owner-4f3f195c706d', 1798330678314),
+	(15, 4294967297, 'claim', 'owner-e562631df039', 1798330689970),
+	(18, 4294967297, 'claim', 'owner-0aa0d6f2be94', 1798330695645),
+	(18, 4294967298, 'claim', 'owner-bf9ff3273535', 1798330695940),
+	(19, 4294967297, 'claim', 'owner-35202c802a7b', 1798330699856),
+	(20, 4294967297, 'claim', 'owner-dd2d7886e9a9', 1798330704872);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-543c68184b71', 929623179125409178, 929623179125409178, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 929623179125409178, NULL, NULL, NULL, 0, NULL, 116, 1798330439402, 1798330439402, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-586d27e61727', 8642058050225232687, 8642058050225232687, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798334041941, NULL, NULL, NULL, 8642058050225232687, NULL, NULL, NULL, 0, NULL, 100, 1798330441941, 1798330441941, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-a1c07a03bc3b', 8960314897445145969, 8960314897445145969, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3480383278e7', NULL, NULL, NULL, NULL, NULL, 8960314897445145969, NULL, NULL, NULL, 0, NULL, 116, 1798330444535, 1798330444535, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL),
-	(4, 'conformance', 'lanes-08fcd9e0e02e', 1993442302478264239, 1993442302478264239, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3480383278e7', NULL, NULL, NULL, NULL, NULL, 1993442302478264239, NULL, NULL, NULL, 0, NULL, 116, 1798330446825, 1798330446825, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL),
-	(7, 'conformance', 'dump-1b3c55a4d08f~crxmmqpzx6vllr2zyupbqn4vj23', 7621106932626894510, 7621106932626894510, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, 5, 2246182964826238997, 'open', 2246182964826238997, NULL, NULL, NULL, 0, NULL, 223, 1798330450288, 1798330450288, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-1b3c55a4d08f~csur56mad2ov6hfnoqyeiltfboe', 2815925959769873295, 2815925959769873295, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, 5, 2246182964826238997, 'done', 2246182964826238997, NULL, NULL, NULL, 0, NULL, 233, 1798330450250, 1798330450449, 1798330450449, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-1b3c55a4d08f', 2246182964826238997, 2246182964826238997, 1, false, 4294967297, 'cb81285c8e8116d889b8a66348dc1ede59904d45dd80d5f3f0399777f5a9e863', NULL, 1798330510150, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 2246182964826238997, NULL, NULL, NULL, 0, NULL, 710, 1798330448438, 1798330450539, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-80a2d74f5b51', 618065841708384819, 618065841708384819, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 618065841708384819, NULL, NULL, NULL, 0, NULL, 347, 1798330450711, 1798330452424, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-604147d4680c', 8467926178727461294, 8467926178727461294, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 8467926178727461294, 1798330454847, 3, 1798331054847, 0, NULL, 284, 1798330452493, 1798330454847, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-1a5e8fc039cd', 5158596484140521462, 5158596484140521462, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 5158596484140521462, NULL, NULL, NULL, 0, NULL, 120, 1798330454902, 1798330456709, 1798330456709, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-bb231362c854', 5395836016666770514, 5395836016666770514, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 5395836016666770514, NULL, NULL, NULL, 0, NULL, 120, 1798330456777, 1798330458978, 1798330458978, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-117a68de783a', 7227035110672304240, 7227035110672304240, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 7227035110672304240, 1798330460939, 2, NULL, 0, NULL, 190, 1798330459039, 1798330460947, 1798330460947, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-b7e3add25a40', 8550690056111901696, 8550690056111901696, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 8550690056111901696, NULL, NULL, NULL, 0, NULL, 120, 1798330461033, 1798330463307, 1798330463307, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-63837b1da090', 1314115163966133764, 1314115163966133764, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 1314115163966133764, NULL, NULL, NULL, 0, NULL, 0, 1798330463391, 1798330465716, 1798330465714, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'dump-2b67f1145322~cznfynblikpmln7pymvmscnaeh6', 2090374923076130292, 2090374923076130292, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, 15, 2057095333228839712, 'kept', 2057095333228839712, NULL, NULL, NULL, 0, NULL, 223, 1798330467520, 1798330467520, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'dump-2b67f1145322~2057095333228839712', 2057095333228839712, 2057095333228839712, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 2057095333228839712, NULL, NULL, NULL, 0, NULL, 414, 1798330465780, 1798330467629, 1798330467629, 'continued', '27ba240a43ad24083c6214fe0299f4bc2cd2a635342357f811ead1c221b99a47', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-2b67f1145322', 5059813518273334395, 2057095333228839712, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 2057095333228839712, NULL, NULL, NULL, 0, NULL, 116, 1798330467629, 1798330467629, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-d8c62b6d286f', 5225884859610481974, 5225884859610481974, 1, false, 4294967298, 'a655074c79f2d73d68de3984c7677e2a05ea40258e5ce65b0c083064785e3557', 'owner-8327c7316fb0', 1798330529393, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 5225884859610481974, NULL, NULL, NULL, 1, NULL, 116, 1798330467712, 1798330469209, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-4aad75d693d1', 7680164650106019338, 7680164650106019338, 1, false, 4294967297, '3a89625e530c7618be7c39af88e59af8420ad9761ae0b1d559f39397c207ba1e', 'owner-182b0ddb0c3e', 1798330531819, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 7680164650106019338, NULL, NULL, NULL, 0, NULL, 132, 1798330469692, 1798330471819, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'dumped', 'nightly~run-58c5da702645', 4285859800548173787, 4285859800548173787, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 4285859800548173787, NULL, NULL, NULL, 0, NULL, 166, 1798330474099, 1798330474099, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-89964865b648', 6750162725376728490, 6750162725376728490, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798330473898, "delay_ms": null}}]', 1798330473898, false, 'conformance', '0', 'queue-f350f31a27ed', NULL, NULL, NULL, NULL, NULL, 6750162725376728490, NULL, NULL, NULL, 0, NULL, 215, 1798330471859, 1798330473898, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-5179d977f06f', 853672176306612892, 853672176306612892, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 853672176306612892, NULL, NULL, NULL, 0, NULL, 116, 1798330631074, 1798330631074, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-856121787179', 667222559160350694, 667222559160350694, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798334234017, NULL, NULL, NULL, 667222559160350694, NULL, NULL, NULL, 0, NULL, 100, 1798330634017, 1798330634017, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-331bd05ecc22', 605319815350328398, 605319815350328398, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1a5158ad0dfc', NULL, NULL, NULL, NULL, NULL, 605319815350328398, NULL, NULL, NULL, 0, NULL, 116, 1798330638845, 1798330638845, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL),
+	(4, 'conformance', 'lanes-9492597818ca', 5627008886601577165, 5627008886601577165, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1a5158ad0dfc', NULL, NULL, NULL, NULL, NULL, 5627008886601577165, NULL, NULL, NULL, 0, NULL, 116, 1798330642366, 1798330642366, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL),
+	(7, 'conformance', 'dump-8c9201915e91~cmbobaqrj53ggqgw22vujp3cwmw', 3186332409062062829, 3186332409062062829, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, 5, 7360019119013865559, 'open', 7360019119013865559, NULL, NULL, NULL, 0, NULL, 223, 1798330650675, 1798330650675, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-8c9201915e91~cbx7lmsoxsnu4btqcdw5qsmvewi', 3067768258521589173, 3067768258521589173, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, 5, 7360019119013865559, 'done', 7360019119013865559, NULL, NULL, NULL, 0, NULL, 233, 1798330650596, 1798330651020, 1798330651020, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-8c9201915e91', 7360019119013865559, 7360019119013865559, 1, false, 4294967297, '05b16906ce6b90184dc1f427579c22ed1425d80ffddd2ada4a8de72f42e0fc37', NULL, 1798330710325, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 7360019119013865559, NULL, NULL, NULL, 0, NULL, 710, 1798330646010, 1798330651181, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-7f44228ea693', 7520350128800512482, 7520350128800512482, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 7520350128800512482, NULL, NULL, NULL, 0, NULL, 347, 1798330651534, 1798330654874, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-e14117b60c65', 7321950223154480211, 7321950223154480211, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 7321950223154480211, 1798330660304, 3, 1798331260304, 0, NULL, 284, 1798330655068, 1798330660304, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-47c0dc968765', 2242187018262874089, 2242187018262874089, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 2242187018262874089, NULL, NULL, NULL, 0, NULL, 120, 1798330660502, 1798330664769, 1798330664769, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-d7fa65d19735', 5183356906840826641, 5183356906840826641, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 5183356906840826641, NULL, NULL, NULL, 0, NULL, 120, 1798330664947, 1798330668841, 1798330668841, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-1517266be9dd', 5912745517909061763, 5912745517909061763, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 5912745517909061763, 1798330673264, 2, NULL, 0, NULL, 190, 1798330668966, 1798330673277, 1798330673277, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-8a469792a65a', 313381197186899841, 313381197186899841, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 313381197186899841, NULL, NULL, NULL, 0, NULL, 120, 1798330673402, 1798330678450, 1798330678450, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-e3e3d64c982f', 8097240786286666588, 8097240786286666588, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 8097240786286666588, NULL, NULL, NULL, 0, NULL, 0, 1798330678667, 1798330683720, 1798330683710, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'dump-18846112184f~cdlg6ywddflvkwphatj44smvox3', 6251632926035924315, 6251632926035924315, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, 15, 8376100389128877485, 'kept', 8376100389128877485, NULL, NULL, NULL, 0, NULL, 223, 1798330690010, 1798330690010, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'dump-18846112184f~8376100389128877485', 8376100389128877485, 8376100389128877485, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 8376100389128877485, NULL, NULL, NULL, 0, NULL, 414, 1798330683866, 1798330690366, 1798330690366, 'continued', '8012daad7d9fd25ff6a94a4944edda23783aeb0e772345dcf18d0dc9001cb8e0', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-18846112184f', 4211263706525963767, 8376100389128877485, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 8376100389128877485, NULL, NULL, NULL, 0, NULL, 116, 1798330690366, 1798330690366, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-ec3f7ecc165a', 5278141797926831632, 5278141797926831632, 1, false, 4294967298, '568483d1d58e3ce6da09a327cc3b4b3ac46b58063f22898d7190fc3f76fe10c7', 'owner-bf9ff3273535', 1798330755940, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 5278141797926831632, NULL, NULL, NULL, 1, NULL, 116, 1798330690652, 1798330695645, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-dabe685ffa46', 4707416898947982046, 4707416898947982046, 1, false, 4294967297, 'bf4ed05a0bd098da5eb35779b12b93f1d294a048c7643b79e5f687f5470e1dff', 'owner-35202c802a7b', 1798330759856, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 4707416898947982046, NULL, NULL, NULL, 0, NULL, 132, 1798330696459, 1798330699856, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'dumped', 'nightly~run-58d313956f99', 5035459966972412846, 5035459966972412846, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5035459966972412846, NULL, NULL, NULL, 0, NULL, 166, 1798330705618, 1798330705618, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-6ab444d85ded', 8564037857685320960, 8564037857685320960, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798330705077, "delay_ms": null}}]', 1798330705077, false, 'conformance', '0', 'queue-4738d614f298', NULL, NULL, NULL, NULL, NULL, 8564037857685320960, NULL, NULL, NULL, 0, NULL, 215, 1798330699972, 1798330705077, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-9c9b1a0ef9f1', 1, 'mail', 'other', '{"x":1}', NULL, 1798330450631, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL),
-	(8, 'message-8a6d05203d1f', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798330452424, true, 3, 1798330452424, NULL, NULL, NULL, NULL),
-	(17, 'message-e4f85ca9aaa6', 1, 'mail', NULL, 'null', NULL, 1798330467609, false, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-dbf3da68db33', 1, 'mail', 'other', '{"x":1}', NULL, 1798330651420, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL),
+	(8, 'message-7ef38b51c1f8', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798330654874, true, 3, 1798330654874, NULL, NULL, NULL, NULL),
+	(17, 'message-dcce92d09a21', 1, 'mail', NULL, 'null', NULL, 1798330690292, false, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-3480383278e7', 'globex', 0, NULL);
+	(2, 'conformance/queue-1a5158ad0dfc', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-3480383278e7', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
+	('conformance/queue-1a5158ad0dfc', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798330475206, NULL, 1000);
+	('dumped', 'somebody', 1, 1798330707183, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-3480383278e7', '*', NULL, 0, NULL, NULL, NULL, 1798330444462);
+	(1, 'conformance', 'queue-1a5158ad0dfc', '*', NULL, 0, NULL, NULL, NULL, 1798330638679);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798330474208);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798330706199);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-543c68184b71', '{"namespace" : "conformance", "execution" : "dump-543c68184b71", "incarnation" : "929623179125409178", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330439402, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-a1c07a03bc3b', '{"namespace" : "conformance", "execution" : "lanes-a1c07a03bc3b", "incarnation" : "8960314897445145969", "queue" : "queue-3480383278e7", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330444535, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-08fcd9e0e02e', '{"namespace" : "conformance", "execution" : "lanes-08fcd9e0e02e", "incarnation" : "1993442302478264239", "queue" : "queue-3480383278e7", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330446825, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-1b3c55a4d08f', '{"namespace" : "conformance", "execution" : "dump-1b3c55a4d08f", "incarnation" : "2246182964826238997", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330448438, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-1b3c55a4d08f~csur56mad2ov6hfnoqyeiltfboe', '{"namespace":"conformance","execution":"dump-1b3c55a4d08f~csur56mad2ov6hfnoqyeiltfboe","incarnation":"2815925959769873295","queue":"queue-f350f31a27ed","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330450250, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-1b3c55a4d08f~crxmmqpzx6vllr2zyupbqn4vj23', '{"namespace":"conformance","execution":"dump-1b3c55a4d08f~crxmmqpzx6vllr2zyupbqn4vj23","incarnation":"7621106932626894510","queue":"queue-f350f31a27ed","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330450288, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-1b3c55a4d08f', '{"namespace" : "conformance", "parent" : "dump-1b3c55a4d08f", "parent_incarnation" : "2246182964826238997", "child_key" : "done", "child" : "dump-1b3c55a4d08f~csur56mad2ov6hfnoqyeiltfboe", "child_incarnation" : "2815925959769873295", "status" : "completed", "sequence" : 2}', NULL, 1798330450449, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-1b3c55a4d08f', '{"namespace" : "conformance", "execution" : "dump-1b3c55a4d08f", "incarnation" : "2246182964826238997", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798330450539, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-80a2d74f5b51', '{"namespace" : "conformance", "execution" : "dump-80a2d74f5b51", "incarnation" : "618065841708384819", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330450711, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-80a2d74f5b51', '{"namespace" : "conformance", "execution" : "dump-80a2d74f5b51", "incarnation" : "618065841708384819", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798330452374, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-80a2d74f5b51', '{"namespace" : "conformance", "execution" : "dump-80a2d74f5b51", "incarnation" : "618065841708384819", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798330452424, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-604147d4680c', '{"namespace" : "conformance", "execution" : "dump-604147d4680c", "incarnation" : "8467926178727461294", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330452493, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-604147d4680c', '{"namespace" : "conformance", "execution" : "dump-604147d4680c", "incarnation" : "8467926178727461294", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798330454842, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-604147d4680c', '{"namespace":"conformance","execution":"dump-604147d4680c","incarnation":"8467926178727461294","park_seq":2,"wait_kinds":[]}', NULL, 1798330454847, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-604147d4680c', '{"namespace":"conformance","execution":"dump-604147d4680c","incarnation":"8467926178727461294","queue":"queue-f350f31a27ed","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798330454847, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1a5e8fc039cd', '{"namespace" : "conformance", "execution" : "dump-1a5e8fc039cd", "incarnation" : "5158596484140521462", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330454902, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-bb231362c854', '{"namespace" : "conformance", "execution" : "dump-bb231362c854", "incarnation" : "5395836016666770514", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330456777, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-117a68de783a', '{"namespace" : "conformance", "execution" : "dump-117a68de783a", "incarnation" : "7227035110672304240", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330459039, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-117a68de783a', '{"namespace":"conformance","execution":"dump-117a68de783a","incarnation":"7227035110672304240","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798330460939, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-b7e3add25a40', '{"namespace" : "conformance", "execution" : "dump-b7e3add25a40", "incarnation" : "8550690056111901696", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330461033, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-63837b1da090', '{"namespace" : "conformance", "execution" : "dump-63837b1da090", "incarnation" : "1314115163966133764", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330463391, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/dump-2b67f1145322', '{"namespace" : "conformance", "execution" : "dump-2b67f1145322", "incarnation" : "2057095333228839712", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330465780, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/dump-2b67f1145322~cznfynblikpmln7pymvmscnaeh6', '{"namespace":"conformance","execution":"dump-2b67f1145322~cznfynblikpmln7pymvmscnaeh6","incarnation":"2090374923076130292","queue":"queue-f350f31a27ed","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330467520, 0, NULL),
-	(24, 15, 'loom.notify-resume.v1', 'conformance/dump-2b67f1145322', '{"namespace" : "conformance", "execution" : "dump-2b67f1145322", "incarnation" : "2057095333228839712", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798330467609, 0, NULL),
-	(25, 17, 'loom.notify-resume.v1', 'conformance/dump-2b67f1145322', '{"namespace":"conformance","execution":"dump-2b67f1145322","incarnation":"5059813518273334395","queue":"queue-f350f31a27ed","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798330467629, 0, NULL),
-	(26, 18, 'loom.notify-resume.v1', 'conformance/dump-d8c62b6d286f', '{"namespace" : "conformance", "execution" : "dump-d8c62b6d286f", "incarnation" : "5225884859610481974", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330467712, 0, NULL),
-	(27, 18, 'loom.notify-resume.v1', 'conformance/dump-d8c62b6d286f', '{"namespace" : "conformance", "execution" : "dump-d8c62b6d286f", "incarnation" : "5225884859610481974", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798330469301, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-4aad75d693d1', '{"namespace" : "conformance", "execution" : "dump-4aad75d693d1", "incarnation" : "7680164650106019338", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330469692, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-89964865b648', '{"namespace" : "conformance", "execution" : "dump-89964865b648", "incarnation" : "6750162725376728490", "queue" : "queue-f350f31a27ed", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330471859, 0, NULL),
-	(30, 20, 'loom.execution-parked.v1', 'conformance/dump-89964865b648', '{"namespace" : "conformance", "execution" : "dump-89964865b648", "incarnation" : "6750162725376728490", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798330473898, 0, NULL),
-	(31, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798330474072, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'dumped/nightly~run-58c5da702645', '{"namespace":"dumped","execution":"nightly~run-58c5da702645","incarnation":"4285859800548173787","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330474099, 0, NULL),
-	(33, 20, 'loom.execution-parked.v1', 'conformance/dump-89964865b648', '{"namespace":"conformance","execution":"dump-89964865b648","incarnation":"6750162725376728490","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798330474177, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-5179d977f06f', '{"namespace" : "conformance", "execution" : "dump-5179d977f06f", "incarnation" : "853672176306612892", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330631074, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-331bd05ecc22', '{"namespace" : "conformance", "execution" : "lanes-331bd05ecc22", "incarnation" : "605319815350328398", "queue" : "queue-1a5158ad0dfc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330638845, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-9492597818ca', '{"namespace" : "conformance", "execution" : "lanes-9492597818ca", "incarnation" : "5627008886601577165", "queue" : "queue-1a5158ad0dfc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330642366, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-8c9201915e91', '{"namespace" : "conformance", "execution" : "dump-8c9201915e91", "incarnation" : "7360019119013865559", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330646010, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-8c9201915e91~cbx7lmsoxsnu4btqcdw5qsmvewi', '{"namespace":"conformance","execution":"dump-8c9201915e91~cbx7lmsoxsnu4btqcdw5qsmvewi","incarnation":"3067768258521589173","queue":"queue-4738d614f298","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330650596, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-8c9201915e91~cmbobaqrj53ggqgw22vujp3cwmw', '{"namespace":"conformance","execution":"dump-8c9201915e91~cmbobaqrj53ggqgw22vujp3cwmw","incarnation":"3186332409062062829","queue":"queue-4738d614f298","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330650675, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-8c9201915e91', '{"namespace" : "conformance", "parent" : "dump-8c9201915e91", "parent_incarnation" : "7360019119013865559", "child_key" : "done", "child" : "dump-8c9201915e91~cbx7lmsoxsnu4btqcdw5qsmvewi", "child_incarnation" : "3067768258521589173", "status" : "completed", "sequence" : 2}', NULL, 1798330651020, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-8c9201915e91', '{"namespace" : "conformance", "execution" : "dump-8c9201915e91", "incarnation" : "7360019119013865559", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798330651181, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-7f44228ea693', '{"namespace" : "conformance", "execution" : "dump-7f44228ea693", "incarnation" : "7520350128800512482", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330651534, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-7f44228ea693', '{"namespace" : "conformance", "execution" : "dump-7f44228ea693", "incarnation" : "7520350128800512482", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798330654748, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-7f44228ea693', '{"namespace" : "conformance", "execution" : "dump-7f44228ea693", "incarnation" : "7520350128800512482", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798330654874, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-e14117b60c65', '{"namespace" : "conformance", "execution" : "dump-e14117b60c65", "incarnation" : "7321950223154480211", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330655068, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-e14117b60c65', '{"namespace" : "conformance", "execution" : "dump-e14117b60c65", "incarnation" : "7321950223154480211", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798330660285, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-e14117b60c65', '{"namespace":"conformance","execution":"dump-e14117b60c65","incarnation":"7321950223154480211","park_seq":2,"wait_kinds":[]}', NULL, 1798330660304, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-e14117b60c65', '{"namespace":"conformance","execution":"dump-e14117b60c65","incarnation":"7321950223154480211","queue":"queue-4738d614f298","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798330660304, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-47c0dc968765', '{"namespace" : "conformance", "execution" : "dump-47c0dc968765", "incarnation" : "2242187018262874089", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330660502, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-d7fa65d19735', '{"namespace" : "conformance", "execution" : "dump-d7fa65d19735", "incarnation" : "5183356906840826641", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330664947, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-1517266be9dd', '{"namespace" : "conformance", "execution" : "dump-1517266be9dd", "incarnation" : "5912745517909061763", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330668966, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-1517266be9dd', '{"namespace":"conformance","execution":"dump-1517266be9dd","incarnation":"5912745517909061763","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798330673264, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-8a469792a65a', '{"namespace" : "conformance", "execution" : "dump-8a469792a65a", "incarnation" : "313381197186899841", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330673402, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-e3e3d64c982f', '{"namespace" : "conformance", "execution" : "dump-e3e3d64c982f", "incarnation" : "8097240786286666588", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330678667, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/dump-18846112184f', '{"namespace" : "conformance", "execution" : "dump-18846112184f", "incarnation" : "8376100389128877485", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330683866, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/dump-18846112184f~cdlg6ywddflvkwphatj44smvox3', '{"namespace":"conformance","execution":"dump-18846112184f~cdlg6ywddflvkwphatj44smvox3","incarnation":"6251632926035924315","queue":"queue-4738d614f298","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330690010, 0, NULL),
+	(24, 15, 'loom.notify-resume.v1', 'conformance/dump-18846112184f', '{"namespace" : "conformance", "execution" : "dump-18846112184f", "incarnation" : "8376100389128877485", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798330690292, 0, NULL),
+	(25, 17, 'loom.notify-resume.v1', 'conformance/dump-18846112184f', '{"namespace":"conformance","execution":"dump-18846112184f","incarnation":"4211263706525963767","queue":"queue-4738d614f298","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798330690366, 0, NULL),
+	(26, 18, 'loom.notify-resume.v1', 'conformance/dump-ec3f7ecc165a', '{"namespace" : "conformance", "execution" : "dump-ec3f7ecc165a", "incarnation" : "5278141797926831632", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330690652, 0, NULL),
+	(27, 18, 'loom.notify-resume.v1', 'conformance/dump-ec3f7ecc165a', '{"namespace" : "conformance", "execution" : "dump-ec3f7ecc165a", "incarnation" : "5278141797926831632", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798330695828, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-dabe685ffa46', '{"namespace" : "conformance", "execution" : "dump-dabe685ffa46", "incarnation" : "4707416898947982046", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330696459, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-6ab444d85ded', '{"namespace" : "conformance", "execution" : "dump-6ab444d85ded", "incarnation" : "8564037857685320960", "queue" : "queue-4738d614f298", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798330699972, 0, NULL),
+	(30, 20, 'loom.execution-parked.v1', 'conformance/dump-6ab444d85ded', '{"namespace" : "conformance", "execution" : "dump-6ab444d85ded", "incarnation" : "8564037857685320960", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798330705077, 0, NULL),
+	(31, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798330705563, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'dumped/nightly~run-58d313956f99', '{"namespace":"dumped","execution":"nightly~run-58d313956f99","incarnation":"5035459966972412846","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798330705618, 0, NULL),
+	(33, 20, 'loom.execution-parked.v1', 'conformance/dump-6ab444d85ded', '{"namespace":"conformance","execution":"dump-6ab444d85ded","incarnation":"8564037857685320960","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798330706020, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-3480383278e7', 'conformance@0', 'owner-0d53b9b010bb', 1798330446746, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798330469601, NULL, NULL);
+	('conformance', 'queue-1a5158ad0dfc', 'conformance@0', 'owner-341959b29c5e', 1798330642245, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798330696268, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-3480383278e7', true, 1798330448371, NULL, 0);
+	('conformance', 'queue-1a5158ad0dfc', true, 1798330645839, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-fdf5ef0da3dd', '', 1798330474061000, 1000000000000000, 0, 1798330474061, 2798330520000, '{}');
+	('conformance', 'rate-9ed1cd7a2c7c', '', 1798330705500000, 1000000000000000, 0, 1798330705500, 2798330760000, '{}');
 INSERT INTO event_store.refusals VALUES
-	(1, 18, 4294967297, 'events', 'stale', 4294967298, 1, 1798330469475, 1798330469475);
+	(1, 18, 4294967297, 'events', 'stale', 4294967298, 1, 1798330696092, 1798330696092);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 20, 1798330474177, NULL, '["head-behind: wake_at is 1 in the head, but 1798330473898 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 20, 1798330706020, NULL, '["head-behind: wake_at is 1 in the head, but 1798330705077 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
 	(1, 5, 'answer', 0, '["The","cat"]', 4294967297);
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798330474322);
+	(2, 'dumped', 'postgres', 1798330706561);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 4079191494626175452, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798330474072, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798330474107, NULL, 1, 'nightly~run-58c5da702645', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL);
+	('dumped', 'nightly', 5073548010501331759, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798330705563, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798330705683, NULL, 1, 'nightly~run-58d313956f99', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7723770406541410765, 1, '2026-12-27 00:13:57.436727+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7723771228515612745, 1, '2026-12-27 00:17:09.463293+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798330380000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798330380000, 'started', 0, 1, 0),
-	(60000, '', '', 1798330380000, 'started', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798329600000, 'started', 0, 19, 0),
-	(1800000, 'conformance', '', 1798329600000, 'started', 0, 19, 0),
-	(1800000, '', '', 1798329600000, 'started', 0, 20, 0),
-	(60000, 'conformance', 'conformance', 1798330440000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', '', 1798330440000, 'cancelled', 0, 1, 0),
-	(60000, '', '', 1798330440000, 'cancelled', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798330620000, 'cancelled', 0, 1, 0),
+	(60000, 'conformance', '', 1798330620000, 'cancelled', 0, 1, 0),
+	(60000, '', '', 1798330620000, 'cancelled', 0, 1, 0),
 	(1800000, 'conformance', 'conformance', 1798329600000, 'cancelled', 0, 1, 0),
 	(1800000, 'conformance', '', 1798329600000, 'cancelled', 0, 1, 0),
 	(1800000, '', '', 1798329600000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798330440000, 'completed', 100, 1, 199),
-	(60000, 'conformance', '', 1798330440000, 'completed', 0, 4, 6603),
-	(60000, '', '', 1798330440000, 'completed', 0, 4, 6603),
-	(1800000, 'conformance', 'conformance', 1798329600000, 'completed', 100, 1, 199),
-	(1800000, 'conformance', '', 1798329600000, 'completed', 0, 4, 6603),
-	(1800000, '', '', 1798329600000, 'completed', 0, 4, 6603),
-	(60000, 'conformance', 'conformance', 1798330440000, 'completed', 1000, 1, 1807),
-	(1800000, 'conformance', 'conformance', 1798329600000, 'completed', 1000, 1, 1807),
-	(60000, 'conformance', 'conformance', 1798330440000, 'completed', 2000, 2, 4597),
-	(1800000, 'conformance', 'conformance', 1798329600000, 'completed', 2000, 2, 4597),
-	(60000, 'conformance', 'conformance', 1798330440000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798330440000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798330440000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798330620000, 'completed', 400, 1, 424),
+	(60000, 'conformance', '', 1798330620000, 'completed', 0, 3, 9739),
+	(60000, '', '', 1798330620000, 'completed', 0, 3, 9739),
+	(1800000, 'conformance', 'conformance', 1798329600000, 'completed', 400, 1, 424),
+	(1800000, 'conformance', '', 1798329600000, 'completed', 0, 4, 14782),
+	(1800000, '', '', 1798329600000, 'completed', 0, 4, 14782),
+	(60000, 'conformance', 'conformance', 1798330620000, 'completed', 4000, 1, 4267),
+	(1800000, 'conformance', 'conformance', 1798329600000, 'completed', 4000, 1, 4267),
+	(60000, 'conformance', 'conformance', 1798330620000, 'completed', 5000, 1, 5048),
+	(1800000, 'conformance', 'conformance', 1798329600000, 'completed', 5000, 2, 10091),
+	(60000, 'conformance', 'conformance', 1798330620000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798330620000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798330620000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', 'conformance', 1798329600000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', '', 1798329600000, 'failed', 0, 1, 0),
 	(1800000, '', '', 1798329600000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798330440000, 'started', 0, 18, 0),
-	(60000, 'conformance', '', 1798330440000, 'started', 0, 18, 0),
-	(60000, '', '', 1798330440000, 'started', 0, 19, 0),
-	(60000, 'dumped', 'conformance', 1798330440000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798330440000, 'started', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798330620000, 'started', 0, 14, 0),
+	(60000, 'conformance', '', 1798330620000, 'started', 0, 14, 0),
+	(60000, '', '', 1798330620000, 'started', 0, 14, 0),
+	(1800000, 'conformance', 'conformance', 1798329600000, 'started', 0, 19, 0),
+	(1800000, 'conformance', '', 1798329600000, 'started', 0, 19, 0),
+	(1800000, '', '', 1798329600000, 'started', 0, 20, 0),
+	(60000, 'conformance', 'conformance', 1798330680000, 'completed', 5000, 1, 5043),
+	(60000, 'conformance', '', 1798330680000, 'completed', 0, 1, 5043),
+	(60000, '', '', 1798330680000, 'completed', 0, 1, 5043),
+	(60000, 'conformance', 'conformance', 1798330680000, 'started', 0, 5, 0),
+	(60000, 'conformance', '', 1798330680000, 'started', 0, 5, 0),
+	(60000, '', '', 1798330680000, 'started', 0, 6, 0),
+	(60000, 'dumped', 'conformance', 1798330680000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798330680000, 'started', 0, 1, 0),
 	(1800000, 'dumped', 'conformance', 1798329600000, 'started', 0, 1, 0),
 	(1800000, 'dumped', '', 1798329600000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798330440000, 'waiting', 0, 8, 0),
-	(60000, 'dumped', '', 1798330440000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798330440000, 'waiting', 0, 9, 0),
+	(60000, 'conformance', '', 1798330680000, 'waiting', 0, 8, 0),
+	(60000, 'dumped', '', 1798330680000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798330680000, 'waiting', 0, 9, 0),
 	(1800000, 'conformance', '', 1798329600000, 'waiting', 0, 8, 0),
 	(1800000, 'dumped', '', 1798329600000, 'waiting', 0, 1, 0),
 	(1800000, '', '', 1798329600000, 'waiting', 0, 9, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798330474197, '{"conformance": 8, "dumped": 1, "": 9}', '7b6d204e941bfac9');
+	(true, 1798330706123, '{"conformance": 8, "dumped": 1, "": 9}', '63e0bd52b2327f77');
 INSERT INTO event_store.troubles VALUES
-	(11, 5395836016666770514, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798330458978, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 5183356906840826641, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798330668841, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-3480383278e7', 'conformance', '0', 1798330446756),
-	('dumped', 'q', 'conformance', '0', 1798330469602);
+	('conformance', 'queue-1a5158ad0dfc', 'conformance', '0', 1798330642246),
+	('dumped', 'q', 'conformance', '0', 1798330696271);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-27 00:13:58.243718+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-27 00:13:58.289599+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-27 00:13:58.302199+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-27 00:13:58.314555+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-27 00:13:58.332008+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-27 00:13:58.34373+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-27 00:13:58.345619+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-27 00:13:58.34729+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-27 00:13:58.35591+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-27 00:13:58.368541+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-27 00:13:58.379215+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-27 00:13:58.394985+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-27 00:13:58.405292+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-27 00:13:58.415916+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-27 00:13:58.437713+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-27 00:13:58.457595+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-27 00:13:58.468906+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-27 00:13:58.47522+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-27 00:13:58.532946+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-27 00:13:58.554316+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-27 00:13:58.590992+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-27 00:13:58.628677+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-27 00:13:58.659317+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-27 00:13:58.68556+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-27 00:13:58.726146+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-27 00:13:58.755387+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-27 00:13:58.764273+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-27 00:13:58.779989+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-27 00:13:58.795271+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-27 00:17:10.061959+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-27 00:17:10.099754+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-27 00:17:10.111636+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-27 00:17:10.12057+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-27 00:17:10.135675+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-27 00:17:10.143784+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-27 00:17:10.145341+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-27 00:17:10.147921+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-27 00:17:10.156426+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-27 00:17:10.167994+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-27 00:17:10.177807+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-27 00:17:10.194298+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-27 00:17:10.204698+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-27 00:17:10.215332+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-27 00:17:10.239355+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-27 00:17:10.267365+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-27 00:17:10.291997+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-27 00:17:10.304833+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-27 00:17:10.368007+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-27 00:17:10.38721+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-27 00:17:10.392532+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-27 00:17:10.39995+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-27 00:17:10.40409+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-27 00:17:10.409583+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-27 00:17:10.417035+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-27 00:17:10.425721+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-27 00:17:10.430834+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-27 00:17:10.434787+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-27 00:17:10.438321+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-27 00:17:10.44227+00');
 INSERT INTO retention.archives VALUES
 	(7, 'n', 'e', 3, 2, '{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst","offset":0,"more_frames":[],"log_digest":null,"location":null}', 'n/batch');
 INSERT INTO retention.new_batches VALUES
@@ -3643,10 +3648,10 @@ INSERT INTO retention.new_batches VALUES
 INSERT INTO retention.policies VALUES
 	('n', '{"completed":5,"failed":"7776000000","cancelled":"2592000000","continued":"2592000000"}');
 INSERT INTO retention.sweeps VALUES
-	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}');
+	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798330474252, 0, NULL, 0, NULL, 1798330474252),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798330474250, 0, 'claim', 1798330475254, NULL, 1798330474250);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798330706364, 0, NULL, 0, NULL, 1798330706364),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798330706359, 0, 'claim', 1798330707378, NULL, 1798330706359);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 22, true);
@@ -3741,6 +3746,8 @@ ALTER TABLE ONLY retention.new_batches
     ADD CONSTRAINT new_batches_pkey PRIMARY KEY (batch);
 ALTER TABLE ONLY retention.policies
     ADD CONSTRAINT policies_pkey PRIMARY KEY (namespace);
+ALTER TABLE ONLY retention.sweeps
+    ADD CONSTRAINT sweeps_pkey PRIMARY KEY (started_at, number);
 ALTER TABLE ONLY timers.timers
     ADD CONSTRAINT timers_pkey PRIMARY KEY (namespace, execution_id, incarnation, park_seq, wait_id, kind);
 CREATE UNIQUE INDEX approvals_by_key ON event_store.approvals USING btree (chain, key);
@@ -3806,7 +3813,6 @@ CREATE INDEX troubles_unsorted ON event_store.troubles USING btree (namespace, h
 CREATE INDEX value_uses_by_digest ON event_store.value_uses USING btree (namespace, digest);
 CREATE INDEX archives_by_batch ON retention.archives USING btree (batch) WHERE (batch IS NOT NULL);
 CREATE INDEX archives_by_id ON retention.archives USING btree (namespace, execution_id);
-CREATE INDEX sweeps_by_time ON retention.sweeps USING btree (started_at);
 CREATE INDEX timers_by_time ON timers.timers USING btree (wake_at, kind);
 CREATE TRIGGER heads_blocking AFTER UPDATE OF waits ON event_store.heads FOR EACH ROW WHEN (((old.waits @? '$[*]."operator"'::jsonpath) OR (new.waits @? '$[*]."operator"'::jsonpath))) EXECUTE FUNCTION event_store.note_trouble();
 CREATE TRIGGER heads_failing AFTER UPDATE OF status ON event_store.heads FOR EACH ROW WHEN (((old.status = 'failed'::text) OR (new.status = 'failed'::text))) EXECUTE FUNCTION event_store.note_trouble();
