@@ -2,7 +2,7 @@
 
 import pytest
 
-from loom_conformance.harness import Harness
+from loom_conformance.harness import Harness, event
 from loom_conformance.reruns import FAILED, FAILURE, start_failed
 from loom_conformance.subject import Subject
 
@@ -87,3 +87,31 @@ async def test_why_names_the_error_and_the_command_and_show_links_both_runs(shel
     assert "loom rerun" not in (await shell("why", old)).out
     assert ["rerun", "of", old] in [line.split() for line in (await shell("show", "a")).out.splitlines()]
     assert "rerun as     a, incarnation" in (await shell("show", old)).out
+
+
+async def test_children_that_their_parent_has_dealt_with_are_left_out_of_many(shell):
+    """Three tries would charge three times, also those of an earlier run. Nobody has seen the abandoned one fail."""
+    harness = Harness(Subject(name="memory", store=shell.store), "cli")
+    harness.namespace = "default"
+    parent, children = await harness.start_owned(execution_id="parent"), {}
+    for key in ("first", "second", "third", "loser", "abandoned"):
+        children[key] = await parent.start_child(key, on_parent_close="abandon" if key == "abandoned" else "cancel")
+        await children[key].end(FAILED, FAILURE)
+        if key in ("first", "second", "third"):
+            await parent.append(event("CHILD_OUTCOME", child_key=key))
+        if key == "first":
+            parent = await parent.continue_as_new()
+            await parent.claim()
+    await parent.end()
+
+    result = await shell("rerun", "--failed", "--yes")
+
+    assert [key for key, child in children.items() if (await child.head()).link == 2] == ["abandoned"]
+    assert (result.exit, result.err.count("is left out: its parent parent has gone on without it")) == (0, 4)
+
+
+async def test_plan_with_handled_children_is_noticed(shell, monkeypatch):
+    """A mutant."""
+    monkeypatch.setattr("loom.kernel.reruns.rules.why_handled", lambda *_: None)
+    with pytest.raises(AssertionError):
+        await test_children_that_their_parent_has_dealt_with_are_left_out_of_many(shell)

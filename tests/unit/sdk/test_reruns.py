@@ -308,9 +308,9 @@ async def test_dry_replay_keeps_the_messages_replies_and_approvals_of_another_br
     assert (await env.kinds("x")).count("woke") == 1
 
 
-@pytest.mark.parametrize(("start_at", "key"), [("call", "go@2"), ("go", "go"), ("decision go", "go")])
+@pytest.mark.parametrize(("start_at", "key"), [("call", "go@2"), ("go", "go@2"), ("decision go", "go@2")])
 def test_messages_behind_the_cut_are_unread_and_approvals_are_asked_again(start_at, key):
-    """I65: a question from before the cut keeps its key, and a later one gets a new key."""
+    """I65: the question has a new key, also if it was asked before the cut."""
 
     @scenario(desk, down=["main"])
     async def test(env, client):

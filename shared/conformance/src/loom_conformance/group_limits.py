@@ -162,6 +162,56 @@ async def a_child_of_another_group_needs_an_open_slot(harness: Harness) -> None:
 
 
 @SUITE.case
+async def an_abandoned_child_keeps_the_group_open(harness: Harness) -> None:
+    """It begins beside its parent, which may wait for it. The next execution waits for both."""
+    await _limit(harness, open=1)
+    first, second = await _start(harness, 2)
+    (first,) = await check_polled(harness, first)
+    children = [await first.start_child(mint(), code_version=v, on_parent_close="abandon") for v in ("0", None)]
+    children = await check_polled(harness, *children)
+
+    for execution in (first, *children):
+        await check_polled(harness)
+        await execution.end()
+    await check_polled(harness, second)
+
+
+@SUITE.case
+async def a_delayed_abandoned_child_waits_for_a_slot(harness: Harness) -> None:
+    """A reminder for next month must not hold its group until then."""
+    await _limit(harness, open=1)
+    first, second = await _start(harness, 2)
+    (first,) = await check_polled(harness, first)
+    for version in ("0", None):
+        await first.start_child(mint(), code_version=version, on_parent_close="abandon", delay_ms=3_600_000)
+
+    await first.end()
+
+    await check_polled(harness, second)
+
+
+@SUITE.case
+async def a_rerun_child_shares_only_the_slot_of_a_parent_that_waits(harness: Harness) -> None:
+    """A parent that has ended has none."""
+    await _limit(harness, open=1)
+    families = []
+    for _ in range(2):
+        parent = await harness.start_owned(group=TENANT)
+        families.append((parent, await parent.start_child("kid")))
+        await families[-1][1].fail()
+        if len(families) == 1:
+            await parent.fail()
+    (_, orphan), (parent, awaited) = families
+
+    for child in (orphan, awaited):
+        await harness.store.ask(c.Rerun(**child.seen, batch_id=mint()))
+
+    await check_polled(harness, awaited)
+    await parent.end()
+    await check_polled(harness, orphan)
+
+
+@SUITE.case
 async def a_rerun_needs_an_open_slot(harness: Harness) -> None:
     """The failed run has given its slot away."""
     await _limit(harness, open=1)

@@ -117,10 +117,11 @@ async def a_lost_owner_cannot_reply(harness: Harness) -> None:
 @SUITE.case
 async def the_end_leaves_requests_unanswered(harness: Harness) -> None:
     """I66: a sender learns that no reply can come, whether the workflow has received the request or not."""
-    for execution in (await start_asked(harness), await _start_receiving(harness)):
+    for start, withdrawal in ((start_asked, "withdrawn"), (_start_receiving, "unanswered")):
+        execution = await start(harness)
         await execution.end()
 
-        check_equal([(await ask(execution)).status for ask in (_read, _withdraw)], ["unanswered"] * 2)
+        check_equal([(await ask(execution)).status for ask in (_read, _withdraw)], ["unanswered", withdrawal])
 
 
 @SUITE.case

@@ -21,7 +21,6 @@ from loom.kernel.model.events import NewEvent
 from loom.kernel.model.gates import REPLAY_5, REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
-from loom_conformance.approvals import FOR_DECISION, decide_call, requested
 from loom_conformance.auditing import damage, repair
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
@@ -61,7 +60,7 @@ def rerun_call(execution: Execution, **members: Any) -> c.Rerun:
     return c.Rerun(**(execution.seen | {"batch_id": mint()} | members))
 
 
-async def _rerun(execution: Execution, **members: Any) -> Execution:
+async def make_rerun(execution: Execution, **members: Any) -> Execution:
     """Return the new run. Check that both runs audit clean."""
     result = await execution.store.ask(rerun_call(execution, **members))
     assert result.execution is not None
@@ -71,7 +70,8 @@ async def _rerun(execution: Execution, **members: Any) -> Execution:
     return await execution.read_execution(result.execution)
 
 
-async def _preview(execution: Execution, **members: Any) -> c.RerunPreview:
+async def read_preview(execution: Execution, **members: Any) -> c.RerunPreview:
+    """Return the preview of a rerun."""
     preview = (await execution.store.ask(rerun_call(execution, dry_run=True, **members))).preview
     assert preview is not None
     return preview
@@ -89,7 +89,7 @@ async def the_new_run_gets_the_id_and_the_log_before_the_failure(harness: Harnes
     old = await start_failed(harness, subject="ada", timeout_ms=60_000)
     before, head = await old.log(), await old.head()
 
-    new = await _rerun(old)
+    new = await make_rerun(old)
 
     log, now, then = await new.log(), await new.head(), await old.ended_link.head()
     check_equal(await new.kinds(), ["EXECUTION_STARTED", "STEP_STARTED", "STEP_COMPLETED", RERUN])
@@ -107,7 +107,7 @@ async def a_preview_sorts_the_effects_and_changes_nothing(harness: Harness) -> N
     old = await start_failed(harness)
 
     async with harness.check_unchanged(old):
-        preview = await _preview(old)
+        preview = await read_preview(old)
 
     check_equal(preview.kept, (c.PastEffect(id="0/charge/0", type="step", status="completed"),))
     check_equal(preview.again, (c.PastEffect(id="0/ship/0", type="step", status="failed", keeps_key=True),))
@@ -126,7 +126,7 @@ async def two_reruns_of_one_preview_have_one_winner(harness: Harness) -> None:
     call, won = next(pair for pair in zip(calls, answers, strict=True) if isinstance(pair[1], c.RerunResult))
     new = await old.read_execution((await old.head()).ref)
     await new.fail()
-    await _rerun(new)
+    await make_rerun(new)
     check_equal(await harness.store.ask(call), won, "the retry")
 
 
@@ -153,7 +153,7 @@ async def only_the_newest_run_that_has_stopped_is_rerun(harness: Harness) -> Non
         await harness.start_owned(),
         await harness.start_unfenced(),
     )
-    await _rerun(replaced)
+    await make_rerun(replaced)
     await foreign.append("STEP_STARTED", FAILED)
     await unfenced.append(FAILED)
     in_progress = (await harness.start(), await harness.start_owned(), await harness.start_parked())
@@ -180,7 +180,7 @@ async def no_credential_of_a_blocked_run_can_write(harness: Harness) -> None:
     await old.claim()
     await old.park(operator())
 
-    new = await _rerun(old)
+    new = await make_rerun(old)
 
     await check_refused(Stale, old.append("order.placed"))
     renamed = old.ended_link
@@ -196,14 +196,14 @@ async def open_steps_keep_their_keys_except_in_a_fork(harness: Harness) -> None:
     old, renewed = await start_failed(harness), await start_failed(harness)
     key, fork_id = f"{old.ref.execution_id}@{int(old.ref.incarnation)}", harness.mint_id()
 
-    new = await _rerun(old)
+    new = await make_rerun(old)
     await new.fail()
     async with harness.check_unchanged(new):
-        fork = await _rerun(new, new_id=fork_id)
+        fork = await make_rerun(new, new_id=fork_id)
 
-    check_equal(await _read_keys(await _rerun(new)), [f"{key}/2", f"{key}/4"])
+    check_equal(await _read_keys(await make_rerun(new)), [f"{key}/2", f"{key}/4"])
     check_equal(await _read_keys(fork), [])
-    check_equal(len(await _read_keys(await _rerun(renewed, new_keys=True))), 1)
+    check_equal(len(await _read_keys(await make_rerun(renewed, new_keys=True))), 1)
     check_equal(((await fork.head()).link, fork.chain.chain), (1, int(fork.ref.incarnation)))
     await check_refused(AlreadyExists, harness.store.ask(rerun_call(old.ended_link, new_id=fork_id)))
 
@@ -213,7 +213,7 @@ async def later_events_are_kept_and_results_replaced(harness: Harness) -> None:
     """Kept events get new sequences. A new result keeps its text."""
     old, result = await start_failed(harness), c.NewResult(step="ship", payload=RawJson("1.50"))
 
-    new = await _rerun(old, keep=(6, 7), results=(result,))
+    new = await make_rerun(old, keep=(6, 7), results=(result,))
 
     ends = [(each.seq, each.payload) for each in await new.log() if each.kind == "STEP_COMPLETED"]
     check_equal([seq for seq, _ in ends], [3, 6, 7])
@@ -234,35 +234,13 @@ async def messages_behind_the_cut_are_unread_again(harness: Harness) -> None:
     await old.append(event("EXECUTION_MESSAGE_REPLIED", 1, message_id="late"))
     await old.end("EXECUTION_CANCELLED")
 
-    new = await _rerun(old, start_at="mail")
+    new = await make_rerun(old, start_at="mail")
 
     await new.send(message_id="early")
     check_equal(await new.inbox(), ["late", "unread"])
     check_equal((await harness.store.ask(c.ReadReply(**new.at, message_id="late"))).status, "waiting")
     check_equal((await new.kinds())[-2:], ["STEP_COMPLETED", RERUN])
-    check_equal((await (await _rerun(old.ended_link, new_id=harness.mint_id())).head()).cancel_seq, None)
-
-
-@SUITE.case
-async def approvals_behind_the_cut_are_asked_again(harness: Harness) -> None:
-    """I65: the old decision doesn't reach the new run, whether the request is kept or made anew."""
-    old = await harness.start_owned()
-    await old.append(requested())
-    await old.park(FOR_DECISION)
-    await harness.store.ask(decide_call(old))
-    await old.end(FAILED)
-
-    new = await _rerun(old, start_at="3")
-    check_equal(await new.inbox(), [])
-    await harness.store.ask(decide_call(new, False))
-    await new.fail()
-    last = await _rerun(new, start_at="2")
-    await last.claim()
-    await last.append(requested())
-
-    listed = await harness.store.ask(c.ListApprovals(**last.at))
-    check_equal([approval.incarnation for approval in listed.items], [last.ref.incarnation])
-    await check_refused(IllegalTransition, last.append(requested()))
+    check_equal((await (await make_rerun(old.ended_link, new_id=harness.mint_id())).head()).cancel_seq, None)
 
 
 @SUITE.case
@@ -275,7 +253,7 @@ async def a_head_that_differs_from_its_log_is_not_rerun(harness: Harness) -> Non
     for execution in (stranded, behind):
         await check_refused(IllegalTransition, harness.store.ask(rerun_call(execution)))
         check_equal((await repair(execution)).outcome, "repaired")
-    await _rerun(behind)
+    await make_rerun(behind)
 
 
 async def _start_failed_parent(harness: Harness) -> tuple[Execution, dict[str, Execution]]:
@@ -294,7 +272,7 @@ async def children_that_run_or_have_completed_are_kept(harness: Harness) -> None
     """I41: the cut moves before a failed child. The end of the old run no longer cancels a kept one."""
     old, children = await _start_failed_parent(harness)
 
-    new = await _rerun(old)
+    new = await make_rerun(old)
 
     edges = [(key, edge.status, edge.consumed_at_seq) for key, edge in (await new.edges()).items()]
     check_equal(edges, [("good", "completed", None), ("slow", "open", None)])
@@ -310,7 +288,7 @@ async def a_fork_ends_no_child_of_the_original(harness: Harness) -> None:
     """It only waits for them."""
     old, _ = await _start_failed_parent(harness)
 
-    fork = await _rerun(old, new_id=harness.mint_id())
+    fork = await make_rerun(old, new_id=harness.mint_id())
 
     check_equal({edge.on_parent_close for edge in (await fork.edges()).values()}, {"abandon"})
 
@@ -321,15 +299,15 @@ async def a_parent_follows_the_rerun_of_its_child(harness: Harness) -> None:
     old, children = await _start_failed_parent(harness)
     waiting = await harness.start_owned()
     await waiting.attach("k", children["bad"])
-    check_equal((await _preview(old, keep_children=True)).children, (children["bad"].ref.execution_id,))
+    check_equal((await read_preview(old, keep_children=True)).children, (children["bad"].ref.execution_id,))
 
-    again = await _rerun(children["bad"])
+    again = await make_rerun(children["bad"])
 
     check_equal([(edge.child, edge.status) for edge in (await waiting.edges()).values()], [(again.ref, "open")])
     stayed = (await old.edges())["bad"]
     check_equal((stayed.child, stayed.status), (children["bad"].ended_link.ref, "failed"))
     await again.end(value=8)
-    taken = (await (await _rerun(old)).edges())["bad"]
+    taken = (await (await make_rerun(old)).edges())["bad"]
     check_equal((taken.child, taken.outcome, taken.consumed_at_seq), (again.ref, "8", None))
 
 
@@ -342,7 +320,7 @@ async def a_replaced_run_leaves_the_list_and_can_be_deleted(harness: Harness) ->
     old = await start_failed(harness, workflow=workflow, input=stored.payload)
     listing = c.ListExecutions(namespace=harness.namespace, workflow=workflow)
 
-    await _rerun(old)
+    await make_rerun(old)
 
     check_equal((await harness.store.ask(replace(listing, statuses=(Status.FAILED,)))).items, ())
     check_equal(len((await harness.store.ask(listing)).items), 2)
@@ -360,9 +338,9 @@ async def older_workers_do_not_claim_a_rerun(harness: Harness) -> None:
     async with harness.gate_off(REPLAY_7):
         old = await start_failed(harness)
     rules = (await old.head()).replay_rules
-    new = await _rerun(old)
+    new = await make_rerun(old)
 
-    for replay, wanted in ((4, []), (5, [(new.ref, rules)])):
+    for replay, wanted in ((6, []), (7, [(new.ref, rules)])):
         poll = c.ClaimRunnable(
             namespace=harness.namespace,
             queue=harness.queue,

@@ -230,7 +230,7 @@ class Client(ScheduleMethods, QueueMethods):
         Raises RequestRejected if the workflow rejects the request, and Unanswered if its run ends without a reply.
 
         Raises ReplyTimeout, a TimeoutError, after `timeout`. Without an `id`, a request that the workflow hasn't
-        received by then is withdrawn. With an `id` it stays, so that you can ask again.
+        received by then, or by its end, is withdrawn. With an `id` it stays, so that you can ask again.
         """
         message_id, timeout_ms = id or secrets.token_hex(16), ms_of(timeout)
         await self.send(execution_id, name, payload, key=key, id=message_id, chain=chain, start=start, args=args)

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from loom.client.event_logs import PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS
-from loom.errors import NO_ROUTE, Contended, Invalid, NotFound, ReplyTimeout, RequestRejected, Unanswered
+from loom.errors import NO_ROUTE, Contended, Invalid, NotFound, Refused, ReplyTimeout, RequestRejected, Unanswered
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL
 from loom.stores.event_store import EventStore
@@ -16,8 +16,11 @@ from loom.stores.event_store import EventStore
 async def await_reply(store: EventStore, call: c.ReadReply, timeout_ms: int | None, *, withdraws: bool) -> c.Reply:
     """Return the workflow's reply to a message that was sent. Outages of the store only use up the time.
 
-    Raises the errors of `check_replied`, and ReplyTimeout. `withdraws`: first take an unread message out of the inbox.
+    Raises the errors of `check_replied`, and ReplyTimeout. `withdraws`: first withdraw a request that has no reply.
     """
+    withdrawal = c.WithdrawMessage(
+        namespace=call.namespace, execution_id=call.execution_id, message_id=call.message_id, chain=call.chain
+    )
     try:
         with suppress(TimeoutError):
             async with asyncio.timeout(None if timeout_ms is None else timeout_ms / 1000):
@@ -26,9 +29,11 @@ async def await_reply(store: EventStore, call: c.ReadReply, timeout_ms: int | No
         if error.detail != NO_ROUTE:
             raise
         raise Invalid("the message was sent, but the event store is too old to return a reply: upgrade it") from error
-    withdrawal = c.WithdrawMessage(
-        namespace=call.namespace, execution_id=call.execution_id, message_id=call.message_id, chain=call.chain
-    )
+    except Unanswered:
+        if withdraws:  # its caller will ask under another id, and a rerun would carry out both
+            with suppress(Contended, Refused):
+                await store.ask(withdrawal)
+        raise
     reply = None
     with suppress(Contended):
         withdrawn = await store.ask(withdrawal) if withdraws else None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, get_args, get_origin
 
@@ -43,17 +43,37 @@ class _Question:
     timeout_ms: int | None
 
 
+@dataclass(frozen=True, slots=True)
+class _Asking:
+    suffix: str
+    requested: asyncio.Future[Any]
+    decision: asyncio.Future[Any]
+
+
+_OUTDATED = object()  # the result of a wait for a decision that a rerun has ended
+
+
 class Approvals:
     """The approvals of one run, which is number `run` of its chain."""
 
     def __init__(self, commands: Commands, run: int) -> None:
         self._commands = commands
         self._counts: Counter[str] = Counter()
+        self._asking: dict[str, _Asking] = {}  # by key
         self.set_run(run)
 
     def set_run(self, run: int) -> None:
         """Give further approvals the keys of this run."""
         self._suffix = f"@{run}" if run > 1 else ""
+
+    def ask_anew(self, outdated: Collection[str]) -> None:
+        """Ask again under new keys, for these approvals and for unrecorded ones of an earlier run (I65)."""
+        for key, asking in self._asking.items():
+            is_unrecorded = not asking.requested.done()
+            if not asking.decision.done() and (key in outdated or (is_unrecorded and asking.suffix != self._suffix)):
+                asking.decision.set_result(_OUTDATED)
+                if is_unrecorded:
+                    asking.requested.set_result(None)
 
     async def ask(self, name: str, show: Any, type: Any, by: Iterable[str] | None, timeout_ms: int | None) -> Any:
         """Return the decision. If one passes the store's check, but not a validator of its type, ask again."""
@@ -72,10 +92,11 @@ class Approvals:
             ended = await self._ask_once(question, problem)
             if ended.cancelled():
                 raise MessageTimeout(f"nobody decided {name} within {timeout_ms} ms")
-            if not isinstance(error := ended.exception(), StepFailed):
+            if isinstance(error := ended.exception(), StepFailed):
+                problem = explain_misfit(error)
+            elif ended.result() is not _OUTDATED:
                 decided = Decided(*ended.result())
                 return decided if wants_name else decided.value
-            problem = explain_misfit(error)
 
     async def _ask_once(self, question: _Question, problem: str | None) -> asyncio.Future[Any]:
         """Return the wait for the decision, once it is done. It is cancelled if the timeout was first in the store."""
@@ -86,6 +107,7 @@ class Approvals:
         event = NewEvent(kind=EventKind.EXECUTION_APPROVAL_REQUESTED, payload=payload)
         requested = ask(f"approval {name}", Announce(event, compared), compared=compared)
         decision = ask(f"decision {name}", AwaitDecision({DECISION: question.type}, key, False))
+        self._asking[key] = _Asking(self._suffix, requested, decision)
         try:
             await requested
             sleep = None if question.timeout_ms is None else ask(f"decision {name}~timeout", Sleep(question.timeout_ms))
@@ -99,6 +121,8 @@ class Approvals:
             elif not decision.done():
                 self._withdraw(name, key, "withdrawn", decision)
             raise
+        finally:
+            del self._asking[key]
         return decision
 
     def _withdraw(self, name: str, key: str, status: str, decision: asyncio.Future[Any]) -> None:

@@ -602,6 +602,10 @@ class Context:
         if is_fork:
             self._seed, self._generators = execution.incarnation, {}
 
+    def ask_anew(self, outdated: Iterable[str]) -> None:
+        """Give up the approvals with these keys, and those that no run has recorded. Ask again with this run's keys."""
+        self._approvals.ask_anew(set(outdated))
+
     def forget_children(self) -> None:
         """Drop the handles of all children, which refer to this context. For the worker, when the run has ended."""
         self._children.clear()

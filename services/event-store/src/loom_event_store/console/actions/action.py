@@ -16,7 +16,6 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.raw_json import NULL
 from loom.kernel.reruns import text as rerun_text
-from loom.kernel.reruns.previews import SUPERSEDED, explain_served
 from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.form import Form
@@ -164,12 +163,11 @@ class Rerun(Action):
         result = await form.ask(c.Rerun(**_address(form, seen), incarnation=seen.incarnation, dry_run=True))
         preview = result.preview
         assert preview is not None, "a dry run has a preview"
-        parentless = (SUPERSEDED, explain_served(head.execution_id.rpartition("~c")[0]))
         return Preview(
             replace(seen, seq=result.last_seq, cut=result.cut),
             rerun_text.summarize_rerun(result, preview),
             _show_preview(result, preview),
-            next((note for note in preview.notes if note in parentless), None),
+            preview.handled,
         )
 
     async def apply(self, form: Form, seen: Seen) -> None:

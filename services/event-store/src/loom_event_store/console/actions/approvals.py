@@ -117,7 +117,7 @@ async def _act(form: Form) -> Response:
 
 
 async def _decide(form: Form, seen: SeenApproval, decision: RawJson) -> None:
-    head = await form.read_head(seen.execution_id, seen.incarnation)  # a rerun asks again under the same key
+    head = await form.read_head(seen.execution_id, seen.incarnation)  # without the gate replay-7, reruns reuse keys
     call = c.Decide(
         namespace=form.namespace,
         execution_id=seen.execution_id,

@@ -13,7 +13,6 @@ from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
-from loom.kernel.reruns.previews import SUPERSEDED
 from loom.kernel.reruns.text import SUMMARY_COLUMNS, summarize_rerun
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
@@ -67,8 +66,8 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
             except (Invalid, Refused, Shredded) as error:
                 output.warn(f"{head.execution_id} is left out: {error}")
                 family, exit = [], Exit.FAILED
-            if family and SUPERSEDED in family[-1].preview.notes:
-                output.note(f"{head.execution_id} is left out: {SUPERSEDED}")
+            if family and (handled := family[-1].preview.handled):
+                output.note(f"{head.execution_id} is left out: {handled}")
                 family = []
             if family:
                 families.append(family)

@@ -43,7 +43,8 @@ class ReadReply(Query[Reply]):
 class WithdrawMessage(Call[Reply]):
     """Take a message out of the inbox, unless the workflow has received it. The response says which was first.
 
-    It only has the `status`, because reading a reply needs the scope `read`.
+    It only has the `status`, because reading a reply needs the scope `read`. A withdrawal also counts after the end
+    of the execution, so that no rerun delivers the message.
 
     `message_id`: the id with which the message was sent.
     """

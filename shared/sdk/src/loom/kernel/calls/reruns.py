@@ -47,7 +47,8 @@ class RerunPreview:
     completed, and happen again if the workflow reaches them. `after_failure`: the steps, sends and children that the
     old run began after its failure or its cancel request, such as a refund.
     `children`: the children that have failed or were cancelled, and go on from their own logs.
-    `notes`: further consequences, in words.
+    `notes`: further consequences, in words. `unread`: the messages that wait in the new run's inbox.
+    `handled`: why a rerun of many leaves this child out. Its parent has dealt with its failure.
     """
 
     kept: tuple[PastEffect, ...]
@@ -58,6 +59,8 @@ class RerunPreview:
     asks: tuple[PastEffect, ...] = ()
     twice: tuple[PastEffect, ...] = ()
     after_failure: tuple[PastEffect, ...] = ()
+    unread: tuple[PastEffect, ...] = ()
+    handled: str | None = None
 
 
 @lenient_dataclass

@@ -115,7 +115,7 @@ class Head:
     grant_hash: str | None = field(default=None, metadata={"hidden": True})  # of the owner's grant secret
     postponed_until: Instant | None = field(default=None, metadata={"hidden": True})  # sweeps skip it until then
     parent_head: int | None = field(default=None, metadata={"hidden": True})  # the parent's `row_id`
-    shares_slot: bool | None = field(default=None, metadata={"hidden": True})  # True: in its parent's group and queue
+    shares_slot: bool | None = field(default=None, metadata={"hidden": True})  # True: its parent's open slot covers it
 
     @property
     def ref(self) -> ExecutionRef:

@@ -2,41 +2,94 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from loom.kernel.calls import PastEffect
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import REPLY_KINDS, NewEvent
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import InboxMessage
+from loom.kernel.model.raw_json import encode
 from loom.kernel.reruns.copies import Selection
 from loom.kernel.reruns.entries import Entry
 from loom.kernel.rules import approvals
 from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.requests import mark_withdrawn
+
+OUTDATED = "outdated"
+"""The member of EXECUTION_RERUN with the keys of approvals that the workflow must ask again under a new key."""
 
 
-def copy_messages(
-    following: ChangeBuilder, log: Sequence[Entry], selection: Selection, messages: Iterable[InboxMessage]
-) -> None:
-    """Copy the inbox. A message whose receipt isn't kept is unread again, and a decision is asked for again."""
+def list_messages(
+    log: Sequence[Entry], selection: Selection, messages: Iterable[InboxMessage]
+) -> Iterator[InboxMessage]:
+    """Yield the new inbox. A message whose receipt isn't kept is unread again, unless its sender has withdrawn it."""
     consumed = selection.number(K.MESSAGE_CONSUMED, "message_id")
     decided = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
     received = {entry.form["message_id"] for entry in log if entry.kind == K.MESSAGE_CONSUMED}
     replied = {entry.form["message_id"] for entry in selection.list_kind(*REPLY_KINDS)}
     for message in messages:
-        if message.message_id in received:
-            seq = consumed.get(message.message_id)
-            message = replace(message, consumed_at_seq=seq, consumed_at=message.consumed_at if seq else None)
-            if seq is None or message.message_id not in replied:
-                message = replace(message, reply_status=None, reply=None, reply_types=None)
+        if message.message_id in consumed:
+            message = replace(message, consumed_at_seq=consumed[message.message_id])
+            message = message if message.message_id in replied else _drop_reply(message)
+        elif message.message_id in received:
+            message = _drop_receipt(message)
         if message.name != DECISION or message.consumed_at_seq is not None or message.key in decided:
-            following.write_message(message)
+            yield message
 
 
-def reopen_approvals(following: ChangeBuilder, selection: Selection) -> None:
-    """Open the approvals that are open at the cut."""
-    closed = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
-    for entry in selection.list_kind(K.EXECUTION_APPROVAL_REQUESTED):
-        if entry.form["key"] not in closed:
+def _drop_reply(message: InboxMessage) -> InboxMessage:
+    return replace(message, reply_status=None, reply=None, reply_types=None)
+
+
+def _drop_receipt(message: InboxMessage) -> InboxMessage:
+    if message.reply_status == "withdrawn":
+        return mark_withdrawn(message, message.consumed_at or message.sent_at)
+    return _drop_reply(replace(message, consumed_at_seq=None, consumed_at=None))
+
+
+def list_unread(inbox: Iterable[InboxMessage]) -> tuple[PastEffect, ...]:
+    """Return the messages of the new inbox that the workflow will get, for a preview."""
+    unread = (message for message in inbox if message.consumed_at_seq is None and message.name != DECISION)
+    return tuple(PastEffect(id=message.name, type="message", status="unfinished") for message in unread)
+
+
+def explain_late_withdrawals(selection: Selection, messages: Iterable[InboxMessage]) -> Iterator[str]:
+    """Yield a note for each request that was withdrawn after a receipt which is kept."""
+    withdrawn = {message.message_id for message in messages if message.reply_status == "withdrawn"}
+    for entry in selection.list_kind(K.MESSAGE_CONSUMED):
+        if entry.form["message_id"] in withdrawn:
+            yield (
+                f"the request {entry.form['name']} is carried out although its caller has withdrawn it, because the "
+                f"workflow had received it: start at event {entry.seq} to drop it"
+            )
+
+
+def list_outdated(log: Sequence[Entry], selection: Selection, *, is_fork: bool) -> list[str]:
+    """Return the keys of the approvals that are open at the cut, but can't be opened again (I65).
+
+    A repeat of the old decision would answer one that was decided behind the cut. A fork counts its runs from 1, so it
+    would meet the key of a later run again.
+    """
+    closings = (entry.form for entry in log if entry.kind == K.EXECUTION_APPROVAL_CLOSED)
+    decided = {form["key"] for form in closings if form["status"] == "decided"}
+    earlier = {key for entry in log if entry.kind == K.EXECUTION_RERUN for key in entry.form.get(OUTDATED, ())}
+    keys = (entry.form["key"] for entry in _list_open(selection))
+    return [key for key in keys if key in earlier or ("@" in key if is_fork else key in decided)]
+
+
+def carry_approvals(following: ChangeBuilder, selection: Selection, outdated: Sequence[str]) -> None:
+    """Open the approvals that are open at the cut, so that links to them still work. Close the `outdated` ones."""
+    for entry in _list_open(selection):
+        if entry.form["key"] in outdated:
+            closing = {"key": entry.form["key"], "status": "withdrawn", "decision": None, "decided_by": None}
+            following.add(K.EXECUTION_APPROVAL_CLOSED, encode(closing))
+        else:
             request = NewEvent(kind=entry.kind, payload=entry.event.payload)
             following.write_approval(approvals.read_request(following, request))
+
+
+def _list_open(selection: Selection) -> list[Entry]:
+    closed = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
+    return [entry for entry in selection.list_kind(K.EXECUTION_APPROVAL_REQUESTED) if entry.form["key"] not in closed]

@@ -10,8 +10,12 @@ from loom.kernel.calls import PastEffect
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import REPLY_KINDS
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.copies import Selection
 from loom.kernel.reruns.entries import KEYED, Entry
+from loom.kernel.reruns.relatives import Relatives
+from loom.kernel.store.digests import chain_id
 
 Effects = tuple[PastEffect, ...]
 
@@ -25,6 +29,21 @@ SUPERSEDED = "its parent was rerun without it or was deleted, so another child m
 def explain_served(parent: str) -> str:
     """Return the note about a parent that has taken the old outcome, or has ended."""
     return f"its parent {parent} no longer waits for it, and won't get the new outcome"
+
+
+def why_handled(head: Head, relatives: Relatives) -> str | None:
+    """Return why a rerun of many must leave this child out, or None. Its parent may have tried again, or refunded."""
+    if head.parent_key is None or any(not edge.ignored or _is_left_alone(edge) for edge in relatives.waiting):
+        return None
+    if relatives.is_superseded:
+        return SUPERSEDED
+    edges = (edge for edge in (*relatives.served, *relatives.waiting) if not _is_left_alone(edge))
+    return next((f"its parent {chain_id(edge.parent)} has gone on without it" for edge in edges), None)
+
+
+def _is_left_alone(edge: Edge) -> bool:
+    """Return whether the parent has abandoned the child, and hasn't seen its outcome."""
+    return edge.on_parent_close == "abandon" and edge.consumed_at_seq is None
 
 
 def sort_effects(

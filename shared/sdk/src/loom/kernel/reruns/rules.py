@@ -11,15 +11,15 @@ from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import TERMINAL_KINDS
 from loom.kernel.model.events import EventKind as K
-from loom.kernel.model.gates import REPLAY_5
-from loom.kernel.model.heads import EDGE_STATUS, Head, Status
+from loom.kernel.model.gates import REPLAY_5, REPLAY_7
+from loom.kernel.model.heads import EDGE_STATUS, Head, InboxMessage, Status
 from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
-from loom.kernel.reruns import copies, inbox
+from loom.kernel.reruns import copies, inbox, slots
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
 from loom.kernel.reruns.entries import Entry, read_entries
-from loom.kernel.reruns.previews import SUPERSEDED, UNREACHED, explain_served, sort_effects
+from loom.kernel.reruns.previews import SUPERSEDED, UNREACHED, explain_served, sort_effects, why_handled
 from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancelled_payload, close_log
@@ -46,6 +46,7 @@ class _Plan:
     relatives: Relatives
     children: dict[str, Child]
     lost: set[str]
+    messages: tuple[InboxMessage, ...] = ()
 
     @property
     def keeps_keys(self) -> bool:
@@ -69,16 +70,17 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
     relatives, messages, meta = read_relatives(view, old), view.messages(old.row_id), view.meta(old.row_id)
     new = None if call.dry_run else _make_head(old, call, tx)
     plan = _make_plan(call, old, read_entries(view.whole_logs((old.row_id,))[old.row_id]), relatives)
+    plan = replace(plan, messages=messages)
     result = c.RerunResult(of=old.ref, last_seq=old.last_seq, cut=Sequence(plan.cut.seq), start_at=plan.cut.start_at)
     if new is None:
         return Change((), replace(result, preview=_make_preview(plan)))
 
     result = replace(result, of=replace(old.ref, execution_id=ExecutionId(new.rerun_of or "")))
-    following = ChangeBuilder(view, tx, new)
+    following = ChangeBuilder(view, tx, slots.place_run(view, new, old, relatives))
     _copy_log(following, plan, result)
     _copy_edges(following, plan)
-    inbox.copy_messages(following, plan.log, plan.selection, messages)
-    inbox.reopen_approvals(following, plan.selection)
+    for message in inbox.list_messages(plan.log, plan.selection, messages):
+        following.write_message(message)
     following.write(*([WriteMeta(new.row_id, meta)] if meta else ()))
     following.hint_runnable("continued")
     writes = () if call.new_id is not None else _hand_over(ChangeBuilder(view, tx, old), following, plan)
@@ -184,7 +186,15 @@ def _make_preview(plan: _Plan) -> c.RerunPreview:
     consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
     waited = (child for key, child in plan.children.items() if key not in consumed and child.now.status != "removed")
     children = tuple(chain_id(child.now.child) for child in waited if not child.is_sound)
-    return c.RerunPreview(kept=kept, again=again, behind=behind, children=children, notes=tuple(_list_notes(plan)))
+    return c.RerunPreview(
+        kept=kept,
+        again=again,
+        behind=behind,
+        children=children,
+        notes=tuple(_list_notes(plan)),
+        unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
+        handled=why_handled(plan.old, plan.relatives),
+    )
 
 
 def _list_notes(plan: _Plan) -> Iterator[str]:
@@ -196,6 +206,7 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
         failed := next(filter(lambda each: each.is_failure, plan.selection.copied), None)
     ):
         yield f"the failure of {failed.command or failed.child} is kept: start at it to try it again"
+    yield from inbox.explain_late_withdrawals(plan.selection, plan.messages)
     if plan.call.new_id is not None:
         return
     if not plan.old.ended:
@@ -210,6 +221,7 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
 def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
     """Return a runnable head without events, deadlines and cancel requests. Its token continues the old one."""
     incarnation, now = tx.new_incarnation(), tx.now
+    replay = max(old.replay, 7 if REPLAY_7 in tx.features else 5)
     head = Head(
         row_id=tx.new_head(),
         namespace=old.namespace,
@@ -228,8 +240,8 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
         subject=old.subject,
         group=old.group,
         priority=old.priority,
-        replay=max(old.replay, 5),
-        rules=old.replay_rules,
+        replay=replay,
+        rules=old.replay_rules if old.replay_rules < replay else None,
         traceparent=tx.traceparent,
         created_at=now,
         status_at=now,
@@ -239,12 +251,9 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
     inherited = {
         name: getattr(old, name) for name in ("chain", "root", "parent_head", "parent_incarnation", "parent_key")
     }
-    lease_ms = None if old.ended else old.lease_ms  # only a blocked run has an open slot to pass on
     return replace(
         head,
         link=old.link + 1,
-        shares_slot=old.shares_slot,
-        lease_ms=lease_ms,
         rerun_of=ended_link_id(old.ref),
         **inherited,
     )
@@ -261,7 +270,10 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
         "keys": copies.list_keys(plan.old, plan.log, plan.selection) if plan.keeps_keys else {},
         "wakes": copies.list_wakes(plan.log, plan.selection, plan.cut.start_at),
     }
+    if new.replay >= 7:
+        payload[inbox.OUTDATED] = inbox.list_outdated(plan.log, plan.selection, is_fork=payload["fork"])
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
+    inbox.carry_approvals(following, plan.selection, payload.get(inbox.OUTDATED, ()))
 
 
 def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:

@@ -50,6 +50,8 @@ def decide(view: View, call: c.Decide, tx: TxContext) -> Change:
         if call.decision != approval.decision:
             raise KeyReused(f"the Idempotency-Key {call.batch_id} was used for another decision")
         return Change((), approval)
+    if approval.head != head.row_id:
+        raise _explain_closed(approval, _name_open(view, head, tx.now))
     check_open(approval, tx.now)
     check_decision(approval, call.decision, tx.limits, call.types)
     changes = ChangeBuilder(view, tx, head)
@@ -60,9 +62,12 @@ def decide(view: View, call: c.Decide, tx: TxContext) -> Change:
 
 
 def _explain_unknown(view: View, head: Head, key: str, now: Instant) -> NotFound:
-    keys = ", ".join(each.key for each in view.open_approvals(head.namespace, head.row_id, 0, KEYS_SHOWN, now))
-    others = f"it waits for {keys}" if keys else "it waits for none now"
+    others = f"it waits for {_name_open(view, head, now) or 'none now'}"
     return NotFound(f"{head.execution_id} has no approval {key}: {others}", execution_id=head.execution_id, key=key)
+
+
+def _name_open(view: View, head: Head, now: Instant) -> str:
+    return ", ".join(each.key for each in view.open_approvals(head.namespace, head.row_id, 0, KEYS_SHOWN, now))
 
 
 def _name_caller(call: c.Decide, tx: TxContext) -> str | None:
@@ -87,11 +92,13 @@ def check_open(approval: Approval, now: Instant) -> None:
         raise _explain_closed(replace(approval, status="timed-out", closed_at=approval.expires_at))
 
 
-def _explain_closed(approval: Approval) -> AlreadyDecided:
+def _explain_closed(approval: Approval, later: str = "") -> AlreadyDecided:
+    """`later`: the keys of the approvals that a later run waits for."""
     happened = _CLOSED.get(approval.status) or f"was already decided by {approval.decided_by or 'somebody else'}"
     return AlreadyDecided(
         f"the approval {approval.key} of {approval.execution_id} {happened} at "
-        + show_second(approval.closed_at or approval.requested_at),
+        + show_second(approval.closed_at or approval.requested_at)
+        + (f": a later run asks anew as {later}, so look at that before you decide it" if later else ""),
         execution_id=approval.execution_id,
         key=approval.key,
         state=approval.status,
@@ -141,13 +148,18 @@ def request(changes: ChangeBuilder, event: NewEvent) -> None:
     """Record an owner's APPROVAL_REQUESTED and open the approval. Raises IllegalTransition if its key was used."""
     approval = read_request(changes, event)
     earlier = changes.approval(approval.key)
-    if earlier is not None and (earlier.head == approval.head or changes.head.rerun_of is None):  # a rerun asks again
+    if earlier is not None and not _may_reuse(changes.head, earlier):
         raise IllegalTransition(
             f"{approval.execution_id} has asked for the approval {approval.key} before: choose another key",
             execution_id=approval.execution_id,
         )
     changes.add(event.kind, event.payload, position=event.position, reserved=False)
     changes.write_approval(approval)
+
+
+def _may_reuse(head: Head, earlier: Approval) -> bool:
+    """A rerun for older workers asks again under the old key."""
+    return head.rerun_of is not None and head.replay < 7 and earlier.head != head.row_id
 
 
 def read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from loom.errors import IllegalTransition, Invalid, NotFound
-from loom.ids import Sequence
+from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import EventKind, NewEvent
@@ -62,15 +62,25 @@ def read_reply(view: View, call: c.ReadReply, limits: Limits) -> c.Reply:
 
 
 def withdraw_message(view: View, call: c.WithdrawMessage, tx: TxContext) -> Change:
-    """Mark an unread message as consumed by no event. Its row stays, so that a late resend has no effect."""
+    """Mark an unread message as consumed by no event. Its row stays, so that a late resend has no effect.
+
+    Also mark one that an ended run has left without a reply, because a rerun could make it unread again.
+    """
     head, message = _find_message(view, call)
-    if message.consumed_at_seq is not None:
+    if message.consumed_at_seq is None:
+        marked = mark_withdrawn(message, tx.now)
+    elif head.ended and message.reply_status is None:
+        marked = replace(message, reply_status="withdrawn")
+    else:
         return Change((), c.Reply(status=_describe(view, head, message).status))  # its caller may not read the reply
-    if head.ended:
-        return Change((), c.Reply(status="unanswered"))
     changes = ChangeBuilder(view, tx, head)
-    changes.write_message(replace(message, consumed_at_seq=Sequence(0), consumed_at=tx.now, reply_status="withdrawn"))
-    return changes.change(c.Reply(status="withdrawn"))
+    changes.write_message(marked)
+    return changes.change(_describe(view, head, marked))
+
+
+def mark_withdrawn(message: InboxMessage, at: Instant) -> InboxMessage:
+    """Return the message as one that no workflow can receive."""
+    return replace(message, consumed_at_seq=Sequence(0), consumed_at=at, reply_status="withdrawn")
 
 
 def _find_message(view: View, call: c.ReadReply | c.WithdrawMessage) -> tuple[Head, InboxMessage]:
@@ -82,6 +92,8 @@ def _find_message(view: View, call: c.ReadReply | c.WithdrawMessage) -> tuple[He
 
 
 def _describe(view: View, head: Head, message: InboxMessage) -> c.Reply:
+    if message.reply_status == "withdrawn" and message.consumed_at_seq:  # too late: the workflow has acted on it
+        return c.Reply(status="unanswered")
     if message.reply_status is not None:
         return c.Reply(status=message.reply_status, payload=message.reply, types=message.reply_types)
     if head.ended:

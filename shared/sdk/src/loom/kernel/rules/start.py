@@ -17,7 +17,7 @@ from loom.kernel.rules.idempotency import first_event
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import digest_of, recreated_incarnation
-from loom.kernel.store.flow_control import check_gate
+from loom.kernel.store.flow_control import check_gate, place_child
 from loom.kernel.store.view import View
 
 VERSION_SEEN_MS = 600_000  # versions for which no worker has asked for so long are only started if there are no others
@@ -145,11 +145,12 @@ def open_head(
         subject=_choose_subject(call, parent, tx),
         group=group,
         priority=priority or None,
-        shares_slot=True if parent and group and queue and (group, queue) == (parent.group, parent.queue) else None,
         created_at=now,
         status_at=now,
         replay=replay_of(tx.features),
     )
+    if parent is not None and isinstance(call, c.StartChild):
+        head = place_child(head, parent, call.on_parent_close)
     return ChangeBuilder(view, tx, head)
 
 

@@ -7,7 +7,7 @@ heads. Every other write leaves a *change*, which names the group. No limit reli
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple, Protocol
 
 from loom.errors import FleetBehind
@@ -111,6 +111,19 @@ def is_waiting(head: Head) -> bool:
 def is_new(head: Head) -> bool:
     """Return whether the execution needs an open slot to begin. A next run has the `lease_ms` of the one before."""
     return head.lease_ms is None and not head.shares_slot
+
+
+def place_child(child: Head, parent: Head, on_parent_close: str) -> Head:
+    """Return the child with its open slot. `add_children` in Postgres has the same rule.
+
+    In its parent's group and queue it waits for none, because the parent may wait for it. It shares the parent's slot,
+    unless it may outlive the parent. Then it counts by itself from now on, or waits for a slot after its delay.
+    """
+    if None in (child.group, child.queue) or (child.group, child.queue) != (parent.group, parent.queue):
+        return child
+    if on_parent_close != "abandon":
+        return replace(child, shares_slot=True)
+    return child if child.delay_ms else replace(child, lease_ms=parent.lease_ms)
 
 
 def has_slot(head: Head, slot: Slot) -> bool:

@@ -270,6 +270,8 @@ class WorkflowInstance:
     def _begin_rerun(self, event: Event, payload: Any) -> None:
         """Go on as the new run. Only commands that are open here take over their old keys and deadlines."""
         self.context.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
+        if "outdated" in payload:
+            self.context.ask_anew(payload["outdated"])
         if event.seq <= self._copied:  # of an earlier rerun
             return
         for id, (digest, key) in payload["keys"].items():
