@@ -2,7 +2,6 @@
 
 import asyncio
 import inspect
-from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -234,12 +233,12 @@ async def test_an_option_that_does_not_fit_raises_type_error():
 
 
 @pytest.mark.parametrize("name", ["delay", "timeout"])
-async def test_client_refuses_negative_durations(name: str) -> None:
+async def test_client_refuses_durations_that_are_no_numbers(name: str) -> None:
     """The call raises ValueError before anything is sent."""
     client = loom.Client(MemoryEventStore())
-    given: Any = {name: timedelta(seconds=-1)}
+    given: Any = {name: float("nan")}
 
-    with pytest.raises(ValueError, match="must not be negative"):
+    with pytest.raises(ValueError, match="NaN"):
         await client.start(loom.workflow_ref("w").options(id="a", **given))
 
     with pytest.raises(NotFound):

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import math
 import time
 from datetime import timedelta
 from typing import Protocol, overload
 
 from loom.ids import Instant
+from loom.misuse import as_misuse, tolerate
 
 Duration = float | int | timedelta
 """Seconds, or a timedelta."""
+
+WAIT_MAX_MS = 100 * 365 * 24 * 3600 * 1000  # stores accept no longer one
 
 
 class Clock(Protocol):
@@ -47,7 +51,28 @@ def ms_of(duration: Duration | None) -> int | None:
     """Return the duration in whole milliseconds. Raises ValueError if it is negative."""
     if duration is None:
         return None
-    seconds = duration.total_seconds() if isinstance(duration, timedelta) else float(duration)
+    seconds = _seconds_of(duration)
     if seconds < 0:
         raise ValueError(f"a duration must not be negative: {duration}")
     return round(seconds * 1000)
+
+
+@overload
+def ms_left(duration: Duration) -> int: ...
+@overload
+def ms_left(duration: None) -> None: ...
+def ms_left(duration: Duration | None) -> int | None:
+    """Return a delay or timeout in whole milliseconds, from 0 to WAIT_MAX_MS. Raises ValueError if it is no number."""
+    if duration is None:
+        return None
+    try:
+        return min(ms_of(duration), WAIT_MAX_MS)
+    except (ValueError, OverflowError) as error:
+        if isinstance(duration, str) or math.isnan(seconds := _seconds_of(duration)):
+            raise as_misuse(error) from None
+        tolerate(error)
+        return 0 if seconds < 0 else WAIT_MAX_MS
+
+
+def _seconds_of(duration: Duration) -> float:
+    return duration.total_seconds() if isinstance(duration, timedelta) else float(duration)

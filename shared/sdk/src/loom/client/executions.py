@@ -28,7 +28,7 @@ from loom.client.schedules import ScheduleMethods, ask_about_schedules
 from loom.client.status import read_status
 from loom.client.values import Codec, Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
-from loom.clock import Duration, ms_of
+from loom.clock import Duration, ms_left, ms_of
 from loom.errors import ExecutionFailed
 from loom.ids import (
     ANY,
@@ -232,7 +232,7 @@ class Client(ScheduleMethods, QueueMethods):
         Raises ReplyTimeout, a TimeoutError, after `timeout`. Without an `id`, a request that the workflow hasn't
         received by then, or by its end, is withdrawn. With an `id` it stays, so that you can ask again.
         """
-        message_id, timeout_ms = id or secrets.token_hex(16), ms_of(timeout)
+        message_id, timeout_ms = id or secrets.token_hex(16), ms_left(timeout)
         await self.send(execution_id, name, payload, key=key, id=message_id, chain=chain, start=start, args=args)
         call = c.ReadReply(
             namespace=self.namespace, execution_id=ExecutionId(execution_id), message_id=message_id, chain=chain
@@ -410,7 +410,7 @@ class Client(ScheduleMethods, QueueMethods):
 
     async def outcome(self, execution_id: str, *, timeout: Duration | None = None, chain: SeenChain = ANY) -> Outcome:
         """Wait for the execution to end, and return how it ended. Raises the errors of `result` but ExecutionFailed."""
-        seconds = None if timeout is None else ms_of(timeout) / 1000
+        seconds = None if timeout is None else ms_left(timeout) / 1000
         async with asyncio.timeout(seconds):
             end = await await_end(self.store, self.namespace, ExecutionId(execution_id), chain)
             end = await self._values.read_event(end)

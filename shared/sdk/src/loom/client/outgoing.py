@@ -11,7 +11,7 @@ from loom.client.payloads.converter import Converter
 from loom.client.payloads.former import digest_value
 from loom.client.values import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
-from loom.clock import ms_of
+from loom.clock import ms_left
 from loom.ids import ANY, ExecutionId, Namespace, SeenChain
 from loom.kernel import calls as c
 from loom.kernel.store.validation import NEW_ID
@@ -54,8 +54,8 @@ class Outgoing:
             types=input.types,
             if_exists=options.get("if_exists", "raise"),
             recreate=options.get("recreate", False),
-            delay_ms=ms_of(options.get("delay")),
-            timeout_ms=ms_of(options.get("timeout")),
+            delay_ms=ms_left(options.get("delay")),
+            timeout_ms=ms_left(options.get("timeout")),
             subject=options.get("subject"),
             group=options.get("group"),
             priority=options.get("priority"),

@@ -8,9 +8,10 @@ from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, U
 
 from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import Converter, Packed
-from loom.clock import Duration, ms_of
+from loom.clock import Duration, ms_left
 from loom.kernel.calls import StartIfAbsent
 from loom.kernel.store.validation import GROUP, PRIORITY
+from loom.misuse import misuse
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -127,8 +128,8 @@ class WorkflowRef(Generic[P, R]):
             input=input.json,
             types=input.types,
             recreate=options.get("recreate", False),
-            delay_ms=ms_of(options.get("delay")),
-            timeout_ms=ms_of(options.get("timeout")),
+            delay_ms=ms_left(options.get("delay")),
+            timeout_ms=ms_left(options.get("timeout")),
             subject=options.get("subject"),
             group=options.get("group"),
             priority=options.get("priority"),
@@ -146,9 +147,9 @@ def _check_flow(group: object, priority: object) -> None:
     if not isinstance(priority, int | None) or isinstance(priority, bool):
         raise TypeError(f"the priority must be a whole number, not {priority!r}")
     if group is not None and (rule := GROUP.why_not(group)):
-        raise ValueError(f"the group {rule}")
+        raise misuse(f"the group {rule}")
     if priority is not None and (rule := PRIORITY.why_not(priority)):
-        raise ValueError(f"the priority {rule}")
+        raise misuse(f"the priority {rule}")
 
 
 @overload

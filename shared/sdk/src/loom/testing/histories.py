@@ -61,7 +61,7 @@ def replay_events(
     """
     instance = WorkflowInstance(workflow, head)
     instance.loop.is_replaying = is_silent
-    instance.context.patches.preview(events)
+    instance.context.preview(events)
     try:
         for event in filter(defaults.may_hold, events):
             instance.preview(event)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import uuid
-from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator
+from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import AbstractAsyncContextManager
-from datetime import UTC, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta, timezone
 from functools import partial
 from random import Random
 from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
@@ -14,10 +14,11 @@ from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
 from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import UNKNOWN
 from loom.client.workflow_ref import Close, Scope, WorkflowRef, as_ref
-from loom.clock import Duration, ms_of
+from loom.clock import Duration, ms_left
 from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
-from loom.kernel.model.events import kind_of
+from loom.kernel.model.events import Event, kind_of
+from loom.misuse import misuse, tolerate
 from loom.worker.approvals import Approvals
 from loom.worker.effects.bugs import has_workflow_bug
 from loom.worker.effects.commands import (
@@ -77,8 +78,10 @@ class Context:
         self._children: dict[str, tuple[ChildRequest, asyncio.Future[Any]]] = {}
         self.board = StatusBoard()
         self._approvals = Approvals(commands, run)
-        self.maps = Maps()
         self.patches = Patches()
+        self.maps = Maps(self.patches)
+        commands.loop.is_tolerant = None if replay > 6 else self.patches.is_tolerant
+        commands.maps = self.maps
         self._now = Instant(0)
         self._scheduled_at: datetime | None = None
         self._generators: dict[str, Random] = {}
@@ -123,12 +126,14 @@ class Context:
 
     # Waits.
 
-    def sleep(self, duration: Duration) -> asyncio.Future[None]:
-        """Wait for a number of seconds or a timedelta: `await ctx.sleep(timedelta(days=3))`.
+    def sleep(self, duration: Duration | datetime) -> asyncio.Future[None]:
+        """Wait for a number of seconds or a timedelta, or until a time: `await ctx.sleep(timedelta(days=3))`.
 
-        The timer survives restarts. If the execution has nothing else to do, it uses no worker meanwhile.
+        The timer survives restarts. If the execution has nothing else to do, it uses no worker meanwhile. A time in the
+        past or a negative duration ends at once, as all timeouts do. Raises TypeError for a time without a zone.
         """
-        return self._commands.ask("sleep", Sleep(ms_of(duration)))
+        sleep = Sleep.until(duration, self._now) if isinstance(duration, date) else Sleep(ms_left(duration))
+        return self._commands.ask("sleep", sleep)
 
     @overload
     def receive(
@@ -162,7 +167,7 @@ class Context:
 
             message = await ctx.receive(["upgrade", "cancel"], type={"upgrade": Plan})
         """
-        timeout_ms, types = ms_of(timeout), match_types(name, type)
+        timeout_ms, types = ms_left(timeout), match_types(name, type)
         called = name if isinstance(name, str) else "receive"  # without the names, so that a deploy may add one
         return self._await_message(called, AwaitMessage(types, check_key(key), returns_name=called != name), timeout_ms)
 
@@ -192,7 +197,7 @@ class Context:
         and the wait continues.
         """
         wait = AwaitRequest(match_types(name, type), check_key(key), False, partial(Request, self._commands))
-        return self._await_message(name if isinstance(name, str) else "request", wait, ms_of(timeout))
+        return self._await_message(name if isinstance(name, str) else "request", wait, ms_left(timeout))
 
     @overload
     async def approval(
@@ -237,14 +242,14 @@ class Context:
 
         Raises MessageTimeout after `timeout`. The store accepts either one decision or the timeout, never both.
         """
-        return await self._approvals.ask(name, show, type, by, ms_of(timeout))
+        return await self._approvals.ask(name, show, type, by, ms_left(timeout))
 
     def timeout(self, duration: Duration) -> AbstractAsyncContextManager[None]:
         """Limit the time for a block of code, like asyncio.timeout: `async with ctx.timeout(60):`.
 
         `duration` is in seconds or a timedelta. Raises TimeoutError if the block takes longer.
         """
-        return waiting.timeout(self._commands.ask("timeout", Sleep(ms_of(duration))))
+        return waiting.timeout(self._commands.ask("timeout", Sleep(ms_left(duration))))
 
     async def wait(
         self,
@@ -257,7 +262,7 @@ class Context:
 
         `timeout` is in seconds or a timedelta. After it, members that have not finished keep running.
         """
-        sleep = None if timeout is None else self._commands.ask("timeout", Sleep(ms_of(timeout)))
+        sleep = None if timeout is None else self._commands.ask("timeout", Sleep(ms_left(timeout)))
         return await self._wait(waiting.as_futures(members), sleep, return_when)
 
     def as_completed(self, members: Iterable[Awaitable[R]]) -> Iterator[Awaitable[R]]:
@@ -328,8 +333,8 @@ class Context:
             queue=options.get("queue"),
             input=ref.pack_input(arguments, self._commands.converter),
             result_type=ref.read_result_type(self._commands.converter),
-            delay_ms=ms_of(options.get("delay")),
-            timeout_ms=ms_of(options.get("timeout")),
+            delay_ms=ms_left(options.get("delay")),
+            timeout_ms=ms_left(options.get("timeout")),
             on_parent_close=options.get("on_parent_close", "cancel"),
             scope=options.get("scope", "chain"),
             exact_version=ref.is_exact,
@@ -380,7 +385,7 @@ class Context:
             )
         there, future = self._children[request.key]
         if there.workflow != request.workflow or (self._run is not None and not request.is_for(there)):
-            raise ValueError(
+            raise misuse(
                 f"the key {request.key} already has a child of {there.workflow}, started with other arguments: "
                 f"start {request.workflow} under a key of its own"
             )
@@ -431,7 +436,9 @@ class Context:
         """
         if not members and policy == "all":
             return []
-        groups.check_policy(policy, on_error, len(members))
+        policy = groups.read_policy(policy, on_error, len(members))
+        if not members:
+            return []
         handles = [member for member in members if isinstance(member, ChildHandle)]
         if len(handles) == len(members):
             return await self._gather_children(handles, policy, on_error)
@@ -440,7 +447,8 @@ class Context:
     async def _gather_children(self, handles: list[ChildHandle[Any]], policy: Any, on_error: Any) -> Any:
         keys = tuple(handle.key for handle in handles)
         if len(set(keys)) < len(keys):
-            raise ValueError(f"the members of a group must be distinct: {keys}")
+            tolerate(ValueError(f"the members of a group must be distinct: {keys}"))
+            return await self._gather(waiting.as_futures(handles), policy, on_error)
         known = self.arrivals_of(keys)
         if groups.is_met(policy, on_error, known, len(keys)):
             return groups.result_of(policy, on_error, known)
@@ -478,7 +486,8 @@ class Context:
             thumbnails = await ctx.map(resize, pictures, limit=20)
 
         `function` is a step, a workflow or its name, or an async function of your workflow's code that may call several
-        of them. `loom why` shows how many items are finished.
+        of them. `loom why` shows how many items are finished. You may change `limit` while executions are open. If the
+        event log has no room for all items, the execution blocks before the first.
 
         With `on_error="raise"` the first failure is raised at once. No further item begins, and running steps are
         cancelled. Children keep running, as after `gather`. With `collect` exceptions take the place of results,
@@ -486,13 +495,14 @@ class Context:
 
         Raises TypeError for a set, whose order differs between replays, and for an ordinary function.
         """
-        self._commands.branch()
+        branch = self._commands.branch()
         items = mapping.list_items(items, limit, on_error)
         is_child = isinstance(function, WorkflowRef | str)
         begin = partial(self.run_child, function) if is_child else function
         raises = has_workflow_bug if on_error == "collect" else lambda error: True
-        with self.maps.track(as_ref(function).name if is_child else _name_of(function), len(items)) as progress:
-            return await mapping.call_each(begin, items, limit, raises, progress)
+        name = as_ref(function).name if is_child else _name_of(function)
+        with self.maps.track(branch, name, len(items), limit) as progress:
+            return await mapping.call_each(begin, items, raises, progress, self.maps.choose_limit)
 
     async def await_child(self, handle: ChildHandle[R]) -> R:
         """Return the child's result, as `await handle` does. Raises ChildFailed if the child didn't complete."""
@@ -556,7 +566,7 @@ class Context:
         Loom's own kinds.
         """
         if kind_of(kind) is not None or kind.startswith("EXECUTION_"):
-            raise ValueError(f"{kind!r} is reserved for Loom's own events: choose another kind")
+            raise misuse(f"{kind!r} is reserved for Loom's own events: choose another kind")
         request = Emit(kind, self._commands.converter.show(payload))
         return self._commands.ask(f"emit {check_name(kind)}", request, compared={"payload": payload})
 
@@ -581,6 +591,11 @@ class Context:
         return uuid.UUID(int=self.random().getrandbits(128), version=4)
 
     # Called by the replay.
+
+    def preview(self, events: Sequence[Event]) -> None:
+        """Look at all events of a replay before it begins. Their values needn't be decoded."""
+        self.patches.preview(events)
+        self.maps.preview(events)
 
     def advance_time(self, at: Instant) -> None:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""

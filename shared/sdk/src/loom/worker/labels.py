@@ -38,11 +38,16 @@ def make_label(
         if inspect.iscoroutine(made):
             made.close()
             raise TypeError
-        text = "" if made is None else shorten(" ".join(str(made)[: 10 * CHARS_MAX].split()), CHARS_MAX)
+        return "" if made is None else make_line(str(made))
     except RAISED_BY_USERS as error:
         _warn_once(name, type(error).__name__)  # the message may quote data
         return ""
-    return "".join(char if char.isprintable() else "?" for char in text)
+
+
+def make_line(text: str) -> str:
+    """Return the text as one short line of printable characters."""
+    line = shorten(" ".join(text[: 10 * CHARS_MAX].split()), CHARS_MAX)
+    return "".join(char if char.isprintable() else "?" for char in line)
 
 
 @lru_cache(maxsize=1_000)

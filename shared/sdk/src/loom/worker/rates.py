@@ -18,6 +18,7 @@ from uuid import UUID
 from loom.client.payloads.annotations import read_signature
 from loom.clock import Duration
 from loom.kernel.store.rates import INTERVAL_MAX_US
+from loom.misuse import misuse
 
 NAME_CHARS_MAX = 200
 
@@ -51,17 +52,17 @@ class Rate:
 
 def _check_options(name: object, count: object, per: object, key: object) -> None:
     if not isinstance(name, str) or not 0 < len(name) <= NAME_CHARS_MAX or not name.isprintable():
-        raise ValueError(
+        raise misuse(
             f"a rate needs a name of 1 to {NAME_CHARS_MAX} printable characters, not {name!r}: "
             'write, for example, loom.Rate("stripe", 100)'
         )
     if not isinstance(count, int) or count < 1:
-        raise ValueError(
+        raise misuse(
             f"the count of the rate {name} must be a whole number from 1, not {count!r}: "
             f"for one attempt in two seconds, write loom.Rate({name!r}, 1, per=2)"
         )
     if not isinstance(per, int | float | timedelta) or not 1 <= _us_of(per) <= INTERVAL_MAX_US:
-        raise ValueError(f"per must be positive seconds or a timedelta, of 30 years at most, not {per!r}")
+        raise misuse(f"per must be positive seconds or a timedelta, of 30 years at most, not {per!r}")
     if key is not None and (not callable(key) or iscoroutinefunction(key)):
         raise TypeError(
             f"the key of the rate {name} must be a function that isn't async, not {key!r}: "

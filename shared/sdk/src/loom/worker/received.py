@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, cast
 
+from loom.misuse import misuse
 from loom.worker.effects.commands import check_name
 
 R_co = TypeVar("R_co", covariant=True)
@@ -30,10 +31,10 @@ def match_types(names: str | Names, type: Any) -> dict[str, Any]:
     if not _are_names(listed):
         raise TypeError(f"ctx.receive takes a name, or a list or tuple of names, not {names!r}")
     if not listed:
-        raise ValueError("ctx.receive needs at least one name, or no message could end the wait")
+        raise misuse("ctx.receive needs at least one name, or no message could end the wait")
     by_name = cast("Mapping[str, Any]", type) if isinstance(type, Mapping) else dict.fromkeys(listed, type)
     if unknown := [name for name in by_name if name not in listed]:
-        raise ValueError(f"`type` has the name {unknown[0]!r}, which isn't among the names to receive: {list(listed)}")
+        raise misuse(f"`type` has the name {unknown[0]!r}, which isn't among the names to receive: {list(listed)}")
     return {check_name(name): by_name.get(name, Any) for name in listed}
 
 

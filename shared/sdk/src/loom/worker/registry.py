@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import functools
 import inspect
+import logging
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from typing import Any, Concatenate, Literal, ParamSpec, TypeVar, overload
 
-from loom.client.payloads.annotations import read_result_type, read_signature
+from loom.client.payloads.annotations import has_constraints, read_annotation, read_result_type, read_signature
 from loom.client.timings import Cron, Every, read_timing
 from loom.client.workflow_ref import WorkflowRef
 from loom.flow import Limit, read_limits
@@ -16,6 +17,8 @@ from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 
 P = ParamSpec("P")
 R = TypeVar("R")
+
+logger = logging.getLogger("loom.worker.registry")
 
 
 class Workflow(WorkflowRef[P, R]):
@@ -35,6 +38,7 @@ class Workflow(WorkflowRef[P, R]):
         *,
         schedule: Cron | Every | None = None,
         limits: Sequence[Limit] | Limit = (),
+        constraints: bool | None = None,
     ) -> None:
         if not inspect.iscoroutinefunction(function):
             raise TypeError(f"workflow {name} must be an async function")
@@ -51,6 +55,7 @@ class Workflow(WorkflowRef[P, R]):
         if schedule is not None:
             self.check_arguments((), {})
         self.limits = read_limits(limits)
+        self.constraints = constraints
         self.key = str(WorkflowKey(name, version))  # by which workers claim executions
 
     @functools.cached_property
@@ -90,6 +95,7 @@ def workflow(
     retry: Retry | None = DEFAULT_RETRY,
     schedule: Cron | Every | None = None,
     limits: Sequence[Limit] | Limit = (),
+    constraints: bool | None = None,
 ) -> Callable[[Callable[Concatenate[Any, P], Awaitable[R]]], Workflow[P, R]]: ...
 def workflow(
     function: Any = None,
@@ -101,6 +107,7 @@ def workflow(
     retry: Retry | None = DEFAULT_RETRY,
     schedule: Cron | Every | None = None,
     limits: Sequence[Limit] | Limit = (),
+    constraints: bool | None = None,
 ) -> Any:
     """Make an async function a workflow. Its first parameter is the Context.
 
@@ -116,12 +123,17 @@ def workflow(
       Without it, the worker's applies: by default five attempts, which end within three seconds
     - `schedule`: its workers have it started at these times, such as `loom.Cron("0 6 * * *")` or `loom.Every(900)`
     - `limits`: limits of the groups in its workers' queue, such as `[loom.flow.Limit(running=2)]`
+    - `constraints`: whether arguments must meet those in the annotations of its parameters, such as `PositiveInt`.
+      Without it they needn't, and the worker warns
 
     Raises TypeError if the function isn't async, or has a `schedule` and needs arguments.
     """
 
     def decorate(function: Callable[..., Any]) -> Workflow[..., Any]:
-        return Workflow(function, name or function.__name__, version, on_bug, retry, schedule=schedule, limits=limits)
+        called = name or function.__name__
+        return Workflow(
+            function, called, version, on_bug, retry, schedule=schedule, limits=limits, constraints=constraints
+        )
 
     return decorate if function is None else decorate(function)
 
@@ -141,3 +153,16 @@ def register(workflows: Iterable[Workflow[..., Any]]) -> Mapping[str, Workflow[.
     if not by_key:
         raise ValueError("a worker needs at least one workflow")
     return by_key
+
+
+def warn_of_constraints(workflows: Iterable[Workflow[..., Any]]) -> None:
+    """Log a warning for each workflow that has constraints in its parameters, but no word on checking them."""
+    for each in workflows:
+        names = list(read_signature(each.function).parameters)[1:] if each.constraints is None else ()
+        ignored = [name for name in names if has_constraints(read_annotation(each.function, name, with_extras=True))]
+        if ignored:
+            logger.warning(
+                "the workflow %s ignores the constraints of %s: check them with @loom.workflow(constraints=True)",
+                each.key,
+                " and ".join(ignored),
+            )

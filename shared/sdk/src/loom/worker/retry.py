@@ -7,8 +7,9 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Literal
 
-from loom.clock import Duration, ms_of
+from loom.clock import Duration, ms_left
 from loom.errors import Fatal
+from loom.misuse import misuse
 
 _DOUBLINGS_MAX = 64  # keeps `factor ** attempt` from overflowing
 _EXPECTED_MAX = 10_000  # attempts within a duration. With its park, each adds three events to a log that holds 50,000
@@ -50,9 +51,9 @@ class Retry:
 
     def __post_init__(self) -> None:
         if self.then not in ("fail", "block"):
-            raise ValueError(f"then must be 'fail' or 'block', not {self.then!r}")
+            raise misuse(f"then must be 'fail' or 'block', not {self.then!r}")
         if self.max_attempts < 1 or self.initial < 0 or self.factor < 1 or self.cap < self.initial:
-            raise ValueError(
+            raise misuse(
                 f"invalid retry policy: max_attempts and factor must be at least 1, initial 0 or more, "
                 f"and cap no less than initial: {self}"
             )
@@ -61,10 +62,10 @@ class Retry:
 
     def _check_duration(self, duration: Duration) -> None:
         if duration == math.inf:
-            raise ValueError("duration must be finite, because each attempt is recorded: use then='block' after it")
-        pause_min_s = ms_of(duration) / 1000 / _EXPECTED_MAX * (2 if self.jitter else 1)
+            raise misuse("duration must be finite, because each attempt is recorded: use then='block' after it")
+        pause_min_s = ms_left(duration) / 1000 / _EXPECTED_MAX * (2 if self.jitter else 1)
         if self._attempts_max > _EXPECTED_MAX and self._ceiling_s(_EXPECTED_MAX) < pause_min_s:
-            raise ValueError(
+            raise misuse(
                 f"invalid retry policy: it would make more than {_EXPECTED_MAX:,} attempts, which fill the event log: "
                 f"let the delays grow to cap={math.ceil(pause_min_s)} or more, or set max_attempts: {self}"
             )
@@ -89,7 +90,7 @@ class Retry:
         return math.inf if is_unlimited else self.max_attempts
 
     def _left_ms(self, failing_ms: int) -> float:
-        return math.inf if self.duration is None else ms_of(self.duration) - failing_ms
+        return math.inf if self.duration is None else ms_left(self.duration) - failing_ms
 
     def _is_final(self, error: BaseException) -> bool:
         return isinstance(error, (Fatal, *self.non_retryable))

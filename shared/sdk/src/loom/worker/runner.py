@@ -33,7 +33,7 @@ from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
 from loom.worker.log_records import mark_log_records
-from loom.worker.registry import Workflow, register
+from loom.worker.registry import Workflow, register, warn_of_constraints
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 from loom.worker.running.gates import Gates
 from loom.worker.running.run import Run, RunResult
@@ -226,6 +226,7 @@ class Worker:
         )
 
     async def _work(self, runtime: WorkerRuntime) -> None:
+        warn_of_constraints(self._workflows.values())
         if self._name:
             await self._name.shorten_old_leases(self._store, runtime.limits.lease_min_ms)
         async with asyncio.TaskGroup() as tasks:

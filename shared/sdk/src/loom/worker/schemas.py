@@ -24,7 +24,8 @@ def describe_workflow(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
     parameters = list(read_signature(workflow.function).parameters.values())
     if parameters and parameters[0].kind is not Parameter.VAR_POSITIONAL:
         del parameters[0]  # the context
-    annotations = {each.name: read_annotation(workflow.function, each.name) for each in parameters}
+    extras = bool(workflow.constraints)
+    annotations = {each.name: read_annotation(workflow.function, each.name, with_extras=extras) for each in parameters}
     schemas, definitions = _generate(annotations, "validation")
     results, result_definitions = _generate({"": workflow.result_type}, "serialization")
     return c.WorkflowDescription(

@@ -11,12 +11,12 @@ from collections.abc import Callable, Coroutine
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
 
 from loom.client.payloads.annotations import read_result_type
-from loom.clock import Duration, ms_of
+from loom.clock import Duration, ms_left, ms_of
 from loom.hooks import HOOKS
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.labels import Label, check_label
 from loom.worker.rates import Rate, read_rate
-from loom.worker.retry import DEFAULT_RETRY, Retry, choose_retry, read_retry
+from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read_retry
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
 
@@ -92,7 +92,7 @@ class Step(Generic[P, R, T]):
         if retry is not _UNCHANGED:
             step.retry = read_retry(retry)
         if timeout is not _UNCHANGED:
-            step.timeout_ms = ms_of(timeout)
+            step.timeout_ms = ms_left(timeout)
         if rate is not _UNCHANGED:
             step.rate = read_rate(rate)
         return step
@@ -163,7 +163,7 @@ def step(
     - `name`: the step's name in the event log, by default the function's
     - `retry`: how often a failed step is tried, and when. None means once. Without it, the policy of the workflow or
       the worker applies. If they have none, the step fails after five attempts, which end within three seconds
-    - `timeout`: how long each attempt may take, in seconds or as a timedelta
+    - `timeout`: how long each attempt may take, in seconds or as a timedelta. Without any time, the step fails at once
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
     - `label`: a text beside the step's name in the timeline, or a function that makes it from some of the arguments:
       `lambda order: order.id`. You may change it at any time. A worker with a codec doesn't call the function
@@ -179,7 +179,7 @@ def step(
 
 def retry_of(step: Step[..., Any, Any], default: Retry) -> Retry:
     """Return the policy for a step in a workflow whose steps have this default."""
-    retry = choose_retry(step.retry, default)
+    retry = NO_RETRY if step.timeout_ms == 0 else choose_retry(step.retry, default)
     if not step._non_retryable:
         return retry
     return dataclasses.replace(retry, non_retryable=(*retry.non_retryable, *step._non_retryable))

@@ -76,7 +76,7 @@ def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
 def _replay(instance: WorkflowInstance, job: ReplayJob) -> BaseException | None:
     """Return the error that stopped the replay, or None."""
     try:
-        instance.context.patches.preview(job.events)
+        instance.context.preview(job.events)
         for event in filter(defaults.may_hold, job.events):
             instance.preview(event)
         for event in job.events[: job.until]:

@@ -10,11 +10,12 @@ import sys
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
 from types import SimpleNamespace
-from typing import Any, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, get_args, get_origin, get_type_hints
 from weakref import WeakKeyDictionary
 
 from pydantic import TypeAdapter
 from pydantic.errors import PydanticUserError
+from pydantic.fields import FieldInfo
 
 if sys.version_info >= (3, 14):  # it evaluates annotations when they are read, which raises for unknown names
     from annotationlib import Format
@@ -27,7 +28,8 @@ else:
 
 logger = logging.getLogger("loom.client.payloads")
 
-_resolved: WeakKeyDictionary[Any, dict[str, Any]] = WeakKeyDictionary()  # weak, because closures come and go
+_resolved: WeakKeyDictionary[Any, dict[str, tuple[Any, Any]]] = WeakKeyDictionary()  # weak: closures come and go
+_CONSTRAINING = ("annotated_types", "pydantic.types", "pydantic.functional_validators")
 
 
 def read_result_type(function: Callable[..., Any]) -> Any:
@@ -40,10 +42,11 @@ def read_result_type(function: Callable[..., Any]) -> Any:
     return get_args(annotation)[-1] if get_origin(annotation) in (Awaitable, Coroutine) else annotation
 
 
-def read_annotation(owner: Any, name: str) -> Any:
+def read_annotation(owner: Any, name: str, *, with_extras: bool = False) -> Any:
     """Return the annotation of a function's parameter, or of a class's field. Any if it has none.
 
     A name that the module imports under `TYPE_CHECKING` is imported now. Other unknown names count as Any.
+    `with_extras`: keep those of `Annotated`, such as the constraint of `PositiveInt`.
     """
     owner = _locate_definition(owner)
     if owner is None:
@@ -52,8 +55,21 @@ def read_annotation(owner: Any, name: str) -> Any:
     if name not in known:
         definitions = owner.__mro__ if isinstance(owner, type) else (owner,)
         found = ((each, annotations[name]) for each in definitions if name in (annotations := _list_annotations(each)))
-        known[name] = next((_resolve(*definition, name) for definition in found), Any)
-    return known[name]
+        known[name] = next((_resolve(*definition, name) for definition in found), (Any, Any))
+    return known[name][with_extras]
+
+
+def has_constraints(annotation: Any) -> bool:
+    """Return whether an annotation or a part of it has extras that pydantic would check or apply."""
+    if get_origin(annotation) is Annotated and any(map(_is_constraint, annotation.__metadata__)):
+        return True
+    return any(map(has_constraints, get_args(annotation)))
+
+
+def _is_constraint(extra: Any) -> bool:
+    if isinstance(extra, FieldInfo):
+        return bool(extra.metadata)
+    return type(extra).__module__ in _CONSTRAINING
 
 
 def _locate_definition(owner: Any) -> Any:
@@ -67,21 +83,23 @@ def _locate_definition(owner: Any) -> Any:
     return owner if inspect.isfunction(owner) else None
 
 
-def _resolve(owner: Any, annotation: Any, name: str) -> Any:
+def _resolve(owner: Any, annotation: Any, name: str) -> tuple[Any, Any]:
+    """Return the annotation without and with its extras."""
     module = sys.modules.get(owner.__module__)
     scope = getattr(owner, "__globals__", None) or (vars(module) if module else {})
     names = _list_local_names(owner)
     holder = SimpleNamespace(__annotations__={name: annotation})
     while True:
         try:
-            return get_type_hints(holder, scope, dict(names))[name]
+            plain, whole = (get_type_hints(holder, scope, dict(names), extras)[name] for extras in (False, True))
+            return plain, whole
         except Exception as error:  # evaluates annotations in quotes, which may raise anything
             missing = error.name if isinstance(error, NameError) else None
             found = _import_for_checkers(module, missing) if missing else Any
             if found is Any:
                 logger.warning("can't resolve the annotation of %s in %s: %s", name, owner.__qualname__, error)
             if not missing or missing in names:
-                return Any
+                return Any, Any
             names[missing] = found
 
 

@@ -107,20 +107,23 @@ class Converter:
                 raise _hide_input(error) from None
             raise
 
-    def unpack_input(self, function: Function, form: Any, types: RawJson | None) -> Arguments:
+    def unpack_input(
+        self, function: Function, form: Any, types: RawJson | None, *, constraints: bool = False
+    ) -> Arguments:
         """Return the arguments of a workflow function, without its first one. Raises as `unpack`.
 
         A list has positional arguments, an object has keyword arguments, null means no arguments, and any other value
-        is the only argument. Raises TypeError if they don't match the signature.
+        is the only argument. Raises TypeError if they don't match the signature. `constraints`: apply the extras of
+        `Annotated`.
         """
-        return self._unpack_input(function, form, decode_note(types))
+        return self._unpack_input(function, form, decode_note(types), constraints=constraints)
 
-    def _unpack_input(self, function: Function, form: Any, note: Note) -> Arguments:
+    def _unpack_input(self, function: Function, form: Any, note: Note, *, constraints: bool = False) -> Arguments:
         def convert(key: int | str, item: Any, name: str) -> Any:
             item_note = read_item_note(note, key) if isinstance(form, list | dict) else note
             subject = f"the argument {name} of {getattr(function, '__name__', 'the workflow')}"
             try:
-                return self._unpack(item, item_note, read_annotation(function, name), subject)
+                return self._unpack(item, item_note, read_annotation(function, name, with_extras=constraints), subject)
             except ValidationError as error:
                 error.add_note(f"{subject} doesn't fit its annotation:")
                 raise
@@ -148,7 +151,9 @@ class FormerConverter(Converter):
     def unpack(self, form: Any, types: RawJson | None, annotation: Any, subject: str) -> Any:
         return former.decode_value(form, annotation)
 
-    def unpack_input(self, function: Function, form: Any, types: RawJson | None) -> Arguments:
+    def unpack_input(
+        self, function: Function, form: Any, types: RawJson | None, *, constraints: bool = False
+    ) -> Arguments:
         hints = former.read_hints(function)
         return _convert_input(function, form, lambda _, item, name: former.decode_value(item, hints.get(name, Any)))
 

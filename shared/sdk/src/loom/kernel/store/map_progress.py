@@ -11,7 +11,10 @@ MEMBER = "maps"
 """In STEP_STARTED: a list of the running maps, each as its name, the number of finished items and that of all."""
 
 TYPE = "progress"
-"""The `type` of a STEP_COMPLETED that only has this member. A worker writes it if no step starts."""
+"""The `type` of a STEP_COMPLETED that ends no command. A worker writes it if no step starts, and for limits."""
+
+LIMITS = "limits"
+"""A list of limits, each as the id of its map, the number of finished items from which it applies, and the limit."""
 
 EVENTS_READ = 200
 """The number of newest events that `why` searches. A worker repeats the progress after half as many."""

@@ -286,6 +286,8 @@ async def run_attempt(step: Step[..., Any, Any], args: Any, kwargs: Any, view: T
     """Run the step's function and return its result. Raises its exception, or TimeoutError after the step's timeout."""
     if step.timeout_ms is None:
         return await _call(step, args, kwargs, view, submit)
+    if step.timeout_ms == 0:  # otherwise it could have its effect, and nobody would get the result
+        raise _describe_timeout(step)
     view = replace(view, deadline=datetime.now(UTC) + timedelta(milliseconds=step.timeout_ms))
     deadline = asyncio.timeout(step.timeout_ms / 1000)
     try:

@@ -263,7 +263,8 @@ class WorkflowInstance:
 
     async def _main(self, form: Any, types: RawJson | None) -> Any:
         isolate_decimals()
-        args, kwargs = self.converter.unpack_input(self._workflow.function, form, types)
+        constraints = bool(self._workflow.constraints)
+        args, kwargs = self.converter.unpack_input(self._workflow.function, form, types, constraints=constraints)
         self._fill_defaults(kwargs or args, form if kwargs else split_input(form)[0], types, "input")
         return await self._workflow.function(self.context, *args, **kwargs)
 
@@ -445,6 +446,7 @@ class WorkflowInstance:
 
     def _compare_park(self, event: Event, payload: Any) -> None:
         self._parked = True
+        self.context.maps.room.apply_park(payload)
         self.blocked_steps.apply_park(payload)
         self._left_over.clear()
         if event.seq <= self._copied:  # its timers and marks were those of another run
@@ -514,11 +516,19 @@ class WorkflowInstance:
         """Return the command with this id. Raises NonDeterminism if there is none, or its type differs."""
         command = self.commands.by_id.get(id)
         if command is None:
-            expected = f"{type_name or 'wait'} {id}"
-            raise NonDeterminism(expected, self.commands.describe_latest(id.split("/", 1)[0]), _at(event))
+            expected, actual = f"{type_name or 'wait'} {id}", self.commands.describe_latest(id.split("/", 1)[0])
+            if (command := self._widen_maps_for(id)) is None:
+                raise NonDeterminism(expected, actual, _at(event))
         if type_name is not None and type_name != command.request.TYPE:
             raise NonDeterminism(f"{type_name} {id}", command.label, _at(event))
         return command
+
+    def _widen_maps_for(self, id: str) -> Command | None:
+        """Return a command that the first run has made earlier, because its map had a higher limit."""
+        while id not in self.commands.by_id and self.context.maps.widen(id):
+            self.run()
+        self._index_new_commands()
+        return self.commands.by_id.get(id)
 
     def _describe_latest_for(self, key: str) -> str:
         return self.commands.describe_latest(key.split("/", 1)[0])

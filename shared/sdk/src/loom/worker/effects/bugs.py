@@ -11,6 +11,7 @@ import pydantic
 
 from loom.client.failures import describe_exception
 from loom.errors import ChildFailed, LoopRunning, NotReplaySafe, StepFailed, TooLarge, UnsupportedValue
+from loom.misuse import is_misuse
 from loom.worker.effects.outcomes import ResultTooLarge
 
 MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to hold the place and some advice
@@ -35,7 +36,7 @@ def is_bug(error: BaseException) -> bool:
     if isinstance(error, StepFailed | ChildFailed):
         return error.is_bug
     is_built_in = isinstance(error, _BUILT_IN) and type(error).__module__ == "builtins"
-    return is_built_in or isinstance(error, _OF_LOOM)
+    return is_built_in or isinstance(error, _OF_LOOM) or is_misuse(error)
 
 
 def locate_bug(error: object) -> BaseException | None:
@@ -46,10 +47,13 @@ def locate_bug(error: object) -> BaseException | None:
 
 
 def has_workflow_bug(error: BaseException) -> bool:
-    """Return whether the exception or its group has a bug of the workflow function itself, not of a step or child."""
+    """Return whether the exception or its group has a bug of the workflow function itself, not of a step or child.
+
+    A misuse doesn't count, because the data of one item may cause it.
+    """
     if isinstance(error, BaseExceptionGroup):
         return any(map(has_workflow_bug, error.exceptions))
-    return is_bug(error) and not isinstance(error, StepFailed | ChildFailed)
+    return is_bug(error) and not isinstance(error, StepFailed | ChildFailed) and not is_misuse(error)
 
 
 def outline_error(error: BaseException) -> str:

@@ -4,17 +4,20 @@ from __future__ import annotations
 
 import asyncio
 import contextvars
+import math
 import sys
 from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import date, datetime
 from typing import Any, ClassVar, Literal
 
 from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import UNKNOWN, Converter, Packed
 from loom.client.payloads.former import digest_value
 from loom.client.workflow_ref import Close, Scope
+from loom.clock import WAIT_MAX_MS
 from loom.errors import UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
@@ -23,8 +26,10 @@ from loom.kernel.model.parks import Child, ChildWait, Group, GroupWait, Message,
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store import rates
 from loom.kernel.store.validation import text_form
+from loom.misuse import misuse, tolerate
 from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.fingerprints import Fingerprint
+from loom.worker.effects.maps import Maps
 from loom.worker.effects.snapshots import Snapshot
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowFuture
@@ -230,6 +235,19 @@ class Sleep:
 
     delay_ms: int
     event: str | None = None
+    ends_at: Instant | None = None  # instead of the delay, because the workflow's time may be behind
+
+    @classmethod
+    def until(cls, time: date, now: Instant) -> Sleep:
+        """Return the sleep that ends at this time, and not before. Raises TypeError unless it has a zone."""
+        if not isinstance(time, datetime) or time.utcoffset() is None:
+            raise TypeError(f"ctx.sleep needs a datetime with a time zone, not {time}: add one, such as datetime.UTC")
+        delay_ms = min(max(math.ceil(round(time.timestamp() * 1000, 3)) - now, 0), WAIT_MAX_MS)
+        return cls(delay_ms, ends_at=Instant(now + delay_ms))
+
+    def locate_end(self, now: Instant) -> Instant:
+        """Return when it ends if it begins now."""
+        return self.ends_at or Instant(now + self.delay_ms)
 
 
 @dataclass(frozen=True, slots=True)
@@ -343,9 +361,9 @@ class Command:
                 return (rates.make_wait(self.held_by, self.retry_at),)
             case RunStep() if self.retry_at is not None:
                 return (TimerWait(id=self.id, timer=Timer(wake_at=self.retry_at)),)
-            case Sleep(delay_ms=delay_ms):
-                delay = delay_ms if self.wake_at is None else None
-                return (TimerWait(id=self.id, timer=Timer(wake_at=self.wake_at, delay_ms=delay)),)
+            case Sleep(delay_ms=delay_ms, ends_at=ends_at):
+                at = self.wake_at or ends_at
+                return (TimerWait(id=self.id, timer=Timer(wake_at=at, delay_ms=delay_ms if at is None else None)),)
             case AwaitMessage(types=names, key=key):
                 return tuple(
                     MessageWait(id=f"{self.id}#{nth}" if nth else self.id, message=Message(name=name, key=key))
@@ -374,6 +392,7 @@ class Commands:
         self.by_id: dict[str, Command] = {}
         self.new: list[Command] = []  # in the order of the calls; emptied by `take_new_commands`
         self.context: object = None  # the workflow function's first argument
+        self.maps: Maps | None = None
         self._counts: Counter[tuple[str, str]] = Counter()
         loop.call_step = self.call_step
 
@@ -382,10 +401,10 @@ class Commands:
     ) -> WorkflowFuture:
         """Add a command that runs a step, and return the future for its result, by default of the annotated type.
 
-        Raises ValueError if the step's name or label is too long or unprintable.
+        Raises ValueError if the step's name is too long or unprintable.
         """
         if isinstance(step.label, str):
-            check_name(step.label)
+            _tolerate_label(step.label)
         if result_type is UNKNOWN:
             result_type = self.converter.read_result_type(step.plain)
         request = RunStep(step, Snapshot(args, kwargs, shared=self.context), self.context, result_type)
@@ -415,6 +434,8 @@ class Commands:
             command.handled_bug = locate_bug(sys.exception())
             self.by_id[command.id] = command
             self.new.append(command)
+            if self.maps:
+                self.maps.count(branch, request.TYPE, command)
         return future
 
     def _add_digest(self, command: Command, compared: dict[str, Any]) -> None:
@@ -461,18 +482,25 @@ class Commands:
 def check_name(name: str) -> str:
     """Return `name` if it can be part of a command's id. Raises ValueError if it is empty, too long or unprintable."""
     if not name or len(name) > NAME_CHARS_MAX or not name.isprintable():
-        raise ValueError(f"a name must have 1 to {NAME_CHARS_MAX} printable characters, not {name!r}")
+        raise misuse(f"a name must have 1 to {NAME_CHARS_MAX} printable characters, not {name!r}")
     return name
+
+
+def _tolerate_label(label: str) -> None:
+    try:
+        check_name(label)
+    except ValueError as error:
+        tolerate(error)
 
 
 def check_key(key: str | None) -> str | None:
     """Return `key` if a message can have it, or None if any key will do. Raises ValueError for an invalid one."""
     if key is not None and (rule := text_form(Message, "key").why_not(key)):
-        raise ValueError(f"a key {rule}, not {key[:80]!r}")
+        raise misuse(f"a key {rule}, not {key[:80]!r}")
     return key
 
 
 def _check_id(id: str) -> str:
     if len(id) > ID_CHARS_MAX:
-        raise ValueError(f"tasks are nested too deeply: the command's id would be too long: {id[:80]}…")
+        raise misuse(f"tasks are nested too deeply: the command's id would be too long: {id[:80]}…")
     return id

@@ -6,6 +6,9 @@ from collections.abc import Sequence
 
 from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
 
+TOLERANT = "loom.tolerant"
+"""Loom's own patch. With it, a log with older replay rules gets no error for data that the rules 7 tolerate."""
+
 _COPIED = (EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME)
 _ENDS = (EventKind.STEP_COMPLETED, EventKind.STEP_FAILED)
 _UNBOUND_ENDS = ("step", "defaults")  # types of ends that only follow from earlier events
@@ -21,6 +24,13 @@ class Patches:
         self._recorded: set[str] = set()
         self._new: list[str] = []
         self._bound_until = 0
+        self.may_tolerate = True  # false while older workers may run, which lack that patch
+        self._is_tolerant: bool | None = None
+
+    @property
+    def is_unbound(self) -> bool:
+        """True if no code has got past this place, so that no event depends on what the function does now."""
+        return self.seq >= self._bound_until
 
     def preview(self, events: Sequence[Event]) -> None:
         """Look at all events of a replay before it begins. Their values needn't be decoded."""
@@ -31,10 +41,17 @@ class Patches:
     def decide(self, name: str) -> bool:
         """Return whether the run takes the new branch. The first call decides for all later ones."""
         if name not in self.decided:
-            self.decided[name] = name in self._recorded or self.seq >= self._bound_until
+            self.decided[name] = name in self._recorded or self.is_unbound
             if self.decided[name] and name not in self._recorded:
                 self._new.append(name)
         return self.decided[name]
+
+    def is_tolerant(self) -> bool:
+        """Return whether the run has the patch TOLERANT. The first call decides, as in `decide`."""
+        if self._is_tolerant is None:
+            self._is_tolerant = (self.may_tolerate or TOLERANT in self._recorded) and self.decide(TOLERANT)
+            self.decided.pop(TOLERANT, None)  # users have no old branch to remove
+        return self._is_tolerant
 
     def take_new(self) -> list[str]:
         """Return the patches that are on, but not in the log. Record them before any command that follows them."""
@@ -43,7 +60,7 @@ class Patches:
 
     def list_unknown(self) -> list[str]:
         """Return the patches in the log that the function hasn't asked for."""
-        return sorted(self._recorded - self.decided.keys())
+        return sorted(self._recorded - self.decided.keys() - {TOLERANT})
 
 
 def locate_last_binding(events: Sequence[Event]) -> int:

@@ -8,6 +8,7 @@ from loom.client.status import encode_status
 from loom.kernel.model.records import Meta, NewMeta
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import text_form
+from loom.misuse import misuse
 
 _LIMITS = Limits()
 
@@ -28,7 +29,7 @@ class StatusBoard:
         """Set the status. Raises ValueError if it is too large."""
         meta = encode_status(value)
         if len(meta.encode()) > _LIMITS.meta_bytes:
-            raise ValueError(f"the status has {len(meta.encode())} bytes, at most {_LIMITS.meta_bytes}: shorten it")
+            raise misuse(f"the status has {len(meta.encode())} bytes, at most {_LIMITS.meta_bytes}: shorten it")
         state = value if isinstance(value, str) else ""
         self._set(meta=meta, state=state if text_form(NewMeta, "state").why_not(state) is None else "")
 
@@ -36,10 +37,10 @@ class StatusBoard:
         """Add tags. Raises ValueError if one is malformed, or if there are too many."""
         rule = next((rule for tag in tags if (rule := text_form(NewMeta, "tags").why_not(tag))), None)
         if rule:
-            raise ValueError(f"a tag {rule}")
+            raise misuse(f"a tag {rule}")
         together = tuple(dict.fromkeys((*(self._latest.tags or ()), *tags)))
         if len(together) > _LIMITS.meta_tags:
-            raise ValueError(f"{len(together)} tags, at most {_LIMITS.meta_tags}: put the others into the status")
+            raise misuse(f"{len(together)} tags, at most {_LIMITS.meta_tags}: put the others into the status")
         self._set(tags=together)
 
     def _set(self, **members: Any) -> None:

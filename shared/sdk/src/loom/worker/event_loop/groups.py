@@ -5,20 +5,36 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Literal
 
+from loom.misuse import misuse, tolerate
+
 Policy = Literal["all", "any"] | int
 OnError = Literal["raise", "collect"]
 Arrivals = Sequence[tuple[int, Any | BaseException]]
 """The finished members in the order in which they finished: index among the members, and result or exception."""
 
 
+def read_policy(policy: Policy, on_error: OnError, members: int) -> Policy:
+    """Return the policy for this many members. `collect` takes all if there are too few. Raises as `check_policy`."""
+    try:
+        check_policy(policy, on_error, members)
+    except ValueError as error:
+        needed = 1 if policy == "any" else policy
+        are_too_few = on_error == "collect" and isinstance(needed, int) and needed > members
+        if not are_too_few and not needed == members == 0:
+            raise
+        tolerate(error)
+        return members
+    return policy
+
+
 def check_policy(policy: Policy, on_error: OnError, members: int) -> None:
     """Raise ValueError if `policy` or `on_error` is invalid, or if there are no members."""
     if not members:
-        raise ValueError("gather needs at least one member")
+        raise misuse("gather needs at least one member")
     if policy not in ("all", "any") and not (isinstance(policy, int) and 1 <= policy <= members):
-        raise ValueError(f"policy must be 'all', 'any' or a number from 1 to {members}, not {policy!r}")
+        raise misuse(f"policy must be 'all', 'any' or a number from 1 to {members}, not {policy!r}")
     if on_error not in ("raise", "collect"):
-        raise ValueError(f"on_error must be 'raise' or 'collect', not {on_error!r}")
+        raise misuse(f"on_error must be 'raise' or 'collect', not {on_error!r}")
 
 
 def is_met(policy: Policy, on_error: OnError, arrivals: Arrivals, members: int) -> bool:

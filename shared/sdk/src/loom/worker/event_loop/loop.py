@@ -62,6 +62,9 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     context: Any = None
     """The workflow function's first argument. Adapters for agents find it here."""
 
+    is_tolerant: Callable[[], bool] | None = None
+    """Under older replay rules, returns whether `loom.misuse.tolerate` may let the workflow function go on."""
+
     def __init__(self) -> None:
         self.poison: NotReplaySafe | None = None
         self.is_detached = False

@@ -4,21 +4,32 @@ from __future__ import annotations
 
 import asyncio
 import inspect
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Sized
+from dataclasses import dataclass, field
 from typing import Any
 
+from loom.misuse import misuse, tolerate
 from loom.worker.event_loop import groups
 from loom.worker.event_loop.waiting import outcome_of
 
 
 @dataclass(slots=True, eq=False)
 class Progress:
-    """The progress of one map."""
+    """The progress of one map. `limit` is the one that applies now, and `wanted` the one in the code."""
 
+    id: str
     name: str
     total: int
+    wanted: int
+    limit: int
+    begun: int = 0
     done: int = 0
+    ended: asyncio.Queue[asyncio.Future[Any] | None] = field(default_factory=asyncio.Queue)  # None: `limit` has risen
+
+    def widen(self) -> None:
+        """Let one more item run at a time."""
+        self.limit += 1
+        self.ended.put_nowait(None)
 
 
 def list_items(items: Iterable[Any], limit: int, on_error: groups.OnError) -> list[Any]:
@@ -28,35 +39,48 @@ def list_items(items: Iterable[Any], limit: int, on_error: groups.OnError) -> li
     if isinstance(items, str | bytes):
         raise TypeError("ctx.map would make a call for each character of this text: pass a list")
     if type(limit) is not int or limit < 1:
-        raise ValueError(f"limit must be a whole number of at least 1, not {limit!r}")
+        error = misuse(f"limit must be a whole number of at least 1, not {limit!r}")
+        if limit != 0 or not isinstance(items, Sized) or len(items):
+            raise error
+        tolerate(error)  # `limit=len(items)`
     groups.check_policy("all", on_error, 1)
     return list(items)
 
 
 async def call_each(
-    begin: Callable[[Any], Any], items: list[Any], limit: int, raises: Callable[[Any], bool], progress: Progress
+    begin: Callable[[Any], Any],
+    items: list[Any],
+    raises: Callable[[Any], bool],
+    progress: Progress,
+    choose_limit: Callable[[Progress], None],
 ) -> list[Any]:
     """Call `begin` for each item in order, and return what its awaitables yield.
 
     `raises`: whether an exception ends the map and cancels what runs. Other exceptions take the place of results.
+    `choose_limit` is called at the beginning, and whenever an item has ended while others wait for a place.
     """
     results: list[Any] = [None] * len(items)
     running: dict[asyncio.Future[Any], list[int]] = {}  # with their places: items may share a future
-    ended: asyncio.Queue[asyncio.Future[Any]] = asyncio.Queue()
+    ended = progress.ended
 
     async def take_next() -> None:
-        member = await ended.get()
+        if (member := await ended.get()) is None:
+            return
         outcome = outcome_of(member)
         if (member.cancelled() or member.exception()) and raises(outcome):
             raise outcome
         for place in running.pop(member):
             results[place] = outcome
             progress.done += 1
+        if progress.begun < progress.total:
+            choose_limit(progress)
 
+    choose_limit(progress)
     try:
         for place, item in enumerate(items):
-            if len(running) == limit:
+            while len(running) >= progress.limit:
                 await take_next()
+            progress.begun += 1
             member = _as_future(begin(item), progress.name)
             if member not in running:
                 member.add_done_callback(ended.put_nowait)

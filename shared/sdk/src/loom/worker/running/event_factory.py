@@ -15,7 +15,7 @@ from loom.kernel.store import blocked_steps, map_progress
 from loom.worker.driving import defaults
 from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, Command, Emit, RunStep
-from loom.worker.labels import make_label
+from loom.worker.labels import make_label, make_line
 
 
 def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
@@ -125,7 +125,7 @@ def _read_label(request: RunStep, has_codec: bool) -> str | None:
     """With a codec no label is made from the arguments, because the store would get it as readable text."""
     step = request.step
     if not callable(step.label):
-        return step.label
+        return step.label and make_line(step.label)
     return None if has_codec else make_label(step.name, step.label, step.plain, request.copy_arguments)
 
 

@@ -184,7 +184,7 @@ class OwnedLog:
             events = []
         if (last_seq := Seq(self.last_seq + len(events))) < self._claimed_seq:
             events += [event async for page in self._read_pages(last_seq) for event in page]
-        self._instance.context.patches.preview(events)
+        self._instance.context.preview(events)
         self.last_event_at = events[-1].recorded_at if events else self.last_event_at
         for event in filter(defaults.may_hold, events):
             self._instance.preview(await self.values.read_event(event))

@@ -54,6 +54,7 @@ from loom.worker.effects.commands import (
     SendMessage,
     Sleep,
 )
+from loom.worker.effects.map_room import MapTooLarge
 from loom.worker.effects.outcomes import continuation_in, decide_terminal, failed_event
 from loom.worker.registry import Workflow
 from loom.worker.retry import choose_retry
@@ -121,6 +122,7 @@ class Run:
         self._is_kept = False  # the cache has the workflow function
         has_codec = runtime.codec is not None
         self._instance = warm.instance if warm else WorkflowInstance(workflow, claimed.head, has_codec=has_codec)
+        self._instance.context.patches.may_tolerate = runtime.gates.has_replay_7
         self._trace = RunTrace(claimed, warm.traces if warm else TraceLog())
         self._log = OwnedLog(
             runtime.store,
@@ -264,6 +266,8 @@ class Run:
                 await self._announcer.record_patch(name)
             if self._instance.done:
                 return await self._settle()
+            if overfull := await self._prepare_maps():
+                return await self._block_for(overfull)
             if self._log.has_unseen_cancel():
                 await self._log.record_cancel(self._now())
             elif misfit := self._instance.take_misfit():
@@ -289,6 +293,17 @@ class Run:
             else:
                 return await self._park()
 
+    async def _prepare_maps(self) -> MapTooLarge | None:
+        """Record the new limits of maps. Return an error instead if the log has no room for a map's items."""
+        maps, limits = self._instance.context.maps, self._runtime.limits
+        if not self._log.has_unseen_cancel():  # which ends the map, or else the execution would block again
+            left = limits.log_events - limits.log_reserved - max(maps.events, self._log.last_seq)
+            if overfull := maps.room.locate_overfull(left, is_new_only=self._head.replay_rules < 7):
+                return overfull
+        if new := maps.take_new_limits():
+            await self._log.record(event_factory.progress_made(maps.events, **new))
+        return None
+
     async def _catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""
         await self._log.flush()
@@ -302,7 +317,9 @@ class Run:
         for command in new_commands:
             self._remember_wait(command)
         groups = list(self._make_start_events(new_commands))
-        acts = [command for command in new_commands if not isinstance(command.request, _WAITS)]
+        acts = [
+            command for command in new_commands if not isinstance(command.request, _WAITS) or self._is_over(command)
+        ]
         if self._stopping or self._children_to_ignore or not await self._others.begin_with_events(acts, groups):
             for events in split_into_batches(groups, self._runtime.limits):
                 await self._append(*events)
@@ -324,7 +341,7 @@ class Run:
         self._instance.watch(command)
         self._log.has_unchecked_work = True
         if isinstance(command.request, Sleep):
-            due_at = command.wake_at or Instant(self._now() + command.request.delay_ms)
+            due_at = command.wake_at or command.request.locate_end(self._now())
             self._sleeps.add(due_at, command)
             if command.wake_at is None:
                 self._undated.append((command, due_at))
@@ -352,12 +369,27 @@ class Run:
             case RunStep():
                 await self._catch_up()
                 self._attempts.launch(command)
+            case Sleep() if self._is_over(command):
+                await self._end_at_once(command, command.request)
             case SendMessage():
                 await self._others.send(command, command.request)
             case Announce():
                 await self._announcer.announce(command, command.request, self._now())
             case BeginChild() | AttachChild():
                 await self._others.begin_child(command, command.request)
+
+    def _is_over(self, command: Command) -> bool:
+        """Return whether the command is a sleep or timeout without any time. A deadline in the log comes first."""
+        has_no_time = isinstance(command.request, Sleep) and command.request.delay_ms == 0
+        return has_no_time and (command.wake_at or 0) <= self._now() and not self._instance.done
+
+    async def _end_at_once(self, command: Command, sleep: Sleep) -> None:
+        """End a timeout without time before the commands that it covers begin. A waiting message still comes first."""
+        if sleep.event is None:
+            return await self._log.record(event_factory.step_completed(command, self._now()))
+        await self._log.flush()
+        while command.open and not self._instance.has_new_receive() and await self._consume():
+            self._forget_closed()
 
     async def _append(self, *events: NewEvent) -> None:
         ignore_outcomes, self._children_to_ignore = tuple(sorted(self._children_to_ignore)), set()

@@ -1,0 +1,87 @@
+"""The room that maps need in the event log. One that would fail halfway blocks its execution before that."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Protocol
+
+from loom.worker.event_loop.mapping import Progress
+
+_EVENTS = {"step": 2, "send": 2, "emit": 2, "announce": 2, "child": 3, "attach": 3, "await": 0, "gather": 0, "sleep": 0}
+"""The fewest events of a command, by its type. Other types have one."""
+
+_PARK_EVENTS = 3  # the park, its answer and the map's progress
+_PARKING = ("child", "attach")
+
+
+class MapTooLarge(Exception):
+    """The event log has no room for the items of a map. Users see this name in the reason for the block."""
+
+
+class Logged(Protocol):
+    """A command."""
+
+    @property
+    def is_logged(self) -> bool: ...
+
+
+@dataclass(slots=True)
+class _Use:
+    """What the items of one map have called so far. `first`: the first of their commands that has events."""
+
+    first: Logged
+    events: int = 0
+    parks: int = 0
+    is_allowed: bool = False  # an operator has resumed the execution after its block
+
+
+class Room:
+    """Estimates that each item needs as many events as those that have begun."""
+
+    def __init__(self) -> None:
+        self._uses: dict[Progress, _Use] = {}
+        self._changed: dict[Progress, _Use] = {}
+
+    def count(self, progress: Progress, type_name: str, command: Logged) -> None:
+        """Count a command that an item of this map has made."""
+        if events := _EVENTS.get(type_name, 1):
+            use = self._changed[progress] = self._uses.setdefault(progress, _Use(command))
+            use.events += events
+            use.parks += type_name in _PARKING
+
+    def forget(self, progress: Progress) -> None:
+        """Drop a map that has ended."""
+        self._uses.pop(progress, None)
+        self._changed.pop(progress, None)
+
+    def apply_park(self, payload: Any) -> None:
+        """Note a block for a map in a replay. Somebody has resumed the execution since."""
+        reason = payload["waits"][0].get("operator", {}).get("reason", "") if self._uses else ""
+        for progress, use in self._uses.items() if reason.startswith(MapTooLarge.__name__) else ():
+            use.is_allowed |= _name(progress) in reason
+
+    def locate_overfull(self, left: int, *, is_new_only: bool) -> MapTooLarge | None:
+        """Return the error for a map that needs more than `left` events. `is_new_only`: spare those that have begun."""
+        changed, self._changed = self._changed, {}
+        errors = (_judge(*each, left) for each in changed.items() if not (is_new_only and each[1].first.is_logged))
+        return next(filter(None, errors), None)
+
+
+def _judge(progress: Progress, use: _Use, left: int) -> MapTooLarge | None:
+    """A resume overrules the estimate, unless nothing has begun and even the fewest events are too many."""
+    is_new, share = not use.first.is_logged, (progress.total - progress.begun) / progress.begun
+    least = round(use.events * (share + is_new))
+    likely = least + round(use.parks * share * _PARK_EVENTS)
+    is_certain = is_new and least > left
+    if likely <= left or (use.is_allowed and not is_certain):
+        return None
+    state = "no item has begun" if is_new else f"{progress.done:,} have finished"
+    return MapTooLarge(
+        f"{_name(progress)} needs about {likely:,} more events, but the event log has room for {left:,}, and {state}: "
+        "change the code, so that each of several children maps a part"
+        + ("" if is_certain else ". If you only resume the execution, the map goes on and may fail halfway")
+    )
+
+
+def _name(progress: Progress) -> str:
+    return f"the map of {progress.name} over {progress.total:,} items"
