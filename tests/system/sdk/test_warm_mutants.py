@@ -4,9 +4,10 @@ import pytest
 
 from loom.worker.driving.child_waits import ChildWaits
 from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.running import warm_cache
-from tests.fixtures.mutant import always_true, no_op
+from loom.worker.running import key_samples, warm_cache
+from tests.fixtures.mutant import always_false, always_true, no_op
 from tests.system.sdk import test_replay_laws as laws
+from tests.unit.sdk import test_subjects as subjects
 from tests.unit.sdk import test_worker_fan_out as fan_out
 from tests.unit.sdk import test_worker_warm as warm
 
@@ -24,6 +25,18 @@ MUTANTS = {
     "warm with other code": (
         (warm_cache, "is_same_code", always_true),
         warm.test_an_execution_whose_version_has_changed_is_replayed_with_the_new_code,
+    ),
+    "warm without its key": (
+        (key_samples.KeySamples, "are_readable", always_true),
+        lambda: subjects.test_no_step_gets_a_value_whose_key_was_destroyed_during_a_park("input", subjects.WARM),
+    ),
+    "one sample for all subjects": (
+        (key_samples, "split_label", lambda coded: (None, coded)),
+        lambda: subjects.test_no_step_gets_a_value_whose_key_was_destroyed_during_a_park("attached", subjects.WARM),
+    ),
+    "never warm with a codec": (
+        (key_samples.KeySamples, "are_readable", always_false),
+        subjects.test_an_execution_stays_warm_while_its_own_keys_are_whole,
     ),
     "open waits forgotten": (
         (WorkflowInstance, "offer_again", no_op),

@@ -3,9 +3,12 @@ import asyncio
 import pytest
 
 import loom
+from loom.client.values import Values
 from loom.kernel import calls as c
+from loom.kernel.model.raw_json import RawJson
 from loom.subjects import KeyedCodec, Shredded
 from loom.testing import Loom, run_virtually
+from loom.worker.warm import Warm
 
 ADA, BOB = "customer-17", "Bob/ü"
 
@@ -72,12 +75,12 @@ async def sender(ctx: loom.Context, to: str) -> str:
     return "sent"
 
 
-def run(test, *workflows, codec=None):
+def run(test, *workflows, codec=None, **options):
     """Run the test with a worker, in virtual time."""
 
     async def main():
         async with Loom(codec=codec or Keys()) as env:
-            env.work(leaf, family, nested, sender, *workflows)
+            env.work(leaf, family, nested, sender, *workflows, **options)
             await test(env, env.client, env.client.codec)
 
     run_virtually(main)
@@ -215,3 +218,107 @@ def test_values_without_a_subject_are_stored_as_an_ordinary_codec_stores_them():
 
     assert codec.encode(b"data") == codec.decode(b"data") == b"data"
     assert codec.decode(codec.encode(look_alike)) == look_alike
+
+
+# --- warm executions --------------------------------------------------------------------------------------------------
+
+WARM = Warm(events_min=0, age_ms=None)
+
+
+def make_letter(effects):
+    """Return a workflow that gets an address, sleeps twice, and mails it. `effects` also has each of its replays."""
+
+    @loom.step
+    async def look_up(text: str, padding: int) -> str:
+        return text + " " * padding
+
+    @loom.step
+    async def mail(address: str) -> None:
+        effects.append(address.strip())
+
+    @loom.workflow
+    async def letter(ctx: loom.Context, source: str, address: str) -> None:
+        effects.append("replay")
+        if source == "attached":
+            address = await (await ctx.attach("other"))
+        elif source != "input":
+            address = await look_up(address, 300_000 if source == "large" else 0)
+        await ctx.sleep(60)
+        await ctx.sleep(60)
+        await mail(address)
+
+    return letter
+
+
+async def start_letter(client, letter, source):
+    """Start it so that only the value from `source` has Ada's key. Without a codec, a client stores plain input."""
+    await client.send("other", "more", "", start=leaf.options(subject=ADA), args=("ada@x.org",))
+    starter = client if source in ("input", "attached") else loom.Client(client.store)
+    subject = BOB if source == "attached" else ADA
+    await starter.start(letter.options(id="w", subject=subject), source, "ada@x.org")
+    await asyncio.sleep(90)
+
+
+@pytest.mark.parametrize("warm", [None, WARM], ids=["cold", "warm"])
+@pytest.mark.parametrize("source", ["input", "result", "large", "attached"])
+def test_no_step_gets_a_value_whose_key_was_destroyed_during_a_park(source, warm):
+    """Warm and cold end alike."""
+    letter = make_letter(effects := [])
+
+    async def test(env, client, keys):
+        await start_letter(client, letter, source)
+        keys.destroyed.add(ADA)
+
+        await env.until("w", "completed", "failed")
+        assert "ada@x.org" not in effects
+        with pytest.raises(loom.ExecutionFailed, match=f"Shredded: the key of {ADA} was destroyed"):
+            await client.result("w")
+
+    run(test, letter, warm=warm)
+
+
+def test_a_warm_execution_also_waits_for_a_key_service_that_is_down():
+    """It then goes on as a cold one does."""
+    letter = make_letter(effects := [])
+
+    async def test(env, client, keys):
+        await start_letter(client, letter, "input")
+        keys.is_down = True
+        await asyncio.sleep(35)
+        assert "ada@x.org" not in effects
+
+        keys.is_down = False
+
+        await client.result("w")
+        assert effects.count("ada@x.org") == 1
+
+    run(test, letter, warm=WARM)
+
+
+def test_an_execution_stays_warm_while_its_own_keys_are_whole():
+    """A test may also end after it has destroyed the key of a warm one."""
+    letter = make_letter(effects := [])
+
+    async def test(env, client, keys):
+        keys.destroyed.add(BOB)
+
+        await start_letter(client, letter, "input")
+
+        assert effects == ["replay"]
+        keys.destroyed.add(ADA)
+
+    run(test, letter, warm=WARM)
+
+
+def test_a_large_value_that_was_just_written_needs_its_key_too():
+    """Its writer reads it without asking the store."""
+
+    async def test(env, client, keys):
+        values = Values(env.memory.ask, client.namespace, keys, ADA)
+        marker = await values.write(RawJson.of("secret" * 100_000))
+        keys.destroyed.add(ADA)
+
+        with pytest.raises(Shredded):
+            await values.read(marker)
+
+    run(test)

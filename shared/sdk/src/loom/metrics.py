@@ -260,9 +260,10 @@ WARM_CLAIMS = Counter(
 )
 WARM_EVICTIONS = Counter(
     "loom_worker_warm_evictions_total",
-    "Parked workflows that left the worker's cache unused, by the limit reached; outdated: another worker continued",
+    "Parked workflows that left the worker's cache unused, by the limit reached; outdated: another worker continued, "
+    "key: the codec could no longer decode a value",
     fed_by=_WORKER,
-    labels={"reason": frozenset({"number", "bytes", "age", "outdated"})},
+    labels={"reason": frozenset({"number", "bytes", "age", "outdated", "key"})},
 )
 
 CATALOGUE: tuple[Metric, ...] = tuple(value for value in list(vars().values()) if isinstance(value, Metric))

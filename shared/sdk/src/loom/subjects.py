@@ -45,10 +45,15 @@ class KeyedCodec(ABC):
 
     def decode(self, data: bytes) -> bytes:
         """Return the value, decoded for the subject on its label."""
-        if not data.startswith(_LABEL):
-            return self.decode_for(None, data)
-        subject, _, coded = data.removeprefix(_LABEL).partition(b"\0")
-        return self.decode_for(subject.decode() or None, coded)
+        return self.decode_for(*split_label(data))
+
+
+def split_label(data: bytes) -> tuple[str | None, bytes]:
+    """Return the subject on the label of a coded value, and the codec's own bytes."""
+    if not data.startswith(_LABEL):
+        return None, data
+    subject, _, coded = data.removeprefix(_LABEL).partition(b"\0")
+    return subject.decode("utf-8", "surrogatepass") or None, coded
 
 
 __all__ = ["KeyedCodec", "Shredded"]

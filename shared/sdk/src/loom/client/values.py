@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 from base64 import b64decode, b64encode
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, Protocol, TypeVar
 
@@ -91,17 +92,24 @@ class Values:
 
     A coded or large value is replaced by a *marker*. Users' data that looks like one stays data: `write` escapes it.
 
-    `subject`: whose values are written. Those that are read name their own.
+    `subject`: whose values are written. Those that are read name their own. `on_coded`: gets the bytes that the codec
+    has returned or decoded.
     """
 
     def __init__(
-        self, ask: Asker, namespace: Namespace, codec: Codec | None = None, subject: str | None = None
+        self,
+        ask: Asker,
+        namespace: Namespace,
+        codec: Codec | None = None,
+        subject: str | None = None,
+        on_coded: Callable[[bytes], None] | None = None,
     ) -> None:
         self._ask = ask
         self._namespace = namespace
         self._codec = codec
         self.subject = subject
-        self._latest: tuple[str, RawJson] | None = None  # the last value stored, which a worker reads at once
+        self._on_coded = on_coded
+        self._latest: tuple[str, bytes] | None = None  # the last value as stored, which a worker reads at once
 
     def for_subject(self, subject: str | None) -> Values:
         """Return the same conversion for the values of this subject."""
@@ -146,7 +154,7 @@ class Values:
         elif len(data) <= inline_bytes:
             return value
         digest = hashlib.sha256(data).hexdigest()
-        self._latest = digest, value
+        self._latest = digest, data
         return (await self._ask(c.PutValue(namespace=self._namespace, digest=digest, data=data))).payload
 
     async def code_event(self, event: NewEvent) -> NewEvent:
@@ -179,9 +187,11 @@ class Values:
 
     def _encode(self, data: bytes) -> bytes:
         assert self._codec is not None
-        return (
-            self._codec.encode(data, self.subject) if isinstance(self._codec, KeyedCodec) else self._codec.encode(data)
-        )
+        codec = self._codec
+        coded = codec.encode(data, self.subject) if isinstance(codec, KeyedCodec) else codec.encode(data)
+        if self._on_coded is not None:
+            self._on_coded(coded)
+        return coded
 
     # Reading.
 
@@ -236,7 +246,7 @@ class Values:
     async def _fetch(self, digest: str, *, is_needed: bool) -> str | None:
         """Return the stored value. If there is none, the reference was only data, unless it `is_needed`."""
         if self._latest is not None and self._latest[0] == digest:
-            return self._latest[1]
+            return self._read_stored(self._latest[1])
         try:
             data = (await self._ask(c.ReadValue(namespace=self._namespace, digest=digest))).data
         except NotFound:
@@ -245,11 +255,16 @@ class Values:
             return None
         if hashlib.sha256(data).hexdigest() != digest:
             raise StoreUnavailable(f"the store returned other bytes for the value {digest}")
+        return self._read_stored(data)
+
+    def _read_stored(self, data: bytes) -> str:
         return (self._decode(data.removeprefix(_CODED_BYTES)) if data.startswith(_CODED_BYTES) else data).decode()
 
     def _decode(self, data: bytes) -> bytes:
         if self._codec is None:
             raise ValueError("this value went through a codec: pass the same `codec` to this worker or client")
+        if self._on_coded is not None:
+            self._on_coded(data)
         return self._codec.decode(data)
 
 

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
 from loom.client.values import Codec, Values
+from loom.errors import Shredded
 from loom.ids import Incarnation
 from loom.kernel.model.events import Event, kind_of
 from loom.kernel.model.heads import Head
@@ -38,7 +40,8 @@ class CheckedCache(WarmCache):
     async def check_rest(self) -> None:
         """Raise NonDeterminism if the log of an execution doesn't replay whose function hasn't returned here."""
         for incarnation in list(self._unchecked):
-            await self.check_before_end(incarnation)
+            with suppress(Shredded):  # no worker will replay it
+                await self.check_before_end(incarnation)
 
     async def check_before_end(self, incarnation: Incarnation) -> None:
         """Raise NonDeterminism if the log doesn't replay. The worker then blocks the execution, as any other would."""

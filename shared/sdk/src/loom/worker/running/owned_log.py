@@ -48,6 +48,7 @@ from loom.worker.log_records import count_logged
 from loom.worker.running import event_factory
 from loom.worker.running.batches import Batch
 from loom.worker.running.gates import Gates
+from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.pickup import Pickup
 from loom.worker.running.run_trace import RunTrace
 
@@ -97,6 +98,7 @@ class OwnedLog:
         valid_until: float,
         trace: RunTrace,
         codec: Codec | None,
+        samples: KeySamples | None,
         gates: Gates,
     ) -> None:
         self.credential = claimed.credential
@@ -106,7 +108,8 @@ class OwnedLog:
         self.pending = claimed.pending  # the last report
         self.has_unchecked_work = True  # until `take_pending_work`
         self.wake = asyncio.Event()  # set by each report, and when a step ends
-        self.values = Values(self._ask, claimed.credential.namespace, codec, claimed.head.subject)
+        on_coded = None if samples is None else samples.add
+        self.values = Values(self._ask, claimed.credential.namespace, codec, claimed.head.subject, on_coded)
         self._store = store
         self._instance = instance
         self._spent: dict[str, str] = {}  # steps whose end is recorded, with their checkpoints; for the next append

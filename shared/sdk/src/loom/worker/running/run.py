@@ -64,6 +64,7 @@ from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.inbox import Inbox
+from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.open_waits import OpenWaits
 from loom.worker.running.other_executions import OtherExecutions
 from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
@@ -124,6 +125,7 @@ class Run:
         self._instance = warm.instance if warm else WorkflowInstance(workflow, claimed.head, has_codec=has_codec)
         self._instance.context.patches.may_tolerate = runtime.gates.has_replay_7
         self._trace = RunTrace(claimed, warm.traces if warm else TraceLog())
+        self._samples = warm.samples if warm else None if runtime.codec is None else KeySamples(runtime.codec)
         self._log = OwnedLog(
             runtime.store,
             claimed,
@@ -134,6 +136,7 @@ class Run:
             valid_until=requested_at + claimed.ttl_ms / 1000,
             trace=self._trace,
             codec=runtime.codec,
+            samples=self._samples,
             gates=runtime.gates,
         )
         retry = choose_retry(workflow.retry, runtime.retry)
@@ -535,6 +538,7 @@ class Run:
             workflow=self._workflow,
             instance=self._instance,
             traces=self._trace.log,
+            samples=self._samples,
             park_seq=park_seq,
             token=self._own.token,
         )

@@ -14,6 +14,7 @@ from loom.ids import Incarnation, Sequence, Token
 from loom.kernel.model.heads import Head
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.registry import Workflow
+from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.segments import TraceLog
 from loom.worker.warm import Warm
 
@@ -27,8 +28,13 @@ class WarmExecution:
     workflow: Workflow[..., Any]
     instance: WorkflowInstance
     traces: TraceLog
+    samples: KeySamples | None  # None without a codec
     park_seq: Sequence
     token: Token
+
+    @property
+    def size_bytes(self) -> int:
+        return self.instance.size_bytes + (0 if self.samples is None else self.samples.size_bytes)
 
 
 class WarmCache:
@@ -59,7 +65,7 @@ class WarmCache:
         """Add a function after its park, and close the oldest ones that no longer fit."""
         self.evict(incarnation, "outdated")
         self._kept[incarnation] = warm
-        self.bytes += warm.instance.size_bytes
+        self.bytes += warm.size_bytes
         if (age_ms := self.limits.age_ms) is not None:
             loop = asyncio.get_running_loop()
             self._expiries[incarnation] = loop.call_later(age_ms / 1000, self.evict, incarnation, "age")
@@ -72,8 +78,10 @@ class WarmCache:
         """Remove and return the function that can continue under the claim that returned `head`. None: replay it."""
         warm = self._kept.get(head.incarnation)
         if warm is not None and is_next_claim(warm.token, head.token) and is_same_code(warm, workflow):
-            metrics.WARM_CLAIMS.add(start="warm")
-            return self._remove(head.incarnation)
+            if warm.samples is None or warm.samples.are_readable():
+                metrics.WARM_CLAIMS.add(start="warm")
+                return self._remove(head.incarnation)
+            self.evict(head.incarnation, "key")
         self.evict(head.incarnation, "outdated")
         if head.last_seq >= self.limits.events_min:
             metrics.WARM_CLAIMS.add(start="replayed")
@@ -99,7 +107,7 @@ class WarmCache:
 
     def _remove(self, incarnation: Incarnation) -> WarmExecution:
         warm = self._kept.pop(incarnation)
-        self.bytes -= warm.instance.size_bytes
+        self.bytes -= warm.size_bytes
         if expiry := self._expiries.pop(incarnation, None):
             expiry.cancel()
         return warm
