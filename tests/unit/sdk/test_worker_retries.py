@@ -136,7 +136,7 @@ def test_each_resume_of_a_blocked_step_gives_it_one_attempt_with_the_next_number
 @pytest.mark.parametrize(
     ("options", "message"),
     [
-        ({"duration": math.nan}, "NaN"),
+        ({"duration": float("nan")}, "NaN"),
         ({"duration": float("inf")}, "must be finite"),
         ({"duration": timedelta(days=7)}, "cap=121 or more"),
         ({"duration": 60, "initial": 0}, "fill the event log"),
