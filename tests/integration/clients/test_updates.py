@@ -18,7 +18,9 @@ from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
+from loom_conformance.approvals import requested
 from loom_conformance.harness import Harness, event
+from loom_conformance.reruns import FAILED, completed, failed, make_rerun, started
 from loom_conformance.waits import message
 from loom_event_store.clients import capacity
 from loom_event_store.clients.updates import connection, feed, reader
@@ -219,6 +221,57 @@ async def test_deleted_runs_are_reported_and_kept_ones_are_found(served):
         5,
         6,
     ]
+
+
+async def make_reruns(harness):
+    """Return three runs. Each rerun keeps `charge` and the approval, and the first replaces the result of `ship`."""
+    runs = [await harness.start_owned()]
+    await runs[0].append(started("charge"), completed("charge"), requested(), started("ship"), failed("ship"), FAILED)
+    runs.append(await make_rerun(runs[0], start_at="ship", results=(c.NewResult(step="ship", payload=RawJson("7")),)))
+    await runs[1].claim()
+    await runs[1].append(event("said", "second"), FAILED)
+    runs.append(await make_rerun(runs[1]))
+    await runs[2].claim()
+    await runs[2].append(event("said", "third"))
+    return runs
+
+
+def name_all(updates):
+    return [
+        " ".join(str(each.data[name]) for name in ("name", "key", "payload") if name in each.data) or each.type
+        for each in updates
+    ]
+
+
+@pytest.mark.parametrize("page_events", [1, 200])
+async def test_a_stream_has_everything_once_after_reruns_and_resumes_anywhere(served, monkeypatch, page_events):
+    monkeypatch.setattr(reader, "PAGE_EVENTS", page_events)
+    id = (await make_reruns(served.harness))[0].ref.execution_id
+
+    whole = [update for update in await read_updates(served.http, id) if update.type != "status"]
+
+    assert name_all(whole) == [
+        *("charge", "refund", "ship"),
+        *("rerun", "refund", "ship", "second"),
+        *("rerun", "refund", "third"),
+    ]
+    assert [update.data["status"] for update in whole if update.type == "step"] == ["completed", "failed", "completed"]
+    for count, update in enumerate(whole, 1):
+        rest = await read_updates(served.http, id, after=update.id)
+        assert [each for each in rest if each.type != "status"] == whole[count:]
+
+
+async def test_a_reader_without_the_old_run_gets_what_a_rerun_has_kept(served):
+    first, *_ = await make_reruns(served.harness)
+    id, kept = first.ref.execution_id, ["charge", "refund", "ship", "second"]
+
+    newest = await read_updates(served.http, id, all_runs="false")
+    await first.ended_link.delete()
+    whole = await read_updates(served.http, id)
+
+    assert name_all(newest) == [*kept, "third", "status"]
+    assert name_all(whole) == ["skipped", *kept, "rerun", "refund", "third", "status"]
+    assert whole[0].data == {"first_run": 1, "last_run": 1}
 
 
 async def test_values_keep_their_text_and_no_event_stops_a_stream(served):

@@ -28,6 +28,7 @@ async def go_to_newest(self, cursor):
 
 
 resumes = partial(on_a_server, t.test_a_stream_resumes_after_each_message_with_exactly_the_rest)
+once = on_a_server(t.test_a_stream_has_everything_once_after_reruns_and_resumes_anywhere, page_events=200)
 
 MUTANTS = {
     "step ids repeat": (
@@ -50,6 +51,14 @@ MUTANTS = {
         go_to_newest,
         on_a_server(t.test_deleted_runs_are_reported_and_kept_ones_are_found),
     ),
+    "copies are sent again": (runs, "_is_repeated", lambda event, origin: False, once),
+    "replaced results are taken for copies": (
+        runs,
+        "_is_repeated",
+        lambda event, origin: event.seq <= origin["copied"],
+        once,
+    ),
+    "a rerun counts as skipped": (runs.Runs, "_locate_rerun", lambda self, cursor: asyncio.sleep(0), once),
     "any chain will do": (
         reader,
         "of_chain",

@@ -478,7 +478,7 @@ class Client(ScheduleMethods, QueueMethods):
         follower = Follower(cursor.run)
         async for page in runs.follow(cursor):
             follower = follower if follower.run == page.cursor.run else Follower(page.cursor.run)
-            events = [await self._values.read_event(event) for event in page.log.events]
+            events = [await self._values.read_event(event) for event in page.news]
             reports = [replace(report, values=self._values.read_reports(report.values)) for report in page.log.reports]
             for update in follower.read(events, reports):
                 yield update
@@ -490,13 +490,13 @@ class Client(ScheduleMethods, QueueMethods):
                 print(event.seq, event.kind, event.payload)
 
         After `continue_as_new` this is the log of the newest run. With `all_runs`, you get the logs of all runs that
-        are kept, oldest first.
+        are kept, oldest first, without the events that a rerun has copied from one of them.
         """
         _check_beginning(from_seq, all_runs)
         head = await self.get(execution_id)
         if all_runs:
             async for page in Runs(self.store, self.namespace, head.execution_id).read_up_to(head):
-                for event in page.log.events:
+                for event in page.news:
                     yield await self._read_event(event, page.cursor.run)
         else:
             async for event in read_between(self.store, head.ref, from_seq, head.last_seq):

@@ -1,4 +1,4 @@
-"""The runs of an execution that continues as new, read in order as if they had one log."""
+"""The runs of an execution that continues as new or is rerun, read in order as if they had one log."""
 
 from __future__ import annotations
 
@@ -6,15 +6,19 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from typing import Any
 
 from loom.client.event_logs import PAGE, PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS, read_next_run
 from loom.errors import Contended, ExecutionGone, Gone, NotFound
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.events import EventKind
+from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import ENDED, Head, Status
+from loom.kernel.model.raw_json import split_members
 from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
+
+_MAY_BE_KEPT = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED, EventKind.CHILD_STARTED)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -26,6 +30,7 @@ class Cursor:
     incarnation: Incarnation
     seq: int = 0
     report: int = 0
+    has_original: bool = False  # this run is a rerun, and the reader has all events of the run that it replaced
 
     @classmethod
     def before(cls, head: Head) -> Cursor:
@@ -42,11 +47,22 @@ class Cursor:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Page:
-    """A part of one run's log, which follows `cursor`. `is_newest`: the run still has the execution's id."""
+    """A part of one run's log, which follows `cursor`. `is_newest`: the run still has the execution's id.
+
+    `repeated`: the sequences of the events that the reader already has from the run before a rerun.
+    `skipped`: the runs before this one that were deleted before the reader had them.
+    """
 
     cursor: Cursor
     log: c.Log
     is_newest: bool
+    repeated: frozenset[int] = frozenset()
+    skipped: range = range(0)
+
+    @property
+    def news(self) -> list[Event]:
+        """The events that the reader doesn't have yet."""
+        return [event for event in self.log.events if event.seq not in self.repeated]
 
     @property
     def is_present(self) -> bool:
@@ -90,6 +106,7 @@ class Runs:
         self._namespace = namespace
         self._id = execution_id
         self._skips = skips
+        self._origin: tuple[Incarnation, dict[str, Any]] | None = None  # the `rerun` in the first event of a run
 
     async def await_start(self) -> None:
         """Wait until an execution has the id."""
@@ -125,20 +142,41 @@ class Runs:
 
     async def read(self, cursor: Cursor, *, limit: int = PAGE, wait_ms: int = 0) -> Page:
         """Return the page after `cursor`. If that run was deleted, begin the next one that is kept."""
+        skipped = range(0)
         while True:
             with suppress(Gone):
-                return Page(cursor=cursor, log=await self._read_log(self._id, cursor, limit, wait_ms), is_newest=True)
-            if not self._skips and (log := await self._read_ended_run(cursor, limit)):
-                return Page(cursor=cursor, log=log, is_newest=False)
-            cursor = await self._locate_run_after(cursor)
+                return await self._make_page(self._id, cursor, limit, wait_ms, skipped)
+            if not self._skips:
+                with suppress(ExecutionGone, NotFound):
+                    page = await self._make_page(ended_link_id(self._ref(cursor)), cursor, limit, 0, skipped)
+                    if page.log.events:
+                        return page
+                    if rerun := await self._locate_rerun(cursor):
+                        cursor = rerun
+                        continue
+            first, cursor = skipped.start or cursor.run, await self._locate_run_after(cursor)
+            skipped = range(first, cursor.run)
 
-    async def _read_ended_run(self, cursor: Cursor, limit: int) -> c.Log | None:
-        """Return the next events of a run that has continued, or None if it has no more or was deleted."""
-        try:
-            log = await self._read_log(ended_link_id(self._ref(cursor)), cursor, limit)
-        except (ExecutionGone, NotFound):
+    async def _make_page(self, run_id: ExecutionId, cursor: Cursor, limit: int, wait_ms: int, skipped: range) -> Page:
+        log = await self._read_log(run_id, cursor, limit, wait_ms)
+        origin = await self._read_origin(run_id, cursor) if cursor.has_original and log.events else None
+        repeated = frozenset(event.seq for event in log.events if origin and _is_repeated(event, origin))
+        return Page(cursor=cursor, log=log, is_newest=run_id == self._id, repeated=repeated, skipped=skipped)
+
+    async def _read_origin(self, run_id: ExecutionId, cursor: Cursor) -> dict[str, Any]:
+        if self._origin is None or self._origin[0] != cursor.incarnation:
+            first = (await self._read_log(run_id, replace(cursor, seq=0), 1)).events[0]
+            self._origin = cursor.incarnation, split_members(first.payload)["rerun"].parse()
+        return self._origin[1]
+
+    async def _locate_rerun(self, cursor: Cursor) -> Cursor | None:
+        """Return the cursor before the run that has replaced this one, or None if this one has continued."""
+        head = await self._store.ask(
+            c.ReadHead(namespace=self._namespace, execution_id=ended_link_id(self._ref(cursor)))
+        )
+        if head.rerun_as is None:
             return None
-        return log if log.events else None
+        return Cursor(chain=cursor.chain, run=cursor.run + 1, incarnation=head.rerun_as, has_original=True)
 
     async def _read_log(self, execution_id: ExecutionId, cursor: Cursor, limit: int, wait_ms: int = 0) -> c.Log:
         call = c.ReadEvents(
@@ -159,16 +197,14 @@ class Runs:
         """Search for the next run. Only the log of a run names the next one, and it may have been deleted."""
         found = await read_next_run(self._store, self._ref(cursor), cursor.chain)
         if not self._skips:
-            async for head in self._list_ended_runs():
-                if head.chain == cursor.chain and cursor.run < head.link < found.link:
+            async for head in self._list_runs():
+                if head.ended and head.chain == cursor.chain and cursor.run < head.link < found.link:
                     found = head
         return Cursor.before(found)
 
-    async def _list_ended_runs(self) -> AsyncIterator[Head]:
-        """Yield the ended runs whose ids begin with this one. Some may belong to children or to earlier chains."""
-        call = c.ListExecutions(
-            namespace=self._namespace, statuses=tuple(sorted(ENDED)), id_prefix=f"{self._id}~", limit=PAGE
-        )
+    async def _list_runs(self) -> AsyncIterator[Head]:
+        """Yield all runs whose ids begin with this one. A filter by status would hide those that were rerun."""
+        call = c.ListExecutions(namespace=self._namespace, id_prefix=f"{self._id}~", limit=PAGE)
         while True:
             page = await self._store.ask(call)
             for head in page.items:
@@ -179,3 +215,12 @@ class Runs:
 
     def _ref(self, cursor: Cursor) -> ExecutionRef:
         return ExecutionRef(namespace=self._namespace, execution_id=self._id, incarnation=cursor.incarnation)
+
+
+def _is_repeated(event: Event, origin: dict[str, Any]) -> bool:
+    """Return whether a rerun has the event from the old run: in its copy of the log, or as an outcome that it kept."""
+    if event.seq <= origin["copied"]:
+        return event.seq not in origin.get("news", ())
+    if event.kind in _MAY_BE_KEPT and '"kept":' in event.payload:
+        return split_members(event.payload)["kept"] != "null"
+    return event.kind == "EXECUTION_KEPT"

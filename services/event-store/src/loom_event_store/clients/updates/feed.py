@@ -108,7 +108,7 @@ class Feed:
             if (size := size_of_page(page)) > SMALL_BYTES:
                 share.take(size)
             status = await self._reader.read_status(page)
-            for message, cursor in list_messages(page, self._cursor):
+            for message, cursor in list_messages(page):
                 await self._send(connection, message, cursor)
             if status is not None and status != self._sent_status:
                 await self._send(connection, status, page.end)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import astuple
+from dataclasses import astuple, replace
 from typing import Literal
 
 from loom.client.runs import Cursor
@@ -12,7 +12,7 @@ from loom.kernel.store.validation import GREATEST
 from loom_event_store.api.streams import ONE_LINE
 
 LAST_ID = "end"
-CURSOR_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}"
+CURSOR_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}(\.1)?"
 
 
 @lenient_dataclass
@@ -61,7 +61,7 @@ class EmitMessage:
 
 @lenient_dataclass
 class ApprovalMessage:
-    """The message `approval`: the workflow waits for a decision, until a message `decision`, `continued` or `end`.
+    """The message `approval`: the workflow waits for a decision, until `decision`, `continued`, `rerun` or `end`.
 
     `key`: the key under which you send the decision. `show`: what the workflow shows to those who decide. `schema`: the
     JSON Schema that a decision must fit. `by`: the names of those who may decide, as a list. It is empty if all may.
@@ -110,6 +110,16 @@ class ContinuedMessage:
 
 
 @lenient_dataclass
+class RerunMessage:
+    """The message `rerun`: a rerun has replaced this run. Its open approvals and unfinished steps are over.
+
+    The results that the rerun keeps aren't sent again. An approval that it opens again is.
+    """
+
+    run: int
+
+
+@lenient_dataclass
 class SkippedMessage:
     """The message `skipped`: earlier runs were deleted, so their messages are missing.
 
@@ -128,6 +138,7 @@ Message = (
     | DecisionMessage
     | StatusMessage
     | ContinuedMessage
+    | RerunMessage
     | SkippedMessage
 )
 
@@ -145,10 +156,12 @@ def format_message(type: str, data: object, id: str | None = None) -> bytes:
 
 def format_id(cursor: Cursor) -> str:
     """Return the id of a message, after which a reader is at this cursor."""
-    return ".".join(str(int(number)) for number in astuple(cursor))
+    *numbers, has_original = astuple(cursor)
+    return ".".join(str(int(number)) for number in numbers) + ".1" * bool(has_original)
 
 
 def parse_id(id: str) -> Cursor:
     """Return the cursor that an id of the form CURSOR_ID stands for."""
-    chain, run, incarnation, seq, report = (min(int(part), GREATEST) for part in id.split("."))
-    return Cursor(chain=Chain(chain), run=run, incarnation=Incarnation(incarnation), seq=seq, report=report)
+    chain, run, incarnation, seq, report, *mark = (min(int(part), GREATEST) for part in id.split("."))
+    cursor = Cursor(chain=Chain(chain), run=run, incarnation=Incarnation(incarnation), seq=seq, report=report)
+    return replace(cursor, has_original=bool(mark))

@@ -34,12 +34,14 @@ def size_of_page(page: Page) -> int:
     return sum(map(size_of_event, page.log.events)) + sum(map(size_of_report, page.log.reports))
 
 
-def list_messages(page: Page, asked: Cursor) -> Iterator[tuple[m.Message, Cursor]]:
-    """Yield each message with the cursor after it. `asked` is the cursor for which the page was read."""
+def list_messages(page: Page) -> Iterator[tuple[m.Message, Cursor]]:
+    """Yield each message with the cursor after it."""
     run = page.cursor.run
-    if run > asked.run:
-        yield m.SkippedMessage(first_run=asked.run, last_run=run - 1), page.cursor
-    for event in page.log.events:
+    if page.skipped:
+        yield m.SkippedMessage(first_run=page.skipped[0], last_run=page.skipped[-1]), page.cursor
+    if page.cursor.has_original and page.cursor.seq == 0:
+        yield m.RerunMessage(run=run - 1), replace(page.cursor, seq=1)
+    for event in page.news:
         if message := _describe_event(event, run):
             yield message, replace(page, log=replace(page.log, events=(event,), reports=())).end
     for report in page.log.reports:

@@ -40,6 +40,7 @@ class Reader:
         self._backend = backend
         self._namespace = namespace
         self._id = execution_id
+        self._runs = Runs(self, namespace, execution_id)
         self._last_status: Status | None = None
         self._is_parked = False  # and the last page had all that there is
 
@@ -58,7 +59,7 @@ class Reader:
             log = await self._read_last(ANY)
             if (log.incarnation, log.last_seq, log.status) == (cursor.incarnation, cursor.seq, Status.PARKED):
                 return Page(cursor=cursor, log=log, is_newest=True)
-        page = trim_page(await Runs(self, self._namespace, self._id).read(cursor, limit=PAGE_EVENTS))
+        page = trim_page(await self._runs.read(cursor, limit=PAGE_EVENTS))
         self._is_parked = page.log.status is Status.PARKED and not may_have_more(page)
         return page
 

@@ -88,7 +88,7 @@ def _complete(entry: Entry, types: RawJson | None = None, **members: Any) -> Ent
     return Entry(event, form, entry.command, entry.type)
 
 
-def rewrite(old: Head, new: Head, copied: Sequence[Entry]) -> list[Event]:
+def rewrite(old: Head, new: Head, copied: Sequence[Entry], news: Sequence[int] = ()) -> list[Event]:
     """Return the events with their new sequences, under the new head's token, and without keys for retries."""
     numbers: dict[int, ids.Sequence] = {}
     events = []
@@ -96,7 +96,7 @@ def rewrite(old: Head, new: Head, copied: Sequence[Entry]) -> list[Event]:
         event = entry.event
         numbers.setdefault(event.seq, ids.Sequence(seq))
         if event.kind == K.EXECUTION_STARTED:
-            payload = rewrite_start(event, old, new.code_version, len(copied), is_fork=new.chain != old.chain)
+            payload = rewrite_start(event, old, new.code_version, len(copied), news, is_fork=new.chain != old.chain)
         elif event.kind == K.STEP_STARTED and entry.type in KEYED:
             form = {name: value for name, value in entry.form.items() if name != "key"}
             payload = encode(form | ({"key": read_key(old, entry)} if new.chain == old.chain else {}))
@@ -120,11 +120,16 @@ def rewrite(old: Head, new: Head, copied: Sequence[Entry]) -> list[Event]:
     return events
 
 
-def rewrite_start(event: Event, old: Head, code_version: str, copied: int, *, is_fork: bool = False) -> RawJson:
-    """Return the first event's payload. Its `rerun` names the run that began the log, and counts the copied events."""
+def rewrite_start(
+    event: Event, old: Head, code_version: str, copied: int, news: Sequence[int] = (), *, is_fork: bool = False
+) -> RawJson:
+    """Return the first event's payload. Its `rerun` names the run that began the log, and counts the copied events.
+
+    `news`: those among them that a reader of the old log still needs.
+    """
     members: dict[str, Any] = split_members(event.payload)
     origin = members["rerun"].parse() or {"execution": old.ref, "run": old.link}
-    members |= {"code_version": code_version, "cancel": False, "rerun": origin | {"copied": copied}}
+    members |= {"code_version": code_version, "cancel": False, "rerun": origin | {"copied": copied, "news": news}}
     return encode(dict(members | ({"parent": None} if is_fork else {})))
 
 

@@ -90,6 +90,13 @@ def carry_approvals(following: ChangeBuilder, selection: Selection, outdated: Se
             following.write_approval(approvals.read_request(following, request))
 
 
+def list_news(log: Sequence[Entry], selection: Selection, outdated: Sequence[str]) -> list[int]:
+    """Return the new sequences of the replaced results, and of the approvals that are opened again."""
+    opened = {entry for entry in _list_open(selection) if entry.form["key"] not in outdated}
+    replaced = {entry for entry in selection.copied if "replaced" in entry.form} - set(log)
+    return [seq for seq, entry in enumerate(selection.copied, 1) if entry in opened or entry in replaced]
+
+
 def _list_open(selection: Selection) -> list[Entry]:
     closed = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
     return [entry for entry in selection.list_kind(K.EXECUTION_APPROVAL_REQUESTED) if entry.form["key"] not in closed]

@@ -261,19 +261,22 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
 
 def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> None:
     new = following.head
-    following.copy(copies.rewrite(plan.old, new, plan.selection.copied))
+    is_fork = plan.call.new_id is not None
+    outdated = inbox.list_outdated(plan.log, plan.selection, is_fork=is_fork) if new.replay >= 7 else []
+    news = inbox.list_news(plan.log, plan.selection, outdated)
+    following.copy(copies.rewrite(plan.old, new, plan.selection.copied, news))
     payload: dict[str, Any] = {name: getattr(result, name) for name in ("of", "last_seq", "cut", "start_at")}
     payload |= {
         "execution": new.ref,
         "run": new.link,
-        "fork": plan.call.new_id is not None,
+        "fork": is_fork,
         "keys": copies.list_keys(plan.old, plan.log, plan.selection) if plan.keeps_keys else {},
         "wakes": copies.list_wakes(plan.log, plan.selection, plan.cut.start_at),
     }
     if new.replay >= 7:
-        payload[inbox.OUTDATED] = inbox.list_outdated(plan.log, plan.selection, is_fork=payload["fork"])
+        payload[inbox.OUTDATED] = outdated
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
-    inbox.carry_approvals(following, plan.selection, payload.get(inbox.OUTDATED, ()))
+    inbox.carry_approvals(following, plan.selection, outdated)
 
 
 def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:
