@@ -19,6 +19,7 @@ from loom.worker.rates import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read_retry
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
+from loom.worker.undos import why_unfit
 
 P = ParamSpec("P")
 Q = ParamSpec("Q")
@@ -63,6 +64,7 @@ class Step(Generic[P, R, T]):
         self.retry = read_retry(retry)
         self.timeout_ms = ms_of(timeout)
         self.rate = read_rate(rate)
+        self.undo: Step[..., Any, Any] | None = None
         self._non_retryable = non_retryable
 
     @property
@@ -82,10 +84,13 @@ class Step(Generic[P, R, T]):
         timeout: Duration | None = _UNCHANGED,
         rate: Rate | None = _UNCHANGED,
         label: Label | None = None,
+        undo: Step[..., Any, Any] | None = _UNCHANGED,
     ) -> Self:
         """Return the same step with other options: `await charge.options(timeout=5, label="deposit")(order)`.
 
-        The options are those of @loom.step.
+        The options are those of @loom.step, and `undo`: a step that reverses this one if the workflow fails or is
+        cancelled later, as in `await charge.options(undo=refund)(order)`. Its parameters get this step's arguments of
+        the same name, and one with another name gets the result. Raises TypeError if they don't fit.
         """
         step = copy.copy(self)
         step.label = check_label(label) or self.label
@@ -95,7 +100,16 @@ class Step(Generic[P, R, T]):
             step.timeout_ms = ms_left(timeout)
         if rate is not _UNCHANGED:
             step.rate = read_rate(rate)
+        if undo is not _UNCHANGED:
+            step.undo = None if undo is None else self._check_undo(undo)
         return step
+
+    def _check_undo(self, undo: object) -> Step[..., Any, Any]:
+        if not isinstance(undo, Step):
+            raise TypeError(f"the undo of {self.name} must be a step, not {undo!r}: pass a function with @loom.step")
+        if reason := why_unfit(undo.plain, self.plain):
+            raise TypeError(f"{undo.name} can't undo {self.name}, because {reason}")
+        return undo
 
     def __call__(self, *args: P.args, **kwargs: P.kwargs) -> Coroutine[object, None, R]:
         # With Coroutine[Any, Any, R], mypy would infer Any for `await asyncio.gather(charge(a), ship(b))`.

@@ -71,6 +71,8 @@ class RunningAttempt:
 
     def blocks(self, error: BaseException, now: Instant) -> bool:
         """Return whether an operator must decide after this attempt, which failed with `error`."""
+        if self.command.is_undo:
+            return self.is_last(error, now)
         return self.retry.blocks_after(self.view.attempt, error, self._failing_ms(now))
 
     def plan_next(self, error: BaseException, now: Instant, rng: Random) -> Instant:
@@ -97,6 +99,8 @@ class Attempts:
     One at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered.
 
     When one has ended, it is added to `ended` and `wake` is set. `retry` is for steps without a policy of their own.
+
+    While `is_unwinding`, a cancel spares the attempts at steps with an undo, because the undo needs their result.
     """
 
     def __init__(
@@ -108,6 +112,7 @@ class Attempts:
         side: SideStore,
         retry: Retry,
         permits: Permits,
+        is_unwinding: Callable[[], bool],
     ) -> None:
         self.ended: deque[RunningAttempt] = deque()
         self._running: dict[str, RunningAttempt] = {}
@@ -120,6 +125,7 @@ class Attempts:
         self._side = side
         self._retry = retry
         self._permits = permits
+        self._is_unwinding = is_unwinding
 
     @property
     def live(self) -> bool:
@@ -173,6 +179,12 @@ class Attempts:
                 self._leaving.add(running)
             self._end(running, "cancel")
 
+    def end_spared(self) -> None:
+        """Cancel the steps that a cancel has spared, because the time for the cleanup runs out."""
+        for running in self._leaving:
+            if not running.cancels:
+                self._interrupt(running, "cancel")
+
     def drop_waiting(self) -> None:
         """Cancel the steps that still wait for a place or a permit, so that they don't start."""
         for running in list(self._running.values()):
@@ -199,6 +211,18 @@ class Attempts:
             self._free_place(running)
 
     def _end(self, running: RunningAttempt, reason: Ending) -> None:
+        if reason == "cancel" and self._spares(running):
+            running.view.end(reason)
+            self._leaving.add(running)
+        else:
+            self._interrupt(running, reason)
+
+    def _spares(self, running: RunningAttempt) -> bool:
+        """A thread runs on anyway, so it is always spared."""
+        is_under_way = running.command.has_undo and running.has_begun and not running.has_left
+        return is_under_way and (running.call is not None or self._is_unwinding())
+
+    def _interrupt(self, running: RunningAttempt, reason: Ending) -> None:
         if running.task.cancel():
             self._expect_end(running, reason)
 

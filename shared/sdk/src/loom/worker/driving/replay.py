@@ -17,6 +17,7 @@ from loom.worker.context import ChildHandle, Context
 from loom.worker.driving import child_waits, defaults
 from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.driving.child_waits import WAIT_ID, ChildWaits
+from loom.worker.driving.undos import Undos
 from loom.worker.effects.commands import (
     AttachChild,
     AwaitChild,
@@ -32,6 +33,7 @@ from loom.worker.effects.commands import (
     Sleep,
     command_of,
 )
+from loom.worker.effects.outcomes import continuation_in
 from loom.worker.event_loop import groups
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowTask
@@ -64,6 +66,7 @@ class WorkflowInstance:
         self.child_waits = ChildWaits()
         self._payload_bytes = 0
         self.blocked_steps = BlockedSteps()
+        self.undos = Undos(self.commands, self.context.now, has_cleanups=head.replay_rules >= 7)
         self._workflow = workflow
         self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
         self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
@@ -93,6 +96,12 @@ class WorkflowInstance:
             return asyncio.CancelledError()
         error = self._task.exception()
         return self._task.result() if error is None else error
+
+    @property
+    def is_unwinding(self) -> bool:
+        """True once the function has heard a cancel request or has failed, so that its undos may have to run."""
+        has_raised = self.done and isinstance(self.outcome, BaseException)
+        return self.seen_cancel_seq is not None or (has_raised and continuation_in(self.outcome) is None)
 
     @property
     def size_bytes(self) -> int:
@@ -237,6 +246,7 @@ class WorkflowInstance:
         self.commands.by_id.clear()
         self._taken.clear()
         self.blocked_steps.release()
+        self.undos.close()
         self.commands.new.clear()
         self.context.forget_children()
         self.commands.context = self.loop.context = None
@@ -271,6 +281,8 @@ class WorkflowInstance:
     def _begin_rerun(self, event: Event, payload: Any) -> None:
         """Go on as the new run. Only commands that are open here take over their old keys and deadlines."""
         self.context.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
+        if payload["fork"]:
+            self.undos.forget()
         if "outdated" in payload:
             self.context.ask_anew(payload["outdated"])
         if event.seq <= self._copied:  # of an earlier rerun
@@ -283,13 +295,25 @@ class WorkflowInstance:
                 command.wake_at = Instant(wake_at)
 
     def _mark_started(self, event: Event, payload: Any) -> None:
+        if "undoes" in payload and payload["command"] not in self.commands.by_id:
+            self._add_undo(payload["undoes"], payload["command"], event)
         command = self._locate(payload["command"], payload["type"], event)
         _compare_arguments(command, payload, event)
+        if command.has_undo:
+            self.undos.note_start(command)
         command.started_seq = event.seq
         command.key = payload.get("key")
         command.tried_by = event.fence
         if isinstance(command.request, Sleep):
             command.wake_at = Instant(payload["wake_at"])
+
+    def _add_undo(self, step: str, id: str, event: Event) -> None:
+        """Add an undo that an earlier owner has begun."""
+        if not self.done:
+            raise NonDeterminism(f"the undo of step {step}", "a workflow that goes on", _at(event))
+        self.undos.begin()
+        if not self.undos.add(step, id):
+            raise NonDeterminism(f"the undo of step {step}", "a step without an undo", _at(event))
 
     def _mark_retried(self, event: Event, payload: Any) -> None:
         command = self._locate(payload["command"], RunStep.TYPE, event)
@@ -318,6 +342,8 @@ class WorkflowInstance:
         if "digest" in payload:
             _compare_arguments(command, payload, event)
         self.context.advance_time(Instant(payload["at"]))
+        if command.has_undo and not self.loop.is_detached:
+            self._register_undo(command, event, payload.get("result"))
         if event.kind == EventKind.STEP_FAILED:
             cls = ChildFailed if isinstance(command.request, ChildRequest) else StepFailed
             is_bug = payload.get("bug", False)
@@ -339,6 +365,17 @@ class WorkflowInstance:
             self._fulfil(command, result)
         else:
             self._fulfil(command, None)
+
+    def _register_undo(self, step: Command, event: Event, form: Any) -> None:
+        """Give the undo its own copy of the result. One that doesn't fit its type must be undone all the same."""
+        if event.kind == EventKind.STEP_FAILED:
+            return self.undos.note_failure(step)
+        assert isinstance(step.request, RunStep)
+        name = _name_in(step.id)
+        receiver = _Receiver(step.id, f"the result of step {name}", step.request.result_type, StepFailed, name)
+        if isinstance(result := self._decode(form, event, receiver), StepFailed):
+            result = self._decode(form, event, receiver._replace(annotation=Any))
+        self.undos.note_result(step, result)
 
     def _decode(self, form: Any, event: Event, receiver: _Receiver) -> Any:
         """Return the value in an event, or the error for the workflow function if the value doesn't fit."""

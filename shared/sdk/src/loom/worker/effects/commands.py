@@ -48,6 +48,7 @@ class RunStep:
     result_type: Any
     variables: contextvars.Context = field(default_factory=contextvars.copy_context)  # as they were at the call
     is_cleanup: bool = False  # it goes first at a rate, as all steps of a cancelled execution do
+    undoes: str | None = None  # the id of the step whose undo this is
 
     @property
     def digested(self) -> Any:
@@ -340,6 +341,15 @@ class Command:
         return not self.ended and not self.future.done()
 
     @property
+    def has_undo(self) -> bool:
+        """True for a step whose result registers an undo. An undo has none itself."""
+        return isinstance(self.request, RunStep) and self.request.step.undo is not None and not self.is_undo
+
+    @property
+    def is_undo(self) -> bool:
+        return isinstance(self.request, RunStep) and self.request.undoes is not None
+
+    @property
     def is_logged(self) -> bool:
         """True if the log has an event of this command."""
         return self.started_seq is not None or self.ended
@@ -432,11 +442,15 @@ class Commands:
             if compared is not None:
                 self._add_digest(command, compared)
             command.handled_bug = locate_bug(sys.exception())
-            self.by_id[command.id] = command
-            self.new.append(command)
+            self.add(command)
             if self.maps:
                 self.maps.count(branch, request.TYPE, command)
         return future
+
+    def add(self, command: Command) -> None:
+        """Add a command that has its id."""
+        self.by_id[command.id] = command
+        self.new.append(command)
 
     def _add_digest(self, command: Command, compared: dict[str, Any]) -> None:
         if not self._has_fingerprints:

@@ -32,6 +32,11 @@ def decide_terminal(
     return NewEvent(kind=EventKind.EXECUTION_COMPLETED, payload=result.json, types=result.types)
 
 
+def is_completion(terminal: NewEvent | BaseException) -> bool:
+    """Return whether a result of `decide_terminal` completes the execution."""
+    return isinstance(terminal, NewEvent) and terminal.kind == EventKind.EXECUTION_COMPLETED
+
+
 def failed_event(error: BaseException) -> NewEvent:
     """Build the event for an execution that failed with `error`."""
     return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode(describe_exception(error)))

@@ -20,8 +20,9 @@ from loom.worker.labels import make_label, make_line
 
 def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
     """Build the event that precedes the command's side effects."""
-    label = _read_label(command.request, has_codec) if isinstance(command.request, RunStep) else None
-    given = {name: text for name, text in (("label", label), ("key", command.key)) if text}
+    step = command.request if isinstance(command.request, RunStep) else None
+    label, undoes = (_read_label(step, has_codec), step.undoes) if step else (None, None)
+    given = {name: text for name, text in (("label", label), ("key", command.key), ("undoes", undoes)) if text}
     return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **more)
 
 

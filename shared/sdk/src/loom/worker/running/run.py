@@ -20,6 +20,7 @@ from loom.client.payloads.converter import Packed
 from loom.errors import (
     Continuation,
     IllegalTransition,
+    LimitReached,
     NonDeterminism,
     NotReplaySafe,
     OwnershipLost,
@@ -39,6 +40,7 @@ from loom.worker.driving.deadlines import Deadlines
 from loom.worker.driving.pauses import Pauses
 from loom.worker.driving.rates import Permits
 from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.driving.undos import LogFull
 from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (
     Announce,
@@ -55,7 +57,7 @@ from loom.worker.effects.commands import (
     Sleep,
 )
 from loom.worker.effects.map_room import MapTooLarge
-from loom.worker.effects.outcomes import continuation_in, decide_terminal, failed_event
+from loom.worker.effects.outcomes import continuation_in, decide_terminal, failed_event, is_completion
 from loom.worker.registry import Workflow
 from loom.worker.retry import choose_retry
 from loom.worker.running import event_factory
@@ -141,7 +143,11 @@ class Run:
         )
         retry = choose_retry(workflow.retry, runtime.retry)
         permits = Permits(self._own, self._log.request_permit, seat, self._now)
-        self._attempts = Attempts(self._own, runtime.threads, self._log.wake, seat, self._log, retry, permits)
+        instance = self._instance
+        self._attempts = Attempts(
+            self._own, runtime.threads, self._log.wake, seat, self._log, retry, permits, lambda: instance.is_unwinding
+        )
+        self._undos = instance.undos
         self._ends = StepEnds(self._log, self._instance, runtime, self._now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(self._log, self._ends, runtime.limits, self._now, claimed.head.queue)
         self._inbox = Inbox(self._log)
@@ -267,9 +273,11 @@ class Run:
                 await self._log.record(event_factory.defaults_made(await self._log.values.write_packed(made), now))
             for name in self._instance.context.patches.take_new():
                 await self._announcer.record_patch(name)
-            if self._instance.done:
-                return await self._settle()
-            if overfull := await self._prepare_maps():
+            if self._instance.done and not self._is_undoing:
+                if result := await self._settle():
+                    return result
+                continue
+            if overfull := await self._prepare_maps() or (self._undos and self._locate_crowded_undos()):
                 return await self._block_for(overfull)
             if self._log.has_unseen_cancel():
                 await self._log.record_cancel(self._now())
@@ -298,14 +306,25 @@ class Run:
 
     async def _prepare_maps(self) -> MapTooLarge | None:
         """Record the new limits of maps. Return an error instead if the log has no room for a map's items."""
-        maps, limits = self._instance.context.maps, self._runtime.limits
-        if not self._log.has_unseen_cancel():  # which ends the map, or else the execution would block again
-            left = limits.log_events - limits.log_reserved - max(maps.events, self._log.last_seq)
-            if overfull := maps.room.locate_overfull(left, is_new_only=self._head.replay_rules < 7):
-                return overfull
+        maps = self._instance.context.maps
+        is_ending = self._log.has_unseen_cancel()  # which ends the map, or else the execution would block again
+        is_old = self._head.replay_rules < 7
+        if not is_ending and (overfull := maps.room.locate_overfull(self._events_left, is_new_only=is_old)):
+            return overfull
         if new := maps.take_new_limits():
             await self._log.record(event_factory.progress_made(maps.events, **new))
         return None
+
+    def _locate_crowded_undos(self) -> LogFull | None:
+        """Return an error if the new commands would leave the undos no room in the log. A cancel then runs them."""
+        is_ending = self._instance.is_unwinding or self._log.has_unseen_cancel()
+        spare = self._runtime.limits.log_reserved  # for the block, the cancel and retries
+        return None if is_ending else self._undos.locate_lack(self._events_left - spare)
+
+    @property
+    def _events_left(self) -> int:
+        limits = self._runtime.limits
+        return limits.log_events - limits.log_reserved - max(self._instance.context.maps.events, self._log.last_seq)
 
     async def _catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""
@@ -454,6 +473,11 @@ class Run:
         """A warm execution has its waits for children from the beginning. They count from when a replay has them."""
         return self._has_begun and bool(self._waits or self._children.started)
 
+    @property
+    def _is_undoing(self) -> bool:
+        """True while an undo is open, or the undos wait for running steps."""
+        return self._undos.has_begun and (self._undos.is_waiting or self._attempts.live)
+
     def _iterate_waits(self) -> Iterable[Command]:
         return chain(self._waits.values(), self._children.started.values())
 
@@ -484,6 +508,8 @@ class Run:
         if left_ms > 0:
             due = self._next_due()
             await self._wait_until(min(left_ms / 1000, left_ms / 1000 if due is None else due))
+        else:
+            self._attempts.end_spared()
         return left_ms > 0
 
     async def _wait_until(self, seconds: float | None) -> None:
@@ -507,7 +533,7 @@ class Run:
         if not self._has_waits and not self._pauses:
             return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
         cache = self._runtime.cache
-        keeps = cache.is_worth_keeping(self._head, self._instance, self._log.last_seq)
+        keeps = not self._instance.done and cache.is_worth_keeping(self._head, self._instance, self._log.last_seq)
         with cache.expect(self._own.incarnation) if keeps else nullcontext():
             parked = await self._write_park()
             if keeps:
@@ -577,24 +603,45 @@ class Run:
         operator = Operator(reason=_sanitize(explain_error(error) + advice))
         return await self._ask_operator(operator, outline_error(error), self._log.cancel_seq)
 
-    async def _settle(self) -> RunResult:
-        """End the execution after its workflow function has returned or raised.
+    async def _settle(self) -> RunResult | None:
+        """End the execution after its workflow function has returned or raised. None: its undos come first.
 
-        Cancel its other tasks, wait for running steps, then write the last event. Commands that the function made just
-        before it returned still start; those that its cancelled tasks make do not. A bug blocks the execution instead.
+        A bug blocks the execution instead.
         """
         terminal = self._terminal()
         if (bug := self._ends.locate_bug(terminal)) is not None:
             return await self._block_for(bug)
+        if not self._undos.has_begun:
+            await self._wind_down()
+        continuation = continuation_in(self._instance.outcome)
+        if self._undo(is_due=continuation is None and not is_completion(terminal)):
+            return None
+        return await (self._end(terminal) if continuation is None else self._continue(continuation))
+
+    async def _wind_down(self) -> None:
+        """Cancel the other tasks of the ended function, and wait for running steps.
+
+        Commands that the function made just before it returned still start. Those that its cancelled tasks make do not.
+        """
         await self._runtime.cache.check_before_end(self._own.incarnation)
-        continuation, new_commands = continuation_in(self._instance.outcome), self._instance.take_new_commands()
+        new_commands = self._instance.take_new_commands()
         await in_callback(self._instance.cancel_branches)
         await self._start([command for command in new_commands if command.open])
         self._pauses.keep_only_held()
         await self._finish_steps("cancel", Instant(self._now() + self._runtime.drain_ms))
         if held := ", ".join(step.id for step in self._pauses):
             logger.warning("%s ends without the steps that a rate still holds: %s; await them", self._own, held)
-        return await (self._end(terminal) if continuation is None else self._continue(continuation))
+
+    def _undo(self, *, is_due: bool) -> bool:
+        """Begin the undos, or the next one. Return False if none is left."""
+        if self._undos.has_begun and not is_due:
+            raise NonDeterminism("undos", "a workflow that succeeds", f"event {self._log.last_seq}")
+        if not is_due or not self._undos:
+            return False
+        self._undos.begin()
+        self._waits.clear()
+        self._children.started.clear()
+        return self._attempts.live or self._undos.take_next()
 
     async def _continue(self, continuation: Continuation) -> RunResult:
         """Start the next run of the chain. An input that is too large is a bug."""
@@ -632,8 +679,9 @@ class Run:
         return RunResult.SETTLED
 
     async def _fail(self, error: BaseException) -> RunResult:
-        """Fail the execution, or block it if the error is a bug."""
-        bug = self._ends.locate_bug(error)
+        """Fail the execution, or block it if the error is a bug or would drop undos. A full log has no park."""
+        drops_undos = (self._undos or self._undos.is_waiting) and not isinstance(error, LimitReached)
+        bug = error if drops_undos else self._ends.locate_bug(error)
         return await (self._end(error) if bug is None else self._block_for(bug))
 
     async def _fail_shredded(self, error: Shredded) -> RunResult:

@@ -107,7 +107,7 @@ class StepEnds:
         self.raise_if_shredded(error)
         if self._is_left_open(running, error):
             return None
-        if running.task.cancelled():
+        if running.task.cancelled() and not command.is_undo:
             return event_factory.step_cancelled(command, running.view.ending or "by itself", now)
         number = running.view.attempt
         if self._is_needed(command) and running.blocks(error, now):
@@ -132,7 +132,7 @@ class StepEnds:
 
     def _is_needed(self, command: Command) -> bool:
         """Return whether the workflow function still needs the result."""
-        return not command.future.done() and not self._instance.done
+        return command.is_undo or (not command.future.done() and not self._instance.done)
 
     async def _result_of(self, running: RunningAttempt, now: Instant) -> NewEvent | None:
         """Return the event with the step's result. Raises UnsupportedValue, which the workflow function must not catch.

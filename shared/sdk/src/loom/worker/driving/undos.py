@@ -1,0 +1,131 @@
+"""The undos of a workflow function's steps, according to its event log.
+
+They run one at a time after the function has failed or was cancelled. No task awaits them, so a second cancel can't
+interrupt them. Their arguments aren't compared in a replay, so a deploy can mend an undo that has blocked.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from loom.worker.effects.commands import FIRST_BRANCH, Command, Commands, RunStep
+from loom.worker.effects.snapshots import Snapshot
+from loom.worker.undos import bind_undo
+
+EVENTS_PER_STEP = 2  # its start and its end
+
+
+class LogFull(Exception):
+    """The event log would have no room for the undos. Users see this name in the reason of the block."""
+
+
+class Undos:
+    """The steps with an undo that have started. `now`: the time that the workflow function sees.
+
+    `has_cleanups`: every event store knows that an undo goes first at a rate.
+    """
+
+    def __init__(self, commands: Commands, now: Callable[[], datetime], *, has_cleanups: bool) -> None:
+        self.has_begun = False  # the function's own commands are closed
+        self._commands = commands
+        self._now = now
+        self._has_cleanups = has_cleanups
+        self._due: dict[str, RunStep] = {}  # the undos by the ids of their steps, in the order of the results
+        self._unended: dict[Command, bool] = {}  # the others, and whether an attempt at them may have been lost
+        self._current: Command | None = None
+        self._count = 0
+
+    def __bool__(self) -> bool:
+        return bool(self._due or self._unended)
+
+    @property
+    def is_waiting(self) -> bool:
+        """True while an undo hasn't ended, or a step that is repeated for its result."""
+        return self._current is not None and self._current.open
+
+    def note_start(self, step: Command) -> None:
+        """Note the STEP_STARTED of a step with an undo."""
+        self._unended[step] = False
+        step.future.add_done_callback(lambda _: self._give_up(step))
+
+    def note_failure(self, step: Command) -> None:
+        """Note that a step has ended without a result, so that there is nothing to undo."""
+        self._unended.pop(step, None)
+
+    def note_result(self, step: Command, result: Any) -> None:
+        """Register the undo of a step, whether or not the function still awaits it."""
+        request = step.request
+        assert isinstance(request, RunStep)
+        assert request.step.undo is not None
+        undo = request.step.undo
+        args, kwargs = bind_undo(undo.plain, request.step.plain, request.copy_arguments(), result)
+        arguments = Snapshot(args, kwargs, shared=request.context)
+        result_type = self._commands.converter.read_result_type(undo.plain)
+        self._unended.pop(step, None)
+        self._due[step.id] = replace(
+            request,
+            step=undo,
+            arguments=arguments,
+            result_type=result_type,
+            undoes=step.id,
+            is_cleanup=self._has_cleanups,
+        )
+
+    def locate_lack(self, events_left: int) -> LogFull | None:
+        """Return an error unless the new commands and all undos fit into this many events."""
+        count = len(self._due) + len(self._unended)
+        if EVENTS_PER_STEP * (count + len(self._commands.new)) <= events_left:
+            return None
+        return LogFull(f"the event log would have no room for {count:,} undos: cancel the execution to run them")
+
+    def forget(self) -> None:
+        """Drop the undos so far. A fork must not undo the steps of its original."""
+        self._due.clear()
+
+    def begin(self) -> None:
+        """Close the commands that the ended function has left open. Its tasks don't run again."""
+        if self.has_begun:
+            return
+        self.has_begun = True
+        for command in self._commands.by_id.values():
+            if command.open:
+                command.future.cancel()
+                self._give_up(command)
+
+    def take_next(self) -> bool:
+        """Add the next command, and return whether there is one. No attempt may be running.
+
+        A step whose attempt may have been lost with its worker comes first. One more attempt brings its result.
+        """
+        if lost := next((step for step, is_lost in self._unended.items() if is_lost), None):
+            lost.future = self._commands.loop.create_future()
+            self._commands.new.append(lost)
+            self._current = lost
+        elif self._due:
+            step, undo = next(reversed(self._due.items()))
+            self.add(step, f"{FIRST_BRANCH}/undo {undo.step.name}/{self._count}")
+        return self.is_waiting
+
+    def add(self, step: str, id: str) -> bool:
+        """Add the undo of this step as the command `id`. Return False if the step has none."""
+        if step not in self._due:
+            return False
+        self._current = Command(id, FIRST_BRANCH, self._due.pop(step), "", self._commands.loop.create_future())
+        self._commands.add(self._current)
+        self._count += 1
+        return True
+
+    def close(self) -> None:
+        """Free the arguments of the undos."""
+        self._due.clear()
+        self._unended.clear()
+        self._current = None
+
+    def _give_up(self, step: Command) -> None:
+        """Note that the function no longer awaits a step. Unless it pauses, only its end shows what it has done."""
+        if step in self._unended and not self._unended[step]:
+            is_pausing = step.retry_at is not None and step.retry_at > self._now().timestamp() * 1000
+            self._unended[step] = not is_pausing or step.lost_owners > 0

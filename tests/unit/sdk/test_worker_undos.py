@@ -1,0 +1,372 @@
+"""`options(undo=)`: each step with a recorded result is undone once, newest first, if its workflow doesn't succeed."""
+# ruff: noqa: D103 - workflows and steps are named by what they do
+
+import asyncio
+import threading
+from contextlib import suppress
+from dataclasses import dataclass
+
+import pytest
+
+import loom
+from loom.kernel.model.gates import FEATURES, REPLAY_7
+from loom.kernel.model.store_limits import Limits
+from loom.testing import Loom, explore, run_virtually
+from loom.worker.driving.attempts import Attempts, RunningAttempt
+from loom.worker.driving.undos import Undos
+from loom.worker.undos import bind_undo
+from loom.worker.warm import Warm
+
+HOUR = 3600
+
+ledger: dict[str, str] = {}  # by idempotency key, as a payment service keeps it
+down: set[str] = set()
+
+
+@pytest.fixture(autouse=True)
+def _empty_ledger():
+    ledger.clear()
+    down.clear()
+
+
+def book(entry):
+    if entry in down:
+        raise ConnectionError(f"can't {entry}")
+    ledger.setdefault(loom.this_step().idempotency_key, entry)
+
+
+def entries():
+    return list(ledger.values())
+
+
+@dataclass
+class Receipt:
+    card: str
+
+
+@loom.step
+async def charge(card: str, response_s: float = 1) -> Receipt:
+    book(f"charge {card}")
+    await asyncio.sleep(response_s)
+    return Receipt(card)
+
+
+@loom.step
+async def refund(receipt: Receipt) -> None:
+    book(f"refund {receipt.card}")
+    await asyncio.sleep(1)
+
+
+@loom.step(retry=None)
+async def ship() -> None:
+    book("ship")
+
+
+pay = charge.options(undo=refund)
+
+
+@loom.workflow
+async def order(ctx: loom.Context, wait_s: float = 0, response_s: float = 1) -> str:
+    receipt = await pay("a", response_s)
+    receipt.card = "changed by the workflow"
+    await pay("b", response_s)
+    await ctx.sleep(wait_s)
+    await ship()
+    return "shipped"
+
+
+UNDONE = ["charge a", "charge b", "refund b", "refund a"]
+
+
+def play(scenario, workflow, *args, features=FEATURES, limits=None, **options):
+    async def run():
+        async with Loom(limits) as env:
+            env.memory.rows.features_on = features
+            env.worker = env.work(workflow, **options)
+            return await scenario(env, await env.client.start(workflow.options(id="w"), *args))
+
+    return run_virtually(run)
+
+
+async def to_its_end(env, execution=None, id="w"):
+    return (await env.until(id, "completed", "failed", "cancelled", "blocked")).display_status, entries()
+
+
+def cancel_after(seconds):
+    async def scenario(env, execution):
+        await asyncio.sleep(seconds)
+        await execution.cancel()
+        return await to_its_end(env)
+
+    return scenario
+
+
+def test_a_workflow_that_completes_undoes_nothing():
+    assert play(to_its_end, order) == ("completed", ["charge a", "charge b", "ship"])
+
+
+@pytest.mark.parametrize("features", [FEATURES, tuple(set(FEATURES) - {REPLAY_7}), ()])
+def test_a_failure_undoes_the_steps_in_reverse_order(features):
+    down.add("ship")
+
+    assert play(to_its_end, order, features=features) == ("failed", UNDONE)
+
+
+@pytest.mark.parametrize("warm", [Warm(age_ms=None, events_min=0), None], ids=["warm", "replayed"])
+def test_a_cancel_undoes_the_steps(warm):
+    assert play(cancel_after(60), order, HOUR, warm=warm) == ("cancelled", UNDONE)
+
+
+def test_a_cancel_lets_a_running_step_finish_and_undoes_it():
+    assert play(cancel_after(150), order, 0, 100) == ("cancelled", UNDONE)
+
+
+def test_a_step_that_hangs_leaves_the_others_half_of_the_cancel_deadline():
+    @loom.workflow
+    async def hanging(ctx: loom.Context):
+        await pay("a")
+        await pay("b", 5 * HOUR)
+
+    assert play(cancel_after(60), hanging) == ("cancelled", ["charge a", "charge b", "refund a"])
+
+
+def test_a_second_cancel_does_not_interrupt_the_undos():
+    async def scenario(env, execution):
+        await env.until("w", "parked")
+        await execution.cancel()
+        await asyncio.sleep(0.5)
+        await execution.cancel()
+        return await to_its_end(env)
+
+    assert play(scenario, order, HOUR) == ("cancelled", UNDONE)
+
+
+@pytest.mark.parametrize("way", ["gather", "group", "timeout", "map"])
+def test_a_failure_waits_for_running_steps_and_undoes_them(way):
+    @loom.step(retry=None)
+    async def decline():
+        await asyncio.sleep(5)
+        raise ValueError("declined")
+
+    async def item(card):
+        return await (pay(card, HOUR) if card else decline())
+
+    @loom.workflow
+    async def together(ctx: loom.Context):
+        if way == "gather":
+            await asyncio.gather(pay("a", HOUR), decline(), ctx.receive("never"), ctx.sleep(9 * HOUR))
+        elif way == "map":
+            await ctx.map(item, ["a", None, "b"], limit=2)
+        elif way == "timeout":
+            async with ctx.timeout(5):
+                await pay("a", HOUR)
+        async with asyncio.TaskGroup() as group:
+            group.create_task(pay("a", HOUR))
+            group.create_task(decline())
+
+    assert play(to_its_end, together) == ("failed", ["charge a", "refund a"])
+
+
+def test_a_thread_whose_await_timed_out_is_undone_by_a_later_failure():
+    timed_out = threading.Event()
+
+    @loom.step
+    def charge_slowly(card: str) -> Receipt:
+        timed_out.wait(60)
+        book(f"charge {card}")
+        return Receipt(card)
+
+    @loom.step
+    async def let_go():
+        await asyncio.sleep(0)
+        timed_out.set()
+
+    @loom.workflow
+    async def impatient(ctx: loom.Context):
+        slow = charge_slowly.options(undo=refund)("a")
+        await ship()
+        slow.cancel()
+        await let_go()
+        raise ValueError("gave up")
+
+    assert play(to_its_end, impatient) == ("failed", ["ship", "charge a", "refund a"])
+
+
+def test_a_step_whose_worker_died_is_finished_and_undone():
+    """The next owner hears the cancel before it would repeat the step."""
+
+    async def scenario(env, execution):
+        await asyncio.sleep(2)
+        await execution.cancel()
+        env.work(order)
+        return await to_its_end(env)
+
+    assert play(scenario, order, crash_at="STEP_COMPLETED") == ("cancelled", ["charge a", "refund a"])
+
+
+@pytest.mark.parametrize(
+    "options", [{"retry": loom.Retry(initial=HOUR, cap=HOUR, jitter=False)}, {"rate": loom.Rate("cards", 1, per=HOUR)}]
+)
+def test_a_cancel_gives_a_waiting_step_no_attempt(options):
+    down.update(["charge b"] if "retry" in options else [])
+
+    @loom.workflow
+    async def patient(ctx: loom.Context):
+        await pay.options(**options)("a")
+        await pay.options(**options)("b")
+
+    async def scenario(env, execution):
+        await env.until("w", "parked")
+        down.clear()
+        return await cancel_after(60)(env, execution)
+
+    assert play(scenario, patient) == ("cancelled", ["charge a", "refund a"])
+
+
+@pytest.mark.parametrize("error", [ConnectionError, loom.Fatal, KeyError, asyncio.CancelledError])
+def test_an_undo_that_fails_blocks_until_a_deploy_has_mended_it(error):
+    @loom.step
+    async def broken(card: str) -> None:
+        raise error("no")
+
+    def deploy(undo):
+        @loom.workflow(name="order")
+        async def changed(ctx: loom.Context):
+            await pay("a")
+            await charge.options(undo=undo)("b")
+            await ctx.sleep(HOUR)
+
+        return changed
+
+    async def scenario(env, execution):
+        assert await cancel_after(60)(env, execution) == ("blocked", ["charge a", "charge b"])
+        await asyncio.sleep(48 * HOUR)
+        assert "broken" in (await env.client.why("w")).sentence
+        await env.stop(env.worker)
+        env.work(deploy(refund))
+        await env.client.resume("w")
+        return await to_its_end(env)
+
+    assert play(scenario, deploy(broken)) == ("cancelled", UNDONE)
+
+
+def test_an_undo_parks_between_its_attempts():
+    down.update(["ship", "refund a"])
+
+    @loom.workflow
+    async def patient(ctx: loom.Context):
+        await charge.options(undo=refund.options(retry=loom.Retry(initial=HOUR, cap=HOUR, jitter=False)))("a")
+        await asyncio.gather(ship(), ctx.receive("never"))
+
+    async def scenario(env, execution):
+        await env.until("w", "parked")
+        await env.client.send("w", "never")
+        down.clear()
+        return await to_its_end(env)
+
+    assert play(scenario, patient) == ("failed", ["charge a", "refund a"])
+
+
+def test_code_that_succeeds_after_undos_have_begun_is_blocked():
+    down.update(["ship", "refund a"])
+
+    @loom.workflow(name="order")
+    async def forgiving(ctx: loom.Context, wait_s: float = 0, response_s: float = 1):
+        with suppress(loom.StepFailed):
+            await order.function(ctx)
+
+    async def scenario(env, execution):
+        await env.until("w", "blocked")
+        await env.stop(env.worker)
+        down.clear()
+        env.work(forgiving)
+        await env.client.resume("w")
+        return await to_its_end(env)
+
+    assert play(scenario, order) == ("blocked", UNDONE)
+
+
+def test_a_log_keeps_room_for_its_undos():
+    @loom.workflow
+    async def endless(ctx: loom.Context):
+        for number in range(1000):
+            await pay(str(number))
+
+    async def scenario(env, execution):
+        await to_its_end(env)
+        assert "cancel the execution to run them" in (await env.client.why("w")).sentence
+        await execution.cancel()
+        return await to_its_end(env)
+
+    status, booked = play(scenario, endless, limits=Limits(log_events=100, log_reserved=10))
+
+    cards = range(len(booked) // 2)
+    assert (status, len(cards)) == ("cancelled", 20)
+    assert booked == [*(f"charge {card}" for card in cards), *(f"refund {card}" for card in reversed(cards))]
+
+
+def test_a_crash_at_any_write_changes_no_entry():
+    down.add("ship")
+
+    report = explore(order, reset=ledger.clear, effects=entries)
+
+    assert len(report.crashes) > 10
+
+
+def test_an_undo_gets_arguments_by_name_and_the_result():
+    def step(order, cents=5, *, card): ...
+    def undo(receipt, /, cents, note="", *, order): ...
+
+    assert bind_undo(undo, step, (("o",), {"card": "c"}), "r") == (("r", 5, ""), {"order": "o"})
+
+
+@pytest.mark.parametrize(
+    ("step", "undo", "words"),
+    [
+        (charge, refund.plain, "must be a step"),
+        (charge, loom.step(lambda receipt, reason: None), "only one of receipt, reason can get the result"),
+        (ship, refund, "the step returns nothing for receipt"),
+    ],
+)
+def test_an_undo_that_does_not_fit_is_rejected_before_the_step_runs(step, undo, words):
+    with pytest.raises(TypeError, match=words):
+        step.options(undo=undo)
+
+
+MUTANTS = {
+    "a cancel interrupts": (
+        Attempts,
+        "_spares",
+        lambda *_: False,
+        test_a_cancel_lets_a_running_step_finish_and_undoes_it,
+    ),
+    "a spared step may hang": (
+        Attempts,
+        "end_spared",
+        lambda _: None,
+        test_a_step_that_hangs_leaves_the_others_half_of_the_cancel_deadline,
+    ),
+    "no attempt is lost": (Undos, "_give_up", lambda *_: None, test_a_step_whose_worker_died_is_finished_and_undone),
+    "each attempt is lost": (
+        Undos,
+        "_give_up",
+        lambda self, step: step in self._unended and self._unended.update({step: True}),
+        lambda: test_a_cancel_gives_a_waiting_step_no_attempt({"rate": loom.Rate("cards", 1, per=HOUR)}),
+    ),
+    "the log fills up": (Undos, "locate_lack", lambda *_: None, test_a_log_keeps_room_for_its_undos),
+    "an undo may fail": (
+        RunningAttempt,
+        "blocks",
+        lambda *_: False,
+        lambda: test_an_undo_that_fails_blocks_until_a_deploy_has_mended_it(loom.Fatal),
+    ),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+def test_a_mutant_is_noticed(name, monkeypatch):
+    *change, test = MUTANTS[name]
+    monkeypatch.setattr(*change)
+
+    with pytest.raises(AssertionError):
+        test()
