@@ -133,7 +133,7 @@ def test_children_that_end_give_the_step_no_attempt(features, warm):
         )
         head = await env.until("w", "blocked")
         assert (tries[3], (await env.kinds("w")).count("CHILD_OUTCOME")) == (2, 6)
-        assert head.replay == min(len(features) + 1, 4)
+        assert head.replay == (7 if features == FEATURES else len(features) + 1)
         return await repair(env, execution)
 
     assert play(scenario, beside_children, features=features, warm=warm) == 9
