@@ -15,7 +15,16 @@ from loom.instruments import Gauge
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import Child, ChildWait, Operator, OperatorWait, Wait
-from loom_event_store.monitoring.gauges import GAUGES, SLOW_EVERY_S, SLOW_SHARE, Gauges, MeasuredStore, Pace, measure
+from loom_event_store.monitoring.gauges import (
+    GAUGES,
+    SLOW_EVERY_S,
+    SLOW_SHARE,
+    UNREAD_MS,
+    Gauges,
+    MeasuredStore,
+    Pace,
+    measure,
+)
 from loom_event_store.postgres.canary import does_fence_hold
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
@@ -112,6 +121,22 @@ async def test_status_gauge_counts_live_executions_by_display_status(store: Meas
 
     counts = {status: count for (status,), count in metrics.EXECUTIONS.series().items()}
     assert counts == {"pending": 1, "limited": 0, "runnable": 1, "running": 0, "parked": 0, "blocked": 1}
+
+
+async def test_unread_gauge_counts_for_a_day_after_the_end(store: MeasuredStore, clock: ManualClock) -> None:
+    """I16: also if no worker sees the end. A live execution may still read its messages."""
+    for id in ("old", "ended", "live"):
+        at = {"namespace": SHOP, "execution_id": id}
+        await start(store, id)
+        for message_id in "ab":
+            await store.ask(c.Send(**at, chain="*", message_id=message_id, name="paid"))
+        if id != "live":
+            await store.ask(c.Terminate(**at, incarnation="*"))
+        clock.advance(UNREAD_MS * 2 // 5)
+
+    await Gauges(store).read()
+
+    assert seconds(metrics.UNREAD_MESSAGES) == 2
 
 
 async def test_oldest_runnable_gauge_ignores_delayed_and_leased_executions(

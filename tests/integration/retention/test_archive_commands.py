@@ -222,6 +222,19 @@ async def test_without_a_tombstone_the_commands_say_which_execution_they_show(sh
         assert which in (await shell(*words, "a")).err
 
 
+async def test_show_counts_the_unread_messages_in_the_archive(shell):
+    """I16."""
+    await shell("start", "order", "1", "--id", "a")
+    await shell("send", "a", "moved", "1")
+    await shell("terminate", "a")
+    await shell.archive()
+
+    shown = await shell("show", "a")
+
+    assert "its copy in the archive" in shown.err
+    assert "ended with 1 message that it never read" in shown.out
+
+
 async def test_a_log_with_a_gap_shows_each_event_once(shell):
     """In the store and in the archive."""
     await shell.finish(order, 1)

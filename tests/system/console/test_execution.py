@@ -139,6 +139,18 @@ def test_a_wait_of_two_weeks_is_cut_so_that_the_steps_stay_visible():
     assert re.findall(r'class="skipped"[^>]*>(\w+)', page) == ["14d00h"]
 
 
+def test_the_headline_reports_a_message_that_was_never_read():
+    """I16."""
+
+    @loom.workflow
+    async def deaf(ctx):
+        await ctx.send("e", "moved", 1)
+
+    (page,) = look_at(run(deaf), PAGE)
+
+    assert re.search(r'id="why">e completed[^<]* ended with 1 message that it never read: \S+moved', page)
+
+
 def test_the_headline_of_a_failed_execution_names_the_error_and_the_line_that_raised_it():
     """The line is in a step of a child."""
 

@@ -17,7 +17,7 @@ from loom.worker import runner
 from loom.worker import steps as step_module
 from loom.worker.driving.attempts import Attempts
 from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects import bugs, fingerprints
+from loom.worker.effects import bugs, commands, fingerprints
 from loom.worker.event_loop import groups
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
 from loom.worker.runner import Worker
@@ -32,6 +32,7 @@ from tests.unit.sdk import test_step_calls as calls
 from tests.unit.sdk import test_worker_bugs as blocks
 from tests.unit.sdk import test_worker_claims as claims
 from tests.unit.sdk import test_worker_endings as endings
+from tests.unit.sdk import test_worker_missed_messages as missed
 from tests.unit.sdk import test_worker_places as places
 from tests.unit.sdk import test_worker_renewals as renewals
 from tests.unit.sdk import test_worker_steps as steps
@@ -275,6 +276,18 @@ def renew_while_the_loop_is_blocked(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(ThreadedLeaseRenewer, "_wait_for_listeners", LeaseRenewer._wait_for_listeners)
 
 
+def overlook_unread_messages(monkeypatch):
+    monkeypatch.setattr("loom.worker.running.run.report_unread", lambda store, own: asyncio.sleep(0))
+
+
+def overlook_open_requests(monkeypatch):
+    monkeypatch.setattr("loom.worker.running.run.report_unanswered", lambda own, names: None)
+
+
+def leave_requests_unmarked(monkeypatch):
+    monkeypatch.setattr(commands, "REQUEST_MARK", "")
+
+
 MUTANTS: list[tuple[Patch, Callable[[], Any]]] = [
     (apply_foreign_events_late, check_old_race_with_a_cancel_at_every_write),
     (raise_cancel_where_it_was_requested, check_race_with_a_cancel_at_every_write),
@@ -343,6 +356,9 @@ MUTANTS: list[tuple[Patch, Callable[[], Any]]] = [
         lambda: asyncio.run(watchdog.test_renewals_stop_when_the_loop_is_blocked_for_half_a_lease()),
     ),
     (free_slot_between_steps, places.test_an_execution_keeps_its_slot_between_steps),
+    (overlook_unread_messages, lambda: missed.test_messages_that_arrive_during_the_last_step_are_reported("completed")),
+    (overlook_open_requests, lambda: missed.test_a_request_without_a_reply_is_reported("continued", True)),
+    (leave_requests_unmarked, lambda: missed.test_a_request_without_a_reply_is_reported("terminated", False)),
 ]
 
 

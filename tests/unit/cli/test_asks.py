@@ -73,3 +73,15 @@ async def test_ask_codes_the_payload_for_the_subject_of_its_receiver(shell, monk
     await shell("ask", "o-1", "add", "tea", "--timeout", "0")
 
     assert subjects == ["ada"]
+
+
+async def test_why_and_show_report_a_message_that_was_never_read(shell):
+    """I16."""
+    await shell.start("o-1")
+    claimed = await shell.claim("o-1")
+    await shell("send", "o-1", "moved", "1")
+    await shell.append(claimed, event("EXECUTION_COMPLETED"))
+
+    for command in ("why", "show"):
+        assert 'ended with 1 message that it never read: "moved"' in (await shell(command, "o-1")).out
+    assert [reason["count"] for reason in (await shell("show", "o-1", "--json")).document["missed"]] == [1]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Awaitable, Callable
 from typing import Any
 
 from loom.errors import IllegalTransition, NotFound, Stale
@@ -216,3 +217,50 @@ async def a_reply_keeps_older_workers_away(harness: Harness) -> None:
 
     after = await execution.head()
     check_equal((after.replay, after.replay_rules), (5, before.replay_rules))
+
+
+async def _read_left(execution: Execution) -> list[tuple[str, int | None, str | None]]:
+    why = await execution.store.ask(c.ReadWhy(**execution.at))
+    left = [reason for reason in why.reasons if reason.code in ("never-read", "unanswered")]
+    check(all(reason.text in why.sentence for reason in left), f"the sentence has each reason: {why.sentence}")
+    return [(reason.code, reason.count, reason.detail) for reason in left]
+
+
+@SUITE.case
+async def why_reports_unread_messages_after_every_end(harness: Harness) -> None:
+    """I16: their senders were told that they are accepted. A withdrawn one doesn't count."""
+    ends: list[Callable[[Execution], Awaitable[object]]] = [Execution.end, Execution.terminate, Execution.fail]
+    cases = [(await harness.start_owned(), end) for end in ends] + [(await harness.start(), Execution.cancel)]
+    for execution, end in cases:
+        await execution.send("add", message_id=ID)
+        await _withdraw(execution)
+        for name in ("paid", "paid", "moved"):
+            await execution.send(name)
+        check_equal(await _read_left(execution), [])
+
+        await end(execution)
+
+        check_equal(await _read_left(execution), [("never-read", 3, '"paid", "moved"')])
+
+
+async def _start_with_requests(harness: Harness) -> Execution:
+    """Return an execution with a message, an answered and an open request, all received, and an unread message."""
+    execution = await harness.start_owned()
+    for name, wait in (("mail", "0/mail/0"), (ID, "0/add/0#request"), ("open", "0/open/0#request")):
+        await execution.send(name, "#request", message_id=name)
+        await execution.append(NewEvent(kind="MESSAGE_CONSUMED", message_id=name, wait=wait))
+    await execution.append(replied())
+    await execution.send("late")
+    return execution
+
+
+@SUITE.case
+async def why_reports_requests_without_a_reply(harness: Harness) -> None:
+    """I66: the id of its wait marks a request. The next link of a chain only inherits the unread messages."""
+    terminated, continued = await _start_with_requests(harness), await _start_with_requests(harness)
+
+    await terminated.terminate()
+    await continued.continue_as_new()
+
+    check_equal(await _read_left(terminated), [("never-read", 1, '"late"'), ("unanswered", 1, '"open"')])
+    check_equal(await _read_left(continued.ended_link), [("unanswered", 1, '"open"')])

@@ -221,6 +221,20 @@ async def later_events_are_kept_and_results_replaced(harness: Harness) -> None:
 
 
 @SUITE.case
+async def a_run_that_was_rerun_has_left_no_messages(harness: Harness) -> None:
+    """The new run has them."""
+    old = await harness.start_owned()
+    await old.append(started("charge"))
+    await old.send("late")
+    await old.end("EXECUTION_CANCELLED")
+
+    await make_rerun(old, start_at="charge")
+
+    why = await harness.store.ask(c.ReadWhy(**old.ended_link.at))
+    check("never-read" not in [reason.code for reason in why.reasons], f"no message is lost: {why.sentence}")
+
+
+@SUITE.case
 async def messages_behind_the_cut_are_unread_again(harness: Harness) -> None:
     """I16: in their order, and without their replies. The cut never lies inside a park, and drops a cancel request."""
     old = await harness.start_owned()

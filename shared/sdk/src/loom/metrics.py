@@ -64,6 +64,11 @@ EXECUTIONS = Gauge(
     fed_by=_STORE,
     labels={"status": frozenset({"pending", "limited", "runnable", "running", "parked", "blocked"})},
 )
+UNREAD_MESSAGES = Gauge(
+    "loom_unread_messages",
+    "Messages that were accepted and never read, of executions that ended in the last 24 hours",
+    fed_by=_STORE,
+)
 RUNNABLE_OLDEST = Gauge(
     "loom_runnable_oldest_seconds",
     "How long the oldest execution that a worker could claim has waited for one",
@@ -252,6 +257,12 @@ WORKER_STEPS = Counter(
     labels={"outcome": frozenset({"completed", "failed", "cancelled", "delayed"})},
 )
 WORKER_LOST = Counter("loom_worker_lost_total", "Executions that this worker lost to another one", fed_by=_WORKER)
+WORKER_MISSED = Counter(
+    "loom_worker_missed_messages_total",
+    "Messages that runs left when they ended in this worker; unanswered: requests that were received but got no reply",
+    fed_by=_WORKER,
+    labels={"reason": frozenset({"unread", "unanswered"})},
+)
 WARM_CLAIMS = Counter(
     "loom_worker_long_logs_total",
     "Claims of executions with long event logs; warm: the worker still had the workflow, replayed: it read all events",

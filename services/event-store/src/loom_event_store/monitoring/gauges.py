@@ -22,11 +22,13 @@ log = logging.getLogger(__name__)
 
 SLOW_EVERY_S = 60.0
 SLOW_SHARE = 0.01  # slow readings take at most this share of the time, so larger tables are read less often
+UNREAD_MS = 24 * 3_600_000  # for this long after an execution's end, its unread messages count
 PAGES_MAX = 10  # of satisfied parks, 500 each; enough to see that the longest wait grows
 
 SHOWN = ("pending", "limited", "runnable", "running", "parked", "blocked")
 GAUGES = (
     metrics.EXECUTIONS,
+    metrics.UNREAD_MESSAGES,
     metrics.RUNNABLE_OLDEST,
     metrics.PARKED_SATISFIED_OLDEST,
     metrics.SCHEDULE_OLDEST_DUE,
@@ -44,6 +46,9 @@ class MeasuredStore(EventStore, Protocol):
 
     async def count_live(self) -> dict[str, int]:
         """Count the executions that have not ended, by the status that is displayed."""
+
+    async def count_never_read(self, within_ms: int) -> int:
+        """Count the unread messages of the executions that have ended within this time."""
 
     async def does_fence_hold(self) -> bool | None:
         """Race two writers for one row and return whether exactly one won. None if the database has only one writer."""
@@ -75,7 +80,7 @@ class Gauges:
         self._store = store
         self._monotonic = monotonic
         self._satisfied: dict[tuple[Incarnation, Sequence | None], float] = {}  # when each was first seen
-        self._slow = (Pace(self._read_satisfied, monotonic), Pace(self._count, monotonic))
+        self._slow = [Pace(read, monotonic) for read in (self._read_satisfied, self._count, self._count_never_read)]
 
     async def read(self) -> None:
         values = await self._store.read_gauge_values()
@@ -114,6 +119,13 @@ class Gauges:
             return
         for shown in SHOWN:
             metrics.EXECUTIONS.set(counts.get(shown, 0), status=shown)
+
+    async def _count_never_read(self) -> None:
+        try:
+            metrics.UNREAD_MESSAGES.set(await self._store.count_never_read(UNREAD_MS))
+        except Contended as error:
+            log.warning("unread messages can't be counted: %s", error)
+            metrics.UNREAD_MESSAGES.clear()
 
 
 def measure(settings: EventStoreSettings, store: MeasuredStore, owner: str) -> tuple[Service, ...]:

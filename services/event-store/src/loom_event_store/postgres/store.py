@@ -226,6 +226,12 @@ class PostgresEventStore(SqlEventStore):
 
         return await self._ask(ask)
 
+    async def count_never_read(self, within_ms: int) -> int:
+        async def ask(at: Statements) -> int:
+            return await at.number("never_read", since=await at.number("instant") - within_ms)
+
+        return await self._ask(ask)
+
     async def does_fence_hold(self) -> bool | None:
         return await does_fence_hold(self._database)
 

@@ -22,3 +22,8 @@ SELECT CASE WHEN status <> 'parked' AND owner IS NULL AND coalesce(not_before, 0
             ELSE status END AS shown,
        count(*) AS count
   FROM own.heads WHERE status IN ('pending', 'running', 'parked') GROUP BY shown;
+
+-- name: never_read
+-- of the executions that have ended since :since, unless a rerun has got a copy; reads every unread message
+SELECT count(*) FROM own.inbox JOIN own.heads USING (head)
+ WHERE consumed_at_seq IS NULL AND ended_at >= :since AND rerun_as IS NULL;

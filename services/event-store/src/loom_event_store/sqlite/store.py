@@ -181,6 +181,12 @@ class SqliteEventStore(SqlEventStore):
     async def count_live(self) -> dict[str, int]:
         return dict(await self._read(lambda at: at.statements.all("live_counts", count_from, now=at.tx.now)))
 
+    async def count_never_read(self, within_ms: int) -> int:
+        def work(at: Snapshot) -> int:
+            return at.statements.first("never_read", lambda row: int(row[0]), since=at.tx.now - within_ms) or 0
+
+        return await self._read(work)
+
     async def does_fence_hold(self) -> bool | None:
         return None  # a file has one writer at a time
 

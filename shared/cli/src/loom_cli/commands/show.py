@@ -8,6 +8,8 @@ from dataclasses import replace
 
 from loom.client.status import read_status
 from loom.kernel import calls as c
+from loom.kernel.explain.missed_messages import has_left_its_inbox
+from loom.kernel.explain.text import LEFT_AT_END
 from loom.kernel.explain.timeline.fold import Timeline
 from loom.kernel.explain.timeline.layout import RowGroup, arrange, sort_by_task
 from loom.kernel.explain.timeline.present import list_rows
@@ -18,12 +20,13 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import Meta
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.events import format_wait
+from loom.kernel.text.missed_messages import format_never_read
 from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import format_lifetime
 from loom_cli.commands.result import WaitResult
 from loom_cli.exits import Exit
-from loom_cli.frame.archived import choose_source
+from loom_cli.frame.archived import ArchivedExecution, choose_source
 from loom_cli.frame.arguments import declare_execution
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import events_table, iterate_slice, read_ending, read_slice, timeline_table
@@ -50,15 +53,17 @@ async def _show(args: Namespace, session: Session) -> Exit:
         children = await _read_children(store, head)
         ending = await read_ending(store, head)
         meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
+        missed = await _read_missed(store, head)
         rows, now = ([], 0) if session.output.json else await _read_rows(store, head, children)
     lines = sort_by_task(rows) if args.all else arrange(rows)
-    blocks: list[Block] = [format_head(head, meta)]
+    blocks: list[Block] = [format_head(head, meta, missed)]
     if children:
         blocks.append(children_table(children if args.all else _choose_children(children)))
     if rows:
         blocks.append(timeline_table(lines, min(head.created_at, rows[0].began_at), now))
     blocks.append(events_table(events, head.created_at))
-    session.output.result({"head": head, "meta": meta, "children": children, "events": events}, *blocks)
+    document = {"head": head, "meta": meta, "children": children, "events": events, "missed": missed}
+    session.output.result(document, *blocks)
     if any(isinstance(line, RowGroup) for line in lines):
         session.output.note("similar steps and children are folded; use --all to see each")
     if first > 1:
@@ -72,6 +77,17 @@ async def _read_children(store: EventStore, head: Head) -> tuple[Edge, ...]:
     while page := (await store.ask(replace(call, after=edges[-1].child_key if edges else None))).items:
         edges += page
     return tuple(edges)
+
+
+async def _read_missed(store: EventStore, head: Head) -> tuple[c.Reason, ...]:
+    """Return reasons for the messages that the execution has left at its end. An archive only counts unread ones."""
+    if not has_left_its_inbox(head):
+        return ()
+    if isinstance(store, ArchivedExecution):
+        count = store.manifest.messages
+        return (c.Reason(code="never-read", count=count, text=format_never_read(count, None)),) if count else ()
+    why = await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))
+    return tuple(reason for reason in why.reasons if reason.code in LEFT_AT_END and why.head.ref == head.ref)
 
 
 def _choose_children(edges: tuple[Edge, ...]) -> Iterable[Edge]:
@@ -90,12 +106,13 @@ async def _read_rows(store: EventStore, head: Head, children: Iterable[Edge]) ->
     return list_rows(timeline, head, now, children), now
 
 
-def format_head(head: Head, meta: Meta | None = None) -> FieldsBlock:
+def format_head(head: Head, meta: Meta | None = None, missed: Iterable[c.Reason] = ()) -> FieldsBlock:
     """Return the main fields of an execution. Fields that don't apply are left out."""
     fields = (
         ("execution", f"{head.namespace}/{head.execution_id}"),
         ("incarnation", str(int(head.incarnation))),
         ("status", head.display_status),
+        ("missed messages", "; ".join(reason.text for reason in missed)),
         ("rerun as", head.rerun_as and f"{chain_id(head.ref)}, incarnation {int(head.rerun_as)}"),
         ("rerun of", head.rerun_of),
         ("own status", meta and meta.meta and str(encode(read_status(meta.meta)))),

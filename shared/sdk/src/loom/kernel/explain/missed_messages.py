@@ -1,4 +1,4 @@
-"""Messages that have reached an execution, but haven't ended its wait. Their senders wonder why nothing happens."""
+"""Messages that have reached an execution, but got no reaction. Their senders wonder why nothing happens."""
 
 from __future__ import annotations
 
@@ -7,14 +7,16 @@ from collections.abc import Iterator, Sequence
 from loom.kernel.calls import Reason
 from loom.kernel.explain.text import format_messages
 from loom.kernel.model.approvals import DECISION
-from loom.kernel.model.events import Event, EventKind
-from loom.kernel.model.heads import Head
-from loom.kernel.model.parks import MessageWait, Wait, message_wait
+from loom.kernel.model.events import REPLY_KINDS, Event, EventKind
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import REQUEST_MARK, MessageWait, Wait, message_wait
 from loom.kernel.store.view import View
 from loom.kernel.text.events import format_event, shorten
+from loom.kernel.text.missed_messages import list_names
 
 UNREAD_READ = 5  # the oldest ones; each is read with its payload
 DETAIL_CHARS = 300
+EVENTS_SEARCHED = 1_000  # the last ones, for requests without a reply
 
 
 def list_missed(view: View, head: Head, waits: tuple[Wait, ...], events: Sequence[Event]) -> Iterator[Reason]:
@@ -33,3 +35,36 @@ def list_missed(view: View, head: Head, waits: tuple[Wait, ...], events: Sequenc
     if last is not None and last.kind == EventKind.MESSAGE_SET_ASIDE:
         detail = shorten(" ".join(format_event(last).split()), DETAIL_CHARS)
         yield Reason(code="set-aside", since=last.recorded_at, detail=detail)
+
+
+def list_left(view: View, head: Head) -> Iterator[Reason]:
+    """Yield reasons for the messages that an execution hasn't read or answered before its end.
+
+    A rerun has taken over both kinds, and the next link of a chain the unread ones.
+    """
+    if not has_left_its_inbox(head):
+        return
+    if count := view.waiting_messages(head.row_id):
+        unread = [(message.name, message.key) for message in view.inbox(head.row_id, None, None, 0, UNREAD_READ)]
+        yield Reason(code="never-read", count=count, detail=list_names(unread, has_more=count > len(unread)))
+    had_messages = head.status is Status.CONTINUED or view.last_inbox_seq(head.row_id) > 0
+    if had_messages and (names := list_unanswered(view.last_events(head.row_id, EVENTS_SEARCHED))):
+        yield Reason(code="unanswered", count=len(names), detail=list_names((name, None) for name in names))
+
+
+def has_left_its_inbox(head: Head) -> bool:
+    """Return whether the execution has ended, and no rerun has got a copy of its messages."""
+    return head.ended and head.status is not Status.DELETED and head.rerun_as is None
+
+
+def list_unanswered(events: Sequence[Event]) -> list[str]:
+    """Return the name of each request that these events receive and don't answer."""
+    names: dict[str, str] = {}
+    for event in events:
+        if event.kind == EventKind.MESSAGE_CONSUMED and REQUEST_MARK in event.payload:
+            form = event.payload.parse()
+            if (form["wait"] or "").endswith(REQUEST_MARK):
+                names[form["message_id"]] = form["name"]
+        elif event.kind in REPLY_KINDS and names:
+            names.pop(event.payload.parse()["message_id"], None)
+    return list(names.values())

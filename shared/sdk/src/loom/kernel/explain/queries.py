@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.explain.missed_messages import list_missed
+from loom.kernel.explain.missed_messages import list_left, list_missed
 from loom.kernel.explain.origins import OriginView, trace_origins
 from loom.kernel.explain.ownership import list_token_records
 from loom.kernel.explain.text import format_next, format_origin, format_why
@@ -92,7 +92,7 @@ def _cause(
         known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
         running_steps=_read_running_steps(view, head),
         maps=map_progress.list_progress(events, has_blocked_steps=bool(blocked)),
-        missed=tuple(list_missed(view, head, head.waits or noted, events)),
+        missed=(*list_missed(view, head, head.waits or noted, events), *(() if depth else list_left(view, head))),
         error=_read_error(view, head),
         limited=why_limited(view, head, now),
         pins=view.pins(head.row_id),

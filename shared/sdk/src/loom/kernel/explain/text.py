@@ -9,9 +9,12 @@ from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Origin, Reason
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.store.digests import chain_id
+from loom.kernel.text.missed_messages import format_message, format_never_read, format_unanswered
 from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
+LEFT_AT_END = ("never-read", "unanswered")
+"""Codes of the reasons for messages that an execution has left at its end."""
 
 
 def format_reason(head: Head, reason: Reason, now: Instant) -> str:
@@ -21,11 +24,11 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "blocked":
             return f"has been blocked for {past}: {reason.detail}"
         case "message" if head.status is Status.RUNNING:
-            return f"waits for the message {_format_message(reason.message, reason.key)}"
+            return f"waits for the message {format_message(reason.message, reason.key)}"
         case "timer" if head.status is Status.RUNNING:
             return f"has a timer that fires in {left}"
         case "message":
-            return f"has waited {past} for the message {_format_message(reason.message, reason.key)}"
+            return f"has waited {past} for the message {format_message(reason.message, reason.key)}"
         case "approval":
             by = f" by {reason.detail}" if reason.detail else ""
             return f'has waited {past} for the approval "{reason.key}"{by}'
@@ -45,6 +48,10 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"has finished {reason.count} of {reason.total} items of its map of {reason.detail}"
         case "unread":
             return f"has unread messages that it doesn't wait for now: {reason.detail}"
+        case "never-read":
+            return format_never_read(reason.count or 0, reason.detail)
+        case "unanswered":
+            return format_unanswered(reason.count or 0, reason.detail)
         case "set-aside":
             return f"has set its last message aside: {reason.detail}"
         case "refused-decision":
@@ -122,13 +129,9 @@ def format_outdated(head: Head, workers: int) -> str:
 
 def format_messages(wanted: Iterable[tuple[str | None, str | None]]) -> str:
     """Name messages by their names and keys, each once: `"upgrade" or "cancel"`."""
-    texts = [_format_message(name, key) for name, key in dict.fromkeys(wanted)]
+    texts = [format_message(name, key) for name, key in dict.fromkeys(wanted)]
     more = [f"{len(texts) - MESSAGES_SHOWN} more"] if len(texts) > MESSAGES_SHOWN else []
     return " or ".join(texts[:MESSAGES_SHOWN] + more)
-
-
-def _format_message(name: str | None, key: str | None) -> str:
-    return f'"{name}"' if key is None else f'"{name}" with key {key}'
 
 
 def _format_end(status: str) -> str:
@@ -222,7 +225,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """
     keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
     through = f"waits for its child {keys}, which " if keys else ""
-    beside = [(way[0], each) for each in way[0].reasons if each.code in ("map", "unread", "set-aside")]
+    beside = [(way[0], each) for each in way[0].reasons if each.code in ("map", "unread", "set-aside", *LEFT_AT_END)]
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
@@ -238,7 +241,7 @@ def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> st
         return f"{reason.text}, and also waits for the message {wanted}"
     if reason.code != "message":
         return reason.text
-    return reason.text.removesuffix(_format_message(reason.message, reason.key)) + wanted
+    return reason.text.removesuffix(format_message(reason.message, reason.key)) + wanted
 
 
 def _key_of(parent: Cause, child: Cause) -> str:

@@ -88,7 +88,7 @@ class Diagnostics:
     known: tuple[str, ...]
     running_steps: tuple[str, ...]
     maps: tuple[Reason, ...] = ()
-    missed: tuple[Reason, ...] = ()  # messages that haven't ended its wait
+    missed: tuple[Reason, ...] = ()  # messages that haven't ended its wait, or that it has left at its end
     pins: tuple[Pin, ...]
     limits: Limits
     now: Instant

@@ -308,6 +308,10 @@ def earliest_wake(waits: Iterable[Wait]) -> Instant | None:
     return min(instants, default=None)
 
 
+REQUEST_MARK = "#request"
+"""Ends the id of a wait whose message needs a reply. The event that consumes a message has the id of its wait."""
+
+
 def message_wait(waits: Iterable[Wait], name: str, key: str | None) -> MessageWait | None:
     """Return the first wait that a message with this name and key answers, or None."""
     for wait in waits:

@@ -19,6 +19,7 @@ from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.driving.child_waits import WAIT_ID, ChildWaits
 from loom.worker.driving.undos import Undos
 from loom.worker.effects.commands import (
+    Announce,
     AttachChild,
     AwaitChild,
     AwaitDecision,
@@ -79,6 +80,7 @@ class WorkflowInstance:
         self._counted_from = Token(0)  # the first owner after the last park or eviction
         self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
         self.unfit_requests: dict[Sequence, str] = {}  # by MESSAGE_CONSUMED: the ids of requests among them
+        self.open_requests: dict[str, str] = {}  # by message id: the names of received requests without a reply
         self._parked = False  # the log is inside a park: groups are evaluated at its end, with all outcomes
         self._copied = 0  # how many events a rerun has copied to the beginning of the log
         self._changed_groups: dict[str, Command] = {}  # groups that got an outcome and aren't evaluated yet
@@ -341,6 +343,8 @@ class WorkflowInstance:
         command = self._locate(payload["command"], payload["type"], event)
         if "digest" in payload:
             _compare_arguments(command, payload, event)
+        if isinstance(command.request, Announce):
+            self.open_requests.pop(command.request.event.message_id or "", None)
         self.context.advance_time(Instant(payload["at"]))
         if command.has_undo and not self.loop.is_detached:
             self._register_undo(command, event, payload.get("result"))
@@ -421,6 +425,7 @@ class WorkflowInstance:
             if isinstance(command.request, AwaitRequest):
                 self.unfit_requests[event.seq] = payload["message_id"]
         elif isinstance(command.request, AwaitRequest):
+            self.open_requests[payload["message_id"]] = name
             self._fulfil(command, command.request.make_result(payload["message_id"], name, message))
         else:
             self._fulfil(command, Received(name, message) if command.request.returns_name else message)

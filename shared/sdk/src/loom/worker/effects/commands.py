@@ -22,7 +22,18 @@ from loom.errors import UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.parks import Child, ChildWait, Group, GroupWait, Message, MessageWait, Timer, TimerWait, Wait
+from loom.kernel.model.parks import (
+    REQUEST_MARK,
+    Child,
+    ChildWait,
+    Group,
+    GroupWait,
+    Message,
+    MessageWait,
+    Timer,
+    TimerWait,
+    Wait,
+)
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store import rates
 from loom.kernel.store.validation import text_form
@@ -363,6 +374,12 @@ class Command:
         """Return the name of an argument in the fingerprint, for error messages."""
         return self.request.name_argument(key) if isinstance(self.request, RunStep) else key
 
+    def name_wait(self, nth: int = 0) -> str:
+        """Return the id of the wait for its nth name of a message."""
+        id = f"{self.id}#{nth}" if nth else self.id
+        is_marked = isinstance(self.request, AwaitRequest) and len(id + REQUEST_MARK) <= ID_CHARS_MAX
+        return id + REQUEST_MARK if is_marked else id
+
     @property
     def waits(self) -> tuple[Wait, ...]:
         """The waits to park on, any of which ends the command. Empty if only a running worker can complete it."""
@@ -376,7 +393,7 @@ class Command:
                 return (TimerWait(id=self.id, timer=Timer(wake_at=at, delay_ms=delay_ms if at is None else None)),)
             case AwaitMessage(types=names, key=key):
                 return tuple(
-                    MessageWait(id=f"{self.id}#{nth}" if nth else self.id, message=Message(name=name, key=key))
+                    MessageWait(id=self.name_wait(nth), message=Message(name=name, key=key))
                     for nth, name in enumerate(names)
                 )
             case AwaitChild(key=key):
@@ -387,7 +404,7 @@ class Command:
 
 
 def command_of(wait_id: str) -> str:
-    """Return the id of the command that has this wait. Its further waits end in `#1`, `#2` and so on."""
+    """Return the id of the command that has this wait. It ends before the `#` that `Command.name_wait` may add."""
     place, slash, index = wait_id.rpartition("/")
     return place + slash + index.partition("#")[0]
 

@@ -107,7 +107,7 @@ def patch_applied(name: str) -> NewEvent:
 
 def message_consumed(command: Command, message_id: str) -> NewEvent:
     """Build the event that passes a message from the inbox to a wait."""
-    return NewEvent(kind=EventKind.MESSAGE_CONSUMED, message_id=message_id, wait=command.id)
+    return NewEvent(kind=EventKind.MESSAGE_CONSUMED, message_id=message_id, wait=command.name_wait())
 
 
 def message_set_aside(consumed_seq: Sequence, error: StepFailed) -> NewEvent:

@@ -67,6 +67,7 @@ from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.key_samples import KeySamples
+from loom.worker.running.missed_messages import report_unanswered, report_unread
 from loom.worker.running.open_waits import OpenWaits
 from loom.worker.running.other_executions import OtherExecutions
 from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
@@ -165,6 +166,7 @@ class Run:
         self._children_to_ignore: set[str] = set()  # keys whose outcome no gather needs; goes with the next append
         self._cancel_deadline: Instant | None = None
         self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
+        self._has_unread = False  # the execution has ended with messages in its inbox
         self._stopping = False
 
     def stop(self) -> None:
@@ -193,6 +195,10 @@ class Run:
             if not self._is_kept:
                 await in_callback(self._instance.close)
             self._trace.end(result, loss)
+        if result is RunResult.SETTLED:
+            report_unanswered(self._own, self._instance.open_requests.values())
+        if self._has_unread:
+            await report_unread(self._runtime.store, self._own)
         return result
 
     async def _replay_and_advance(self) -> RunResult:
@@ -676,6 +682,7 @@ class Run:
         else:
             await self._log.write(failed_event(terminal))
             logger.error("%s failed: %s", self._own, outline_exception(terminal))
+        self._has_unread = self._log.pending is not None and self._log.pending.messages
         return RunResult.SETTLED
 
     async def _fail(self, error: BaseException) -> RunResult:
