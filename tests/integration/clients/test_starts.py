@@ -170,6 +170,16 @@ async def test_a_repeated_start_gets_the_same_execution_as_the_sdk_derives(http)
     assert other.json()["code"] == "key-reused"
 
 
+async def test_a_repeated_start_may_spell_its_body_differently(http):
+    """I3: also a large one, which is stored apart."""
+    for size in (1, 300_000):
+        path, key, text = "/workflows/count_down?check=false", {"Idempotency-Key": f"spelled-{size}"}, "x" * size
+        bodies = (f'{{"a":1,"b":"{text}"}}', f'{{ "b": "{text}",\n "a": 1.0 }}\n', f'{{"a":true,"b":"{text}"}}')
+        first, again, other = [await http.post(path, content=body, headers=key) for body in bodies]
+
+        assert (first.status_code, again.json(), other.json()["code"]) == (202, first.json(), "key-reused")
+
+
 async def test_names_that_ids_cannot_contain_do_not_share_an_id():
     """Both names become `_` in an id."""
     async with open_door() as http:

@@ -78,7 +78,7 @@ WAITS = {
     "timeout of a child": (lambda ctx, left: within(ctx, left, lambda: ctx.run_child(child)), "TimeoutError"),
     "wait": (count_pending, 1),
     "step": (lambda ctx, left: charge.options(timeout=left, retry=loom.Retry(duration=3600))(), "StepFailed"),
-    "child": (lambda ctx, left: ctx.run_child(child.options(timeout=left, delay=60)), "ChildFailed"),
+    "child": (lambda ctx, left: ctx.run_child(child.options(timeout=left)), "ChildFailed"),
 }
 
 
@@ -100,6 +100,20 @@ async def test_a_wait_without_time_ends_at_once_and_begins_nothing(env, name, le
 
     assert await env.client.result("w") == (expected, True)
     assert charged == []
+
+
+@scene
+async def test_an_execution_without_time_waits_for_the_sweep_that_cancels_it(env):
+    env._sweeping.cancel()
+    await env.client.start(child.options(id="w", timeout=PAST))
+    env.work(child)
+    await asyncio.sleep(600)
+    assert charged == []
+
+    await env.memory.ask(c.Cancel(namespace="default", execution_id="w", chain="*", by="deadline", batch_id="sweep"))
+    await asyncio.sleep(1)
+
+    assert ((await env.client.get("w")).display_status, charged) == ("cancelled", [])
 
 
 @scene
@@ -329,6 +343,12 @@ MUTANTS = {
         "_is_over",
         lambda self, command: False,
         lambda _: test_a_wait_without_time_ends_at_once_and_begins_nothing(name="timeout", left=PAST),
+    ),
+    "a child begins without time": (
+        Run,
+        "_leave_to_deadline",
+        lambda self: asyncio.sleep(0),
+        lambda _: test_an_execution_without_time_waits_for_the_sweep_that_cancels_it(),
     ),
     "a timeout overtakes a message": (
         Run,

@@ -33,6 +33,7 @@ from loom_conformance import (
     ownership,
     rates,
     records,
+    repeats,
     requests,
     rerun_inputs,
     reruns,
@@ -54,6 +55,7 @@ from loom_conformance.subject import NotReachable, Subject
 SUITES: tuple[Suite, ...] = (
     append.SUITE,
     retries.SUITE,
+    repeats.SUITE,
     ownership.SUITE,
     resume.SUITE,
     legality.SUITE,

@@ -470,8 +470,8 @@ class Execution:
         await self.store.ask(c.DeleteTranscript(**(self.as_owner | {"ref": ref} | members)))
 
     async def send(self, name: str = "mail", value: Any = None, *, key: str | None = None, **members: Any) -> c.Sent:
-        given = self.at | {"chain": self.chain.chain, "message_id": mint("message")}
-        return await self.store.ask(c.Send(**(given | members), name=name, key=key, payload=RawJson.of(value)))
+        given = self.at | {"chain": self.chain.chain, "message_id": mint("message"), "payload": RawJson.of(value)}
+        return await self.store.ask(c.Send(**(given | members), name=name, key=key))
 
     # --- children ---
 

@@ -22,7 +22,8 @@ class KeyedCodec(ABC):
     ```
 
     Pass it wherever a `loom.Codec` goes, whose rules apply. The subject is None for an execution without one, and for
-    the values that an ordinary codec has written.
+    the values that an ordinary codec has written. With a random nonce, add `fingerprint_for(subject, data)`. Use the
+    subject's key for it, so that nobody can confirm a guess once that is destroyed.
 
     Raise `Shredded(subject)` if the key was destroyed, and the execution fails for good. Raise anything else if you
     only can't get the key now.

@@ -24,7 +24,7 @@ from loom.kernel.rules.children import describe_parent, encode_child_started
 from loom.kernel.rules.resume import build_claimed
 from loom.kernel.rules.sizes import size_of
 from loom.kernel.rules.start import encode_trace_length
-from loom.kernel.store.digests import child_id, digest_of, digest_of_text, grant_hash
+from loom.kernel.store.digests import child_id, digest_of, digest_of_input, grant_hash
 from loom.tracing import current, current_length
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
@@ -240,7 +240,7 @@ def _describe_child(child: c.StartChild, ref: ExecutionRef, parent: ExecutionRef
         "timeout_ms": child.timeout_ms,
         "on_parent_close": child.on_parent_close,
         "scope": child.scope,
-        "input_digest": digest_of_text(child.input),
+        "input_digest": digest_of_input(child),
         "batch_id": child.batch_id,
         "digest": digest_of(child),
         "started": encode_child_started(child.child_key, ref, child.workflow, attached=False),

@@ -49,7 +49,7 @@ async def _ask(args: Namespace, session: Session) -> Exit:
     address = {"namespace": args.namespace, "execution_id": args.execution, "message_id": message_id}
     async with session.connect(args.url) as server:
         values = await Values(server.store.ask, args.namespace, codec).for_receiver(args.execution)
-        written = await (await values.for_receiver(args.execution)).write_packed(payload)
+        written = await (await values.for_receiver(args.execution)).write_packed(payload, is_compared=True)
         await server.store.ask(
             c.Send(**address, chain=ANY, name=args.name, key=args.key, payload=written.json, types=written.types)
         )

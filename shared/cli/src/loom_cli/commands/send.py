@@ -62,7 +62,9 @@ async def _send(args: Namespace, session: Session) -> Exit:
     given = read_arguments(args.arg or (), args.arg_file, session.output.warn)
     async with session.connect(args.url) as server:
         values = Values(server.store.ask, args.namespace, codec, args.subject)
-        written = await (await values.for_receiver(args.execution, args.subject)).write_packed(payload)
+        written = await (await values.for_receiver(args.execution, args.subject)).write_packed(
+            payload, is_compared=True
+        )
         call = c.Send(
             namespace=args.namespace,
             execution_id=args.execution,

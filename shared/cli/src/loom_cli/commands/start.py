@@ -56,7 +56,9 @@ async def _start(args: Namespace, session: Session) -> Exit:
     output, workflow = session.output, workflow_ref(args.workflow)
     given, codec = choose_input(args, output), load_codec(args.codec, output.warn)
     async with session.connect(args.url) as server:
-        input = await Values(server.store.ask, args.namespace, codec, args.subject).write_packed(given)
+        input = await Values(server.store.ask, args.namespace, codec, args.subject).write_packed(
+            given, is_compared=True
+        )
         call = c.Start(
             namespace=args.namespace,
             execution_id=make_id(workflow.name) if args.id is None else args.id,

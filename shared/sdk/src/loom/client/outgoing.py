@@ -42,7 +42,7 @@ class Outgoing:
         )
         key = options.get("key") or secrets.token_hex(16)
         packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter)
-        input = await self._values.for_subject(options.get("subject")).write_packed(packed)
+        input = await self._values.for_subject(options.get("subject")).write_packed(packed, is_compared=True)
         return c.Start(
             namespace=self._namespace,
             execution_id=ExecutionId(options.get("id") or derive_id(workflow.name, key)),
@@ -92,7 +92,7 @@ class Outgoing:
             values = await self._values.for_receiver(execution_id, how.subject if how else None)
         else:
             values = self._values.for_subject(subject or None)
-        message = await values.write_packed(self._converter.pack(payload, f"the message {name}"))
+        message = await values.write_packed(self._converter.pack(payload, f"the message {name}"), is_compared=True)
         return c.Send(
             namespace=self._namespace,
             execution_id=ExecutionId(execution_id),

@@ -7,13 +7,16 @@ import re
 from base64 import b64decode, b64encode
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, Protocol, TypeVar
 
 from loom.client.payloads.converter import Packed
 from loom.client.payloads.plain import escape_look_alikes
+from loom.client.repeats import make_fingerprint, warn_if_random
 from loom.errors import NotFound, StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
+from loom.kernel.model import coded_values
 from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
 from loom.kernel.model.heads import Status
 from loom.kernel.model.large_values import REFERENCE, has_references
@@ -23,9 +26,8 @@ from loom.subjects import KeyedCodec
 INLINE_BYTES = 256 << 10
 """Larger values are stored apart from events, because the logs of parents get copies of results."""
 
-CODED = "loom.coded"
-_CODED = re.compile(rf'\{{"{re.escape(CODED)}":"([A-Za-z0-9+/=]*)"\}}')
-_CODED_BYTES = b"loom.coded\n"  # begins a large value or a checkpoint that went through a codec
+CODED = coded_values.MEMBER
+_CODED_BYTES = coded_values.LARGE
 _PLAIN_BYTES = b"loom.plain\n"  # begins a checkpoint that would otherwise look like one
 
 JsonPath = tuple[str, ...]
@@ -70,8 +72,10 @@ class Codec(Protocol):
     It covers inputs, results, messages, emitted events, reports, checkpoints and the `details` of errors. Names,
     statuses and the messages of errors are not converted, because operators need them.
 
-    Pass the same codec to all workers and clients. Values that were written without one stay readable. `encode` must
-    not return different bytes for a retried request, so derive a nonce from the data.
+    Pass the same codec to all workers and clients. Values that were written without one stay readable.
+
+    If `encode` uses a random nonce, add a method `fingerprint(data) -> bytes` that returns a keyed hash, such as an
+    HMAC. The store compares it to recognise a start or message that you repeat.
 
     For a key for each customer, subclass `loom.subjects.KeyedCodec`.
     """
@@ -127,20 +131,27 @@ class Values:
 
     # Writing.
 
-    async def write_packed(self, packed: Packed) -> Packed:
-        """Return what stands for a value and its note in a call. The store's limits apply to both together."""
-        if packed.types is None:
-            return Packed(await self.write(packed.json))
-        return Packed(
-            await self.write(packed.json, INLINE_BYTES // 2), await self.write(packed.types, INLINE_BYTES // 2)
-        )
+    async def write_packed(self, packed: Packed, *, is_compared: bool = False) -> Packed:
+        """Return what stands for a value and its note in a call. The store's limits apply to both together.
+
+        `is_compared`: the call may be repeated with its key or id, so both get the codec's fingerprint.
+        """
+        inline_bytes = INLINE_BYTES if packed.types is None else INLINE_BYTES // 2
+
+        async def write(value: RawJson) -> RawJson:
+            fingerprint = make_fingerprint(self._codec, self.subject, value, packed.types) if is_compared else None
+            return await self.write(value, inline_bytes, fingerprint)
+
+        return Packed(await write(packed.json), None if packed.types is None else await write(packed.types))
 
     async def write_start(self, start: c.StartIfAbsent) -> c.StartIfAbsent:
         """Return the start with what stands for its input in a call."""
-        input = await self.for_subject(start.subject).write_packed(Packed(start.input, start.types))
+        input = await self.for_subject(start.subject).write_packed(Packed(start.input, start.types), is_compared=True)
         return replace(start, input=input.json, types=input.types)
 
-    async def write(self, value: RawJson, inline_bytes: int = INLINE_BYTES) -> RawJson:
+    async def write(
+        self, value: RawJson, inline_bytes: int = INLINE_BYTES, fingerprint: bytes | None = None
+    ) -> RawJson:
         """Return the JSON that stands for the value in a call. A large value is stored first."""
         value = escape_look_alikes(value)
         if self._codec is None and len(value) <= inline_bytes // 4:  # a character has at most four bytes
@@ -148,6 +159,9 @@ class Values:
         data = value.encode()
         if self._codec is not None:
             coded = self._encode(data)
+            warn_if_random(self._codec, coded, partial(self._encode, data))
+            if fingerprint is not None:
+                coded = coded_values.add_fingerprint(fingerprint, coded)
             if len(coded) <= inline_bytes // 2:  # base64 makes it longer
                 return _mark_coded(coded)
             data = _CODED_BYTES + coded
@@ -239,9 +253,9 @@ class Values:
         texts = {whole[CODED] for whole in wholes if isinstance(whole, dict) and isinstance(whole.get(CODED), str)}
 
         def decode(match: re.Match[str]) -> str:
-            return self._decode(b64decode(match[1])).decode() if match[1] in texts else match[0]
+            return self._decode_value(b64decode(match[1])) if match[1] in texts else match[0]
 
-        return RawJson(_CODED.sub(decode, payload))
+        return RawJson(coded_values.MARKER.sub(decode, payload))
 
     async def _fetch(self, digest: str, *, is_needed: bool) -> str | None:
         """Return the stored value. If there is none, the reference was only data, unless it `is_needed`."""
@@ -258,7 +272,10 @@ class Values:
         return self._read_stored(data)
 
     def _read_stored(self, data: bytes) -> str:
-        return (self._decode(data.removeprefix(_CODED_BYTES)) if data.startswith(_CODED_BYTES) else data).decode()
+        return self._decode_value(data.removeprefix(_CODED_BYTES)) if data.startswith(_CODED_BYTES) else data.decode()
+
+    def _decode_value(self, data: bytes) -> str:
+        return self._decode(coded_values.split_fingerprint(data)[1]).decode()
 
     def _decode(self, data: bytes) -> bytes:
         if self._codec is None:

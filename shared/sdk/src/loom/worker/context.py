@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import uuid
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import AbstractAsyncContextManager
 from datetime import UTC, date, datetime, timedelta, timezone
@@ -76,6 +77,7 @@ class Context:
         commands.context = commands.loop.context = self
         self._outcomes: dict[str, tuple[int, Any]] = {}  # by child key: place in the log's order, and result or error
         self._children: dict[str, tuple[ChildRequest, asyncio.Future[Any]]] = {}
+        self._sent: defaultdict[tuple[str, str], set[str]] = defaultdict(set)  # digests, by receiver and message id
         self.board = StatusBoard()
         self._approvals = Approvals(commands, run)
         self.patches = Patches()
@@ -301,7 +303,10 @@ class Context:
         how = None if start is None else as_ref(start).describe_start(args, self._commands.converter)
         if how is not None:
             compared |= {"start": how.workflow, "args": list(args)}
-        request = SendMessage(execution_id, name, key, packed, id, how)
+        if id:
+            self._sent[execution_id, id].add(packed.digest_value())
+        is_sole = not id or len(self._sent[execution_id, id]) == 1
+        request = SendMessage(execution_id, name, key, packed, id, how, is_sole)
         return self._commands.ask(f"send {name}", request, compared=compared)
 
     @overload
@@ -326,12 +331,14 @@ class Context:
         ref = as_ref(workflow)
         options = ref.read_options("key", "queue", "delay", "timeout", "on_parent_close", "scope", "group", "priority")
         arguments = ref.arrange_input(args, kwargs)
+        input = ref.pack_input(arguments, self._commands.converter)
         request = BeginChild(
             key=options.get("key") or self._own_key(self._commands.peek_id(check_name(ref.name))),
             workflow=ref.name,
             version=ref.version,
             queue=options.get("queue"),
-            input=ref.pack_input(arguments, self._commands.converter),
+            input=input,
+            input_digest=input.digest_value() if self.replay > 6 else None,
             result_type=ref.read_result_type(self._commands.converter),
             delay_ms=ms_left(options.get("delay")),
             timeout_ms=ms_left(options.get("timeout")),
@@ -384,11 +391,16 @@ class Context:
                 self._commands.ask(name, request, compared={"key": request.key, **compared}),
             )
         there, future = self._children[request.key]
+        if there is request:
+            return future
+        error = misuse(
+            f"the key {request.key} already has a child of {there.workflow}, started with other arguments: "
+            f"start {request.workflow} under a key of its own"
+        )
         if there.workflow != request.workflow or (self._run is not None and not request.is_for(there)):
-            raise misuse(
-                f"the key {request.key} already has a child of {there.workflow}, started with other arguments: "
-                f"start {request.workflow} under a key of its own"
-            )
+            raise error
+        if self._run is not None and request.digested[-1] != there.digested[-1]:  # the same input in another order
+            tolerate(error)
         return future
 
     @overload

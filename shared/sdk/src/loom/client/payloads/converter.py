@@ -21,7 +21,9 @@ from loom.client.payloads.packing import Packer
 from loom.client.payloads.plain import encode_form, encode_plain, refusing_cycles
 from loom.client.payloads.unpacking import unpack
 from loom.errors import UnsupportedValue
+from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.digests import digest_of_text
 
 Function = Callable[..., Any]
 Arguments = tuple[list[Any], dict[str, Any]]
@@ -38,6 +40,10 @@ class Packed:
 
     json: RawJson
     types: RawJson | None = None
+
+    def digest_value(self) -> str:
+        """Return a digest that is the same for equal values, such as dicts in another order."""
+        return digest_of_text(make_canonical(self.json, self.types))
 
 
 class Converter:

@@ -40,6 +40,9 @@ class StartChild(Call[ChildStarted]):
     If the key already has a child, that child is returned. It must have been started with the same workflow and input,
     and with `exact_version` also with the same `code_version`, otherwise the call fails with `already-exists`. Without
     a `code_version` a new child gets the newest one, as with `start`. `types` aren't compared.
+
+    `input_digest`: your own digest of the input's value. Inputs with the same one count as equal, also if they are
+    encrypted or the child's log was deleted.
     """
 
     namespace: Namespace
@@ -60,6 +63,7 @@ class StartChild(Call[ChildStarted]):
     exact_version: bool = False
     group: str | None = None
     priority: int | None = None
+    input_digest: str | None = None
 
 
 @strict_dataclass
@@ -80,6 +84,7 @@ class NewChild:
     exact_version: bool = False
     group: str | None = None
     priority: int | None = None
+    input_digest: str | None = None
 
     def start_alone(self, namespace: Namespace, execution_id: ExecutionId, credential: Credential) -> StartChild:
         """Return the call that starts only this child. The store recognises it as a retry of the call for several."""

@@ -9,11 +9,12 @@ from loom.errors import AlreadyDecided, Forbidden, IllegalTransition, Invalid, K
 from loom.ids import ANY, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import DECISION, Approval
+from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.heads import Head, InboxMessage
 from loom.kernel.model.pages import fit, size_of
 from loom.kernel.model.parks import message_wait
-from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import of_chain
@@ -47,7 +48,7 @@ def decide(view: View, call: c.Decide, tx: TxContext) -> Change:
     name = _name_caller(call, tx)
     check_approver(approval, name)
     if call.batch_id is not None and call.batch_id == approval.batch_id and name == approval.decided_by:
-        if call.decision != approval.decision:
+        if make_canonical(call.decision, call.types) != make_canonical(approval.decision or NULL, call.types):
             raise KeyReused(f"the Idempotency-Key {call.batch_id} was used for another decision")
         return Change((), approval)
     if approval.head != head.row_id:

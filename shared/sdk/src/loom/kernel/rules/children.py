@@ -5,11 +5,12 @@ from __future__ import annotations
 import json
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from loom.errors import AlreadyExists, IllegalTransition, Invalid, LimitReached, Refused
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.model.events import EventKind
+from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import EDGE_STATUS, Head, Status
 from loom.kernel.model.legality import check_legal
 from loom.kernel.model.parks import Edge
@@ -18,12 +19,13 @@ from loom.kernel.rules.carried_events import add_carried
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.deadlocks import locate_way
 from loom.kernel.rules.fence import authorize_writer, check_own, is_of_chain, of_chain
-from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.idempotency import first_event, named_head, read_input
 from loom.kernel.rules.leases import check_together, read_pending_work
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import open_head, record_start
 from loom.kernel.store.change import Change, TxContext
-from loom.kernel.store.digests import child_id, digest_of, digest_of_text
+from loom.kernel.store.digests import child_id, digest_of, digest_of_input, digest_of_text
+from loom.kernel.store.sameness import is_same_value
 from loom.kernel.store.view import View
 
 
@@ -50,7 +52,7 @@ def add_child(
     check_payload_size(call.input, "an input", changes.tx.limits, call.types)
     edge = changes.edge(call.child_key)
     if edge is not None:
-        return None, _return_same_child(edge, call)
+        return None, _return_same_child(changes.view, edge, call)
     _check_room(changes, started)
     return _add_new_child(changes, call)
 
@@ -61,10 +63,19 @@ Adoption = c.StartChild | c.Attach
 def find_repeated_child(view: View, call: Adoption) -> c.ChildStarted | None:
     """Return the first result if this call is a retry, or None."""
     check_own(call.credential, call.namespace, call.execution_id)
-    repeat = first_event(view, named_head(view, call), call)
+    repeat = first_event(view, named_head(view, call), call, respell=partial(_respell, view, call))
     if repeat is None:
         return None
     return c.ChildStarted(child=_decode_child(repeat.payload), seq=repeat.seq, created=True)
+
+
+def _respell(view: View, call: Adoption, event: Event) -> Adoption:
+    if isinstance(call, c.Attach) or event.kind != EventKind.CHILD_STARTED:
+        return call
+    first = _read_first_input(view, _decode_child(event.payload))
+    if first is None or not (call.input_digest or is_same_value(view, call.namespace, first, call.input, call.types)):
+        return call
+    return replace(call, input=first)  # the digest of the call covers `input_digest`
 
 
 def authorize_parent(view: View, call: Adoption, tx: TxContext) -> Head:
@@ -85,10 +96,10 @@ def _decode_child(payload: RawJson) -> ExecutionRef:
     )
 
 
-def _return_same_child(edge: Edge, call: c.StartChild) -> c.ChildStarted:
+def _return_same_child(view: View, edge: Edge, call: c.StartChild) -> c.ChildStarted:
     """Return the child that the key has. Raises AlreadyExists if it has another workflow or input."""
     same_workflow = is_of_workflow(edge, call)
-    if not same_workflow or not is_of_input(edge, call):
+    if not same_workflow or not is_of_input(view, edge, call):
         wanted = call.workflow if call.code_version is None else WorkflowKey(call.workflow, call.code_version)
         other = f"{wanted}{' with another input' if same_workflow else ''}"
         raise AlreadyExists(
@@ -107,9 +118,20 @@ def is_of_workflow(edge: Edge, call: c.StartChild) -> bool:
     return name == call.workflow and (not call.exact_version or version == call.code_version)
 
 
-def is_of_input(edge: Edge, call: c.StartChild) -> bool:
+def is_of_input(view: View, edge: Edge, call: c.StartChild) -> bool:
     """Return whether the child was started with the call's input, or if the edge doesn't know its input."""
-    return edge.input_digest in (None, digest_of_text(call.input))
+    if edge.input_digest in (None, call.input_digest, digest_of_text(call.input)):
+        return True
+    first = _read_first_input(view, edge.child)
+    return first is not None and is_same_value(view, call.namespace, first, call.input, call.types)
+
+
+def _read_first_input(view: View, child: ExecutionRef) -> RawJson | None:
+    """Return the input that the child's chain was started with, or None if that log was deleted."""
+    head = view.head_of(child.incarnation)
+    head = head and view.head_of(Incarnation(head.chain))
+    started = head and view.event(head.row_id, Sequence(1))
+    return read_input(started) if started else None
 
 
 def _check_room(changes: ChangeBuilder, started: int = 0) -> None:
@@ -137,7 +159,7 @@ def _add_new_child(changes: ChangeBuilder, call: c.StartChild) -> tuple[ChangeBu
         child_key=call.child_key,
         child=child.head.ref,
         workflow=child.head.workflow_key,
-        input_digest=digest_of_text(call.input),
+        input_digest=digest_of_input(call),
     )
     seq = _adopt(changes, call, edge, call.workflow)
     return child, c.ChildStarted(child=child.head.ref, seq=seq, created=True)

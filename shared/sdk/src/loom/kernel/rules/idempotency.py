@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from loom.errors import KeyReused
 from loom.ids import ANY, Credential, SeenIncarnation
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import RawJson, split_members
 from loom.kernel.store.digests import digest_of
 from loom.kernel.store.view import View
 
@@ -34,17 +36,28 @@ def is_link_of(head: Head, call: Any) -> bool:
     return head.namespace == call.namespace and head.execution_id in names
 
 
-def first_event(view: View, head: Head | None, call: Any, whole: Any = None) -> Event | None:
+def first_event(
+    view: View, head: Head | None, call: Any, whole: Any = None, *, respell: Callable[[Event], Any] | None = None
+) -> Event | None:
     """Return the first event that an earlier try of this call wrote, or None if there was none.
 
     Raises KeyReused if another call had the same Idempotency-Key. `whole`: the batch, if `call` is a part of one.
+    `respell` returns the call with its value as the first try has spelled it. Digests are always those of bytes,
+    because stores of earlier releases compare them, too.
     """
     if head is None or call.batch_id is None:
         return None
     event = view.event_of_batch(head.row_id, call.batch_id)
-    if event is not None and event.batch_digest != digest_of(whole or call):
+    if event is None or event.batch_digest == digest_of(whole or call):
+        return event
+    if respell is None or event.batch_digest != digest_of(respell(event)):
         raise KeyReused(
             f"the Idempotency-Key {call.batch_id} was used for another call on {head.execution_id}",
             execution_id=head.execution_id,
         )
     return event
+
+
+def read_input(started: Event) -> RawJson:
+    """Return the input in the first event of a log, as its caller has spelled it."""
+    return split_members(started.payload)["input"]

@@ -14,6 +14,7 @@ from loom.kernel.rules.resume import answer_with_message
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import start_if_absent
 from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.sameness import is_same_value
 from loom.kernel.store.view import View
 
 
@@ -25,7 +26,7 @@ def send(view: View, call: c.Send, tx: TxContext) -> Change:
     named = view.head_named(call.namespace, call.execution_id)
     first = view.message(named.row_id, call.message_id) if named and is_of_chain(named, call.chain) else None
     if first is not None:
-        return Change((), _repeat_result(first, call))
+        return Change((), _repeat_result(view, first, call))
     if call.sender:
         _check_sender(view, call, tx)
     if call.chain == ANY and (started := start_if_absent(view, call, named, tx)):
@@ -57,9 +58,12 @@ def _check_sender(view: View, call: c.Send, tx: TxContext) -> None:
         raise IllegalTransition(f"{call.sender.execution_id} is parked: only running executions can send messages")
 
 
-def _repeat_result(first: InboxMessage, call: c.Send) -> c.Sent:
-    if (first.name, first.key, first.payload) != (call.name, call.key, call.payload):
-        raise KeyReused(f"the message id {call.message_id} was used for another message")
+def _repeat_result(view: View, first: InboxMessage, call: c.Send) -> c.Sent:
+    """Raises KeyReused for another message. Its `is_own` tells a worker that the same run has sent the first one."""
+    has_same_label = (first.name, first.key) == (call.name, call.key)
+    if not has_same_label or not is_same_value(view, call.namespace, first.payload, call.payload, call.types):
+        is_own = has_same_label and first.sender is not None and first.sender == _name_sender(call)
+        raise KeyReused(f"the message id {call.message_id} was used for another message", is_own=is_own or None)
     return c.Sent(inbox_seq=first.inbox_seq, resumed=first.resumed)
 
 
@@ -84,9 +88,13 @@ def _build_message(call: c.Send, tx: TxContext, *, inbox_seq: int) -> InboxMessa
         key=call.key,
         payload=call.payload,
         types=call.types,
-        sender=f"{call.sender.execution_id}@{call.sender.incarnation}" if call.sender else None,
+        sender=_name_sender(call),
         sent_at=tx.now,
     )
+
+
+def _name_sender(call: c.Send) -> str | None:
+    return f"{call.sender.execution_id}@{call.sender.incarnation}" if call.sender else None
 
 
 def _check_room(view: View, head: Head, tx: TxContext) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from loom.errors import AlreadyExists, Deleted, FleetBehind
@@ -13,11 +14,12 @@ from loom.kernel.model.gates import REPLAY_5, replay_of
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.rules.change_builder import ChangeBuilder
-from loom.kernel.rules.idempotency import first_event
+from loom.kernel.rules.idempotency import first_event, read_input
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import digest_of, recreated_incarnation
 from loom.kernel.store.flow_control import check_gate, place_child
+from loom.kernel.store.sameness import is_same_value
 from loom.kernel.store.view import View
 
 VERSION_SEEN_MS = 600_000  # versions for which no worker has asked for so long are only started if there are no others
@@ -75,7 +77,7 @@ def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
             final_status=None if existing.final_status is None else str(existing.final_status),
         )
     first_link = view.head_of(Incarnation(existing.chain))
-    first = first_event(view, first_link, call)
+    first = first_event(view, first_link, call, respell=partial(_respell, view, call))
     if first is not None:
         return _repeat_first_result(existing, first)
     if call.if_exists == "raise" or existing.workflow != call.workflow:
@@ -85,6 +87,11 @@ def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
             incarnation=str(int(existing.incarnation)),
         )
     return _build_started(existing, created=False)
+
+
+def _respell(view: View, call: c.Start, started: Event) -> c.Start:
+    first = read_input(started)
+    return replace(call, input=first) if is_same_value(view, call.namespace, first, call.input, call.types) else call
 
 
 def _repeat_first_result(existing: Head, first: Event) -> c.Started:

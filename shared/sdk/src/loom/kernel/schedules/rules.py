@@ -21,6 +21,7 @@ from loom.kernel.model.gates import FLOW_CONTROL, SCHEDULES
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.hints import Envelope, ExecutionParked
 from loom.kernel.model.large_values import list_digests
+from loom.kernel.model.raw_json import NULL
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancel
 from loom.kernel.rules.sizes import check_payload_size
@@ -43,6 +44,7 @@ from loom.kernel.schedules.rows import (
 from loom.kernel.schedules.text import format_backfill, format_holder
 from loom.kernel.store.change import Change, ReleaseValues, TxContext, UseValues, Write, WriteHead, WriteHint
 from loom.kernel.store.flow_control import PRIORITY_MAX
+from loom.kernel.store.sameness import is_same_value
 
 HELD_LOOK_MS = (1_000, 30_000)  # a time that waits looks again after a tenth of its wait, within these bounds
 
@@ -107,7 +109,11 @@ def set_schedule(view: ScheduleView, call: c.SetSchedule, tx: TxContext) -> Chan
     _check_gate(tx)
     before = view.schedule(call.namespace, call.name)
     draft = _Draft(view, tx, before or _make_schedule(call, call, tx))
-    if before is not None and _has_definition(before, call) and (before.declared_until, before.fault) == (None, None):
+    if (
+        before is not None
+        and _has_definition(view, before, call)
+        and (before.declared_until, before.fault) == (None, None)
+    ):
         return draft.show(())
     _define(draft, call)
     draft.update(declared_since=None, declared_until=None, changed_by=tx.actor)
@@ -123,7 +129,7 @@ def declare_schedules(view: ScheduleView, call: c.DeclareSchedules, tx: TxContex
     stored = {name: view.schedule(call.namespace, name) for name in items}
     by_hand = {name: each for name, each in stored.items() if each is not None and each.declared_until is None}
     writes = (_declare(view, call, item, stored[name], tx) for name, item in items.items() if name not in by_hand)
-    overruled = tuple(name for name, each in by_hand.items() if not _has_definition(each, _unpin(items[name])))
+    overruled = tuple(name for name, each in by_hand.items() if not _has_definition(view, each, _unpin(items[name])))
     return Change(tuple(write for some in writes for write in some), c.SchedulesDeclared(overruled=overruled))
 
 
@@ -136,7 +142,9 @@ def _declare(
 ) -> tuple[Write, ...]:
     since, until = Instant(tx.now - call.running_ms), Instant(tx.now + call.valid_ms)
     rival_since = None if before is None else _locate_declarer(before, until, tx.now)
-    if before is not None and _has_definition(before, _unpin(item)):  # keeps the revision: a firing may be under way
+    if before is not None and _has_definition(
+        view, before, _unpin(item)
+    ):  # keeps the revision: a firing may be under way
         return (WriteSchedule(replace(before, declared_since=max(since, rival_since or since), declared_until=until)),)
     if (rival_since is not None and rival_since > since) or _is_outdated(view, call, item.start, tx.now):
         return ()
@@ -169,8 +177,13 @@ def _unpin(item: c.DeclaredSchedule) -> c.DeclaredSchedule:
     return replace(item, start=replace(item.start, code_version=None))
 
 
-def _has_definition(schedule: c.ScheduleState, definition: _Definition) -> bool:
-    return (schedule.timing, schedule.start) == (definition.timing, definition.start)
+def _has_definition(view: ScheduleView, schedule: c.ScheduleState, definition: _Definition) -> bool:
+    """Types count here, because other ones are a change, not a retry."""
+    first, again = schedule.start, definition.start
+    if (schedule.timing, first) != (definition.timing, replace(again, input=first.input, types=first.types)):
+        return False
+    pairs = ((first.input, again.input), (first.types or NULL, again.types or NULL))
+    return all(is_same_value(view, schedule.namespace, *pair, again.types) for pair in pairs)
 
 
 def _check_gate(tx: TxContext) -> None:

@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any
 
 from loom.ids import ExecutionId, ExecutionRef, GrantSecret, Incarnation
-from loom.kernel.calls import Claim, Send, Start
+from loom.kernel.calls import Claim, Send, Start, StartChild
 from loom.kernel.model.raw_json import Encoders, Members
 
 _CALLER = frozenset({"credential", "incarnation", "batch_id"})
@@ -36,6 +36,11 @@ def _list_content(cls: type[Any]) -> Members:
 
 
 _CONTENT = Encoders(_list_content)
+
+
+def digest_of_input(call: StartChild) -> str:
+    """Return the digest that the child's edge keeps of its input."""
+    return call.input_digest or digest_of_text(call.input)
 
 
 def digest_of_text(text: str) -> str:

@@ -18,7 +18,7 @@ from loom.client.payloads.converter import UNKNOWN, Converter, Packed
 from loom.client.payloads.former import digest_value
 from loom.client.workflow_ref import Close, Scope
 from loom.clock import WAIT_MAX_MS
-from loom.errors import UnsupportedValue
+from loom.errors import KeyReused, UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
@@ -98,11 +98,16 @@ class SendMessage:
     payload: Packed
     message_id: str | None
     start: c.StartIfAbsent | None
+    is_sole: bool = True  # the run hasn't sent another payload with this id
 
     @property
     def digested(self) -> Any:
         start = [] if self.start is None else [self.start.workflow, self.start.input]
         return [self.execution_id, self.name, self.key, self.payload.json, self.message_id, *start]
+
+    def is_repeat(self, error: KeyReused) -> bool:
+        """Return whether the message that has the id is this one, which a codec may have turned into other bytes."""
+        return not self.message_id or (self.is_sole and bool(error.extensions.get("is_own")))
 
     def call(self, own: Credential, effect_key: str) -> c.Send:
         """Return the call to the store. `effect_key` makes it idempotent."""
@@ -139,6 +144,7 @@ class BeginChild:
     exact_version: bool  # the workflow asked for this version, so an existing child must have it
     group: str | None
     priority: int | None
+    input_digest: str | None  # of the value, which a codec may turn into other bytes each time
 
     @property
     def digested(self) -> Any:
@@ -146,7 +152,9 @@ class BeginChild:
 
     def is_for(self, other: ChildRequest) -> bool:
         """Return whether `other` asks for the same child."""
-        if not isinstance(other, BeginChild) or (other.workflow, other.input.json) != (self.workflow, self.input.json):
+        if not isinstance(other, BeginChild) or other.workflow != self.workflow:
+            return False
+        if other.input.json != self.input.json and other.input.digest_value() != self.input.digest_value():
             return False
         return other.version == self.version or not self.exact_version
 
@@ -171,6 +179,7 @@ class BeginChild:
             exact_version=self.exact_version,
             group=self.group,
             priority=self.priority,
+            input_digest=self.input_digest,
         )
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from loom.client.payloads.converter import Packed
-from loom.errors import Invalid, Refused, Shredded
+from loom.errors import Invalid, KeyReused, Refused, Shredded
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind, NewEvent
@@ -43,8 +43,8 @@ class OtherExecutions:
             if (start := request.start) is not None:
                 start = await self._log.values.write_start(replace(start, queue=start.queue or self._queue))
             values = await self._log.values.for_receiver(request.execution_id, start.subject if start else None)
-            request = replace(request, payload=await values.write_packed(request.payload), start=start)
-            await self._log.ask(request.call(self._own, self._effect_key(command)))
+            payload = await values.write_packed(request.payload, is_compared=bool(request.message_id))
+            await self._send_once(command, replace(request, payload=payload, start=start))
         except (Refused, Invalid, Shredded) as error:
             self._ends.raise_if_shredded(error)
             await self._ends.record_failure(command, error)
@@ -52,6 +52,13 @@ class OtherExecutions:
             await self._log.record(event_factory.step_completed(command, self._now()))
             if request.execution_id == self._own.execution_id:
                 await self._log.flush()  # its response reports the message, so that no park is needed
+
+    async def _send_once(self, command: Command, request: SendMessage) -> None:
+        try:
+            await self._log.ask(request.call(self._own, self._effect_key(command)))
+        except KeyReused as error:
+            if not request.is_repeat(error):
+                raise
 
     async def begin_child(self, command: Command, request: ChildRequest) -> None:
         """Start or attach a child. If the key already has one, for example from the previous run, use that."""

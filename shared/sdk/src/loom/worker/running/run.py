@@ -84,6 +84,7 @@ PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else run
 CRASH_BACKOFF_MS = 10_000  # before an execution can be claimed again that this worker failed to run
 OUTDATED_DELAY_MS = 5_000  # before an execution can be claimed again whose patch this worker lacks
 OUTDATED_MAX_MS = 600_000  # after its last event; then the patch may have been removed, and the execution is blocked
+DEADLINE_DELAY_MS = 60_000  # before an execution without any time can be claimed again, unless it is cancelled
 SUSPECT_AFTER = 2  # owners in a row that died during the same step: then it runs in a process of its own
 BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a known cause: then the execution is blocked
 REASON_CHARS_MAX = 1_000
@@ -208,7 +209,7 @@ class Run:
                 if self._warm_since:
                     return await self._advance()
                 await self._log.compare_status()
-                return await self._check_crash_loop() or await self._advance()
+                return await self._leave_to_deadline() or await self._check_crash_loop() or await self._advance()
             except (NonDeterminism, NotReplaySafe) as error:
                 return await self._leave_to_newer_code() or await self._block(error)
             except (StepFailed, UnsupportedValue) as error:
@@ -226,6 +227,15 @@ class Run:
             await self._log.replay(self._warm_since or 1)
         finally:
             self._trace.begin(self._now())
+
+    async def _leave_to_deadline(self) -> RunResult | None:
+        """Release a new execution that was given no time, so that it does nothing until a sweep has cancelled it."""
+        head = self._head
+        has_no_time = head.link == head.last_seq == 1 and head.deadline_at == head.created_at
+        if not has_no_time or self._log.has_unseen_cancel():
+            return None
+        await self._log.release(delay_ms=DEADLINE_DELAY_MS)
+        return RunResult.RELEASED
 
     async def _check_crash_loop(self) -> RunResult | None:
         """Return a result if the execution may have killed its last owners, or None to run it here.
