@@ -252,8 +252,8 @@ async def test_a_stream_has_everything_once_after_reruns_and_resumes_anywhere(se
 
     assert name_all(whole) == [
         *("charge", "refund", "ship"),
-        *("rerun", "refund", "ship", "second"),
-        *("rerun", "refund", "third"),
+        *("continued", "refund", "ship", "second"),
+        *("continued", "refund", "third"),
     ]
     assert [update.data["status"] for update in whole if update.type == "step"] == ["completed", "failed", "completed"]
     for count, update in enumerate(whole, 1):
@@ -270,7 +270,7 @@ async def test_a_reader_without_the_old_run_gets_what_a_rerun_has_kept(served):
     whole = await read_updates(served.http, id)
 
     assert name_all(newest) == [*kept, "third", "status"]
-    assert name_all(whole) == ["skipped", *kept, "rerun", "refund", "third", "status"]
+    assert name_all(whole) == ["skipped", *kept, "continued", "refund", "third", "status"]
     assert whole[0].data == {"first_run": 1, "last_run": 1}
 
 

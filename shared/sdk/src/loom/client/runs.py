@@ -166,7 +166,7 @@ class Runs:
     async def _read_origin(self, run_id: ExecutionId, cursor: Cursor) -> dict[str, Any]:
         if self._origin is None or self._origin[0] != cursor.incarnation:
             first = (await self._read_log(run_id, replace(cursor, seq=0), 1)).events[0]
-            self._origin = cursor.incarnation, split_members(first.payload)["rerun"].parse()
+            self._origin = cursor.incarnation, split_members(first.payload)["rerun"].parse() or {}
         return self._origin[1]
 
     async def _locate_rerun(self, cursor: Cursor) -> Cursor | None:

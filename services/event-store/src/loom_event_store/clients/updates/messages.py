@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import astuple, replace
+from dataclasses import replace
 from typing import Literal
 
 from loom.client.runs import Cursor
@@ -12,7 +12,7 @@ from loom.kernel.store.validation import GREATEST
 from loom_event_store.api.streams import ONE_LINE
 
 LAST_ID = "end"
-CURSOR_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}(\.1)?"
+CURSOR_ID = r"[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,19}\.[0-9]{1,9}\.[0-9]{1,18}"
 
 
 @lenient_dataclass
@@ -61,7 +61,7 @@ class EmitMessage:
 
 @lenient_dataclass
 class ApprovalMessage:
-    """The message `approval`: the workflow waits for a decision, until `decision`, `continued`, `rerun` or `end`.
+    """The message `approval`: the workflow waits for a decision, until a message `decision`, `continued` or `end`.
 
     `key`: the key under which you send the decision. `show`: what the workflow shows to those who decide. `schema`: the
     JSON Schema that a decision must fit. `by`: the names of those who may decide, as a list. It is empty if all may.
@@ -104,19 +104,14 @@ class StatusMessage:
 
 @lenient_dataclass
 class ContinuedMessage:
-    """The message `continued`: this run has continued as new. Its open approvals and unfinished steps are over."""
+    """The message `continued`: this run has continued as new. Its open approvals and unfinished steps are over.
 
-    run: int
-
-
-@lenient_dataclass
-class RerunMessage:
-    """The message `rerun`: a rerun has replaced this run. Its open approvals and unfinished steps are over.
-
-    The results that the rerun keeps aren't sent again. An approval that it opens again is.
+    `rerun`: a rerun has replaced it instead. The results that it keeps aren't sent again, but the approvals that it
+    opens again are.
     """
 
     run: int
+    rerun: bool = False
 
 
 @lenient_dataclass
@@ -138,7 +133,6 @@ Message = (
     | DecisionMessage
     | StatusMessage
     | ContinuedMessage
-    | RerunMessage
     | SkippedMessage
 )
 
@@ -155,13 +149,16 @@ def format_message(type: str, data: object, id: str | None = None) -> bytes:
 
 
 def format_id(cursor: Cursor) -> str:
-    """Return the id of a message, after which a reader is at this cursor."""
-    *numbers, has_original = astuple(cursor)
-    return ".".join(str(int(number)) for number in numbers) + ".1" * bool(has_original)
+    """Return the id of a message, after which a reader is at this cursor.
+
+    A zero before the run stands for `has_original`, so that an older replica can still continue the stream.
+    """
+    run = f"0{cursor.run}" if cursor.has_original else cursor.run
+    return f"{int(cursor.chain)}.{run}.{int(cursor.incarnation)}.{cursor.seq}.{cursor.report}"
 
 
 def parse_id(id: str) -> Cursor:
     """Return the cursor that an id of the form CURSOR_ID stands for."""
-    chain, run, incarnation, seq, report, *mark = (min(int(part), GREATEST) for part in id.split("."))
+    chain, run, incarnation, seq, report = (min(int(part), GREATEST) for part in id.split("."))
     cursor = Cursor(chain=Chain(chain), run=run, incarnation=Incarnation(incarnation), seq=seq, report=report)
-    return replace(cursor, has_original=bool(mark))
+    return replace(cursor, has_original=id.split(".")[1].startswith("0"))

@@ -40,7 +40,7 @@ def list_messages(page: Page) -> Iterator[tuple[m.Message, Cursor]]:
     if page.skipped:
         yield m.SkippedMessage(first_run=page.skipped[0], last_run=page.skipped[-1]), page.cursor
     if page.cursor.has_original and page.cursor.seq == 0:
-        yield m.RerunMessage(run=run - 1), replace(page.cursor, seq=1)
+        yield m.ContinuedMessage(run=run - 1, rerun=True), replace(page.cursor, seq=1)
     for event in page.news:
         if message := _describe_event(event, run):
             yield message, replace(page, log=replace(page.log, events=(event,), reports=())).end
