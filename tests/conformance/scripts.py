@@ -256,6 +256,11 @@ def _start_children(known: Knowledge, a: int, b: int) -> Any:
     return c.StartChildren(**own, children=children) if "credential" in own else _start(known, a, b)
 
 
+def _cancel_children(known: Knowledge, a: int, b: int) -> Any:
+    own = _own(known, a)
+    return c.CancelChildren(**own, keys=KEYS[: 1 + b % 2]) if "credential" in own else _start(known, a, b)
+
+
 def _new_meta(a: int, b: int) -> NewMeta:
     texts: dict[str, Any] = {"name": _pick((None, "n", ""), a), "state": _pick((None, "s"), b)}
     return NewMeta(meta=RawJson(str(b)), **texts, tags=KEYS[: a % 3] or None, version=b % 4 if a % 3 == 0 else None)
@@ -296,6 +301,7 @@ ACTS: dict[str, Callable[[Knowledge, int, int], Any]] = {
         scope=_pick(("chain", "run"), a * b),
     ),
     "children": _start_children,
+    "cancel_children": _cancel_children,
     "attach": lambda k, a, b: c.Attach(
         **_own(k, a),
         batch_id=k.key(b),

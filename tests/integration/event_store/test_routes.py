@@ -273,6 +273,7 @@ LATE = (
     c.Park(**OWNED, batch_id="c", waits=(MessageWait(id="w", message=Message(name="mail")),)),
     c.StartChild(**OWNED, batch_id="d", child_key="kid", workflow="w"),
     c.StartChildren(**OWNED, children=(c.NewChild(batch_id="d", child_key="kid", workflow="w"),)),
+    c.CancelChildren(**OWNED, keys=("kid",)),
     c.Attach(**OWNED, batch_id="e", child_key="kid", child_id=ExecutionId("other"), chain="*"),
     c.ContinueAsNew(**OWNED, batch_id="f"),
     c.Send(**HERE, chain="*", message_id="m", name="mail", sender=OLD),

@@ -97,6 +97,7 @@ class Script:
         more = (self._attach, self._attach, self._evict, self._due)
         ends = (self._cancel, self._terminate, self._fail, self._delete, self._pin, self._mark_archived)
         records = (self._set_meta, self._transcript, self._complete, self._start_children) * 3
+        records += (self._cancel_children,)
         return owners * 8 + others * 5 + (*rest, *more) * 2 + ends + records
 
     def _operate(self) -> Any:
@@ -237,6 +238,11 @@ class Script:
         keys = self.random.sample(KEYS, self.random.randint(1, 2))
         children = tuple(c.NewChild(batch_id=self._key(), child_key=key, workflow="w", queue="default") for key in keys)
         return c.StartChildren(**owned, children=children)
+
+    def _cancel_children(self) -> Any:
+        owned = self._credential_or_place()
+        keys = tuple(self.random.sample(KEYS, self.random.randint(1, 2)))
+        return c.CancelChildren(**owned, keys=keys) if "credential" in owned else self._start_child()
 
     def _attach(self) -> Any:
         """Attach to any execution: ended runs, tombstones and the parent itself too."""

@@ -173,6 +173,7 @@ def surface_calls(driver: ExecutionDriver, other: ExecutionDriver) -> dict[str, 
         "children-batch": lambda held: c.StartChildren(
             **at, credential=held, children=(c.NewChild(batch_id="k", child_key="kid", workflow="w"),)
         ),
+        "children-cancel": lambda held: c.CancelChildren(**at, credential=held, keys=("kid",)),
         "attach": lambda held: c.Attach(
             **at, batch_id="k", credential=held, child_key="kid", child_id=other.ref.execution_id, chain="*"
         ),

@@ -134,6 +134,13 @@ async def _start_children(harness: Harness) -> c.StartChildren:
     return (await harness.start_owned()).children_call("a", "b")
 
 
+@makes(c.CancelChildren)
+async def _cancel_children(harness: Harness) -> c.CancelChildren:
+    parent = await harness.start_owned()
+    await parent.start_child("a")
+    return c.CancelChildren(**parent.as_owner, keys=("a",), reason="its parent was cancelled")
+
+
 @makes(c.Attach)
 async def _attach(harness: Harness) -> c.Attach:
     return (await harness.start_owned()).attach_call("a", await harness.start())

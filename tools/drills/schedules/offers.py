@@ -317,6 +317,13 @@ def cancel(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
+def cancel_children(scenario: Scenario) -> Iterator[Any]:
+    if "it" in scenario.executions and scenario.it.credential is not None:
+        keys = tuple(edge.child_key for edge in scenario.it.edges.values())
+        yield c.CancelChildren(**scenario.it.writer, keys=(*keys, "new"))
+
+
+@_offer
 def terminate(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         yield c.Terminate(**driver.seen, batch_id=scenario.name(), cancel_seq=driver.head.cancel_seq)

@@ -489,6 +489,10 @@ class Execution:
         answer = await self.store.ask(self.child_call(key, **members))
         return await self.read_execution(answer.child)
 
+    async def cancel_children(self, *keys: str, **members: Any) -> c.ChildrenCancelled:
+        given = {"credential": self.credential, "keys": keys}
+        return await self.store.ask(c.CancelChildren(**(self.at | given | members)))
+
     def attach_call(self, key: str, child: Execution, **members: Any) -> c.Attach:
         target = {"child_id": child.ref.execution_id, "chain": child.chain.chain}
         return c.Attach(**(self.as_owner | {"batch_id": mint(), "child_key": key} | target | members))

@@ -223,6 +223,10 @@ async def _start_children(execution: Execution, credential: Credential) -> None:
     await execution.store.ask(c.StartChildren(**execution.at, credential=credential, children=(child,)))
 
 
+async def _cancel_children(execution: Execution, credential: Credential) -> None:
+    await execution.cancel_children("kid", credential=credential)
+
+
 async def _attach(execution: Execution, credential: Credential) -> None:
     """Attach a new execution as a child, and check that this doesn't change it."""
     child = await execution.harness.start_owned()
@@ -302,6 +306,7 @@ WRITES: dict[str, tuple[Write, ...]] = {
     "park": (_park,),
     "children": (_start_child,),
     "children-batch": (_start_children,),
+    "children-cancel": (_cancel_children,),
     "attach": (_attach,),
     "continue": (_continue,),
     "messages": (_send,),

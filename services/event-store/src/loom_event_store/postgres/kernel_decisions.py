@@ -156,6 +156,8 @@ def _edges_of(call: c.Call[Any] | None, heads: Heads) -> frozenset[EdgeKey]:
             found = [(call.execution_id, (*_keys_of_waits(head.waits if head else ()), *call.keys))]
         case c.StartChild() | c.Attach():
             found = [(call.execution_id, (call.child_key,))]
+        case c.CancelChildren():
+            found = [(call.execution_id, call.keys)]
         case c.StartChildren():
             found = [(call.execution_id, tuple(child.child_key for child in call.children))]
         case _:

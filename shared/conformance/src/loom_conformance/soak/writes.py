@@ -74,6 +74,10 @@ async def _start_children(own: Execution, mark: str, bystander: Execution) -> No
     await own.store.ask(own.children_call(mark, scope="run", on_parent_close="abandon"))
 
 
+async def _cancel_children(own: Execution, mark: str, bystander: Execution) -> None:
+    await own.cancel_children(mark)
+
+
 async def _attach(own: Execution, mark: str, bystander: Execution) -> None:
     await own.attach(mark, bystander, scope="run")
 
@@ -125,6 +129,7 @@ WRITES: dict[str, Write] = {
     "answer": _answer,
     "children": _start_child,
     "children-batch": _start_children,
+    "children-cancel": _cancel_children,
     "attach": _attach,
     "continue": _continue,
     "messages": _send,

@@ -66,6 +66,7 @@ DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.Start: start.start,
     c.StartChild: children.start_child,
     c.StartChildren: children.start_children,
+    c.CancelChildren: end.cancel_children,
     c.Attach: children.attach,
     c.ContinueAsNew: continue_as_new.continue_as_new,
     c.Append: append.append,

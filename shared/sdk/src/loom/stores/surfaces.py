@@ -22,7 +22,9 @@ class Surface:
 SURFACES: tuple[Surface, ...] = tuple(Surface(name=name, call=name_of(call)) for call, name in SURFACE_OF.items())
 """A worker refuses to start if its store lacks one of them that is not optional."""
 
-OPTIONAL = frozenset({"meta", "transcripts", "transcripts-delete", "reports", "children-batch", "permits"})
+OPTIONAL = frozenset(
+    {"meta", "transcripts", "transcripts-delete", "reports", "children-batch", "children-cancel", "permits"}
+)
 """Surfaces that workers don't need, or only for some workflows. Older stores lack them."""
 
 

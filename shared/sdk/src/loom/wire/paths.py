@@ -117,6 +117,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.Decide, DECIDE, "POST", _E + "/approvals/{key}", "Decide an approval"),
     Path(c.StartChild, WORK, "POST", _E + "/children", "Start a child", 201),
     Path(c.StartChildren, WORK, "POST", _E + "/children:batch", "Start several children", 201),
+    Path(c.CancelChildren, WORK, "POST", _E + "/children:cancel", "Request the cancellation of children"),
     Path(c.Attach, WORK, "POST", _E + "/attach", "Adopt an existing execution as a child", 201),
     Path(c.ContinueAsNew, WORK, "POST", _E + "/continue", "Continue an execution as new", 201),
     Path(c.ReadChildren, READ, "GET", _E + "/children", "List children"),

@@ -52,6 +52,7 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.Park, "events"): limits.append_events,
         (c.StartChildren, "events"): limits.append_events,
         (c.StartChildren, "children"): limits.append_events,
+        (c.CancelChildren, "keys"): limits.append_events,
         (c.DescribeWorkflows, "items"): c.DESCRIPTIONS_MAX,
         (c.DeclareSchedules, "items"): c.DECLARATIONS_MAX,
         (c.DeclareLimits, "limits"): TOGETHER_MAX,

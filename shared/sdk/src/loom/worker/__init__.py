@@ -39,4 +39,6 @@ as the first run:
 13. If a step fails with a bug that at once ends the function, its failure isn't written, and neither are failures of
     steps that were running then. A replay would repeat them even with fixed code. The next owner runs the steps again.
 14. If the function fails or is cancelled, the undos of its steps run after it has ended, outside its tasks.
+15. After a cancel request or a timeout, the commands of the interrupted code only start when the children that it
+    awaited have ended (`effects/cancels.py`), and its running steps too. Otherwise a refund could overtake a payment.
 """

@@ -22,6 +22,7 @@ from loom.kernel.model.events import Event, kind_of
 from loom.misuse import misuse, tolerate
 from loom.worker.approvals import Approvals
 from loom.worker.effects.bugs import has_workflow_bug
+from loom.worker.effects.cancels import Cancels, Start
 from loom.worker.effects.commands import (
     ID_CHARS_MAX,
     RUN_CHARS_MAX,
@@ -76,8 +77,11 @@ class Context:
         self._workflow = workflow
         commands.context = commands.loop.context = self
         self._outcomes: dict[str, tuple[int, Any]] = {}  # by child key: place in the log's order, and result or error
-        self._children: dict[str, tuple[ChildRequest, asyncio.Future[Any]]] = {}
         self._sent: defaultdict[tuple[str, str], set[str]] = defaultdict(set)  # digests, by receiver and message id
+        self._children: dict[str, Start] = {}
+        self._keys: dict[asyncio.Future[Any], str] = {}  # of children, by the futures of their handles
+        self.cancels = Cancels(commands, self._children, self._outcomes)
+        self._timeout = self.cancels.timeout if replay >= 7 else waiting.timeout
         self.board = StatusBoard()
         self._approvals = Approvals(commands, run)
         self.patches = Patches()
@@ -250,8 +254,12 @@ class Context:
         """Limit the time for a block of code, like asyncio.timeout: `async with ctx.timeout(60):`.
 
         `duration` is in seconds or a timedelta. Raises TimeoutError if the block takes longer.
+
+        The children of its `run_child` calls are cancelled first, unless they have a `key`, are shielded or abandoned.
+        The timeout waits for their end, but not for one that is blocked or has no worker. If a child completes anyway,
+        its call returns the result.
         """
-        return waiting.timeout(self._commands.ask("timeout", Sleep(ms_left(duration))))
+        return self._timeout(self._commands.ask("timeout", Sleep(ms_left(duration))))
 
     async def wait(
         self,
@@ -391,6 +399,7 @@ class Context:
                 self._commands.ask(name, request, compared={"key": request.key, **compared}),
             )
         there, future = self._children[request.key]
+        self._keys[future] = request.key
         if there is request:
             return future
         error = misuse(
@@ -412,7 +421,10 @@ class Context:
 
         The arguments are those of `start_child`. Raises ChildFailed if the child can't be started or doesn't complete.
         """
-        return await (await self.start_child(workflow, *args, **kwargs))
+        started = self.start_child(workflow, *args, **kwargs)
+        key = self._keys[started]
+        async with self.cancels.awaiting((key,), is_own=key in self.own_keys):
+            return await (await started)
 
     @overload
     async def gather(self, *members: Awaitable[R]) -> list[R]: ...
@@ -464,7 +476,8 @@ class Context:
         known = self.arrivals_of(keys)
         if groups.is_met(policy, on_error, known, len(keys)):
             return groups.result_of(policy, on_error, known)
-        return await self._commands.ask("gather", AwaitGroup(keys, policy, on_error))
+        async with self.cancels.awaiting(keys):
+            return await self._commands.ask("gather", AwaitGroup(keys, policy, on_error))
 
     @overload
     async def map(self, function: WorkflowRef[[T], R], items: Iterable[T], /, *, limit: int = 10) -> list[R]: ...
@@ -519,7 +532,8 @@ class Context:
     async def await_child(self, handle: ChildHandle[R]) -> R:
         """Return the child's result, as `await handle` does. Raises ChildFailed if the child didn't complete."""
         if handle.key not in self._outcomes:
-            result: R = await self._commands.ask(f"await {handle.workflow}", AwaitChild(handle.key))
+            async with self.cancels.awaiting((handle.key,)):
+                result: R = await self._commands.ask(f"await {handle.workflow}", AwaitChild(handle.key))
             return result
         outcome: R | BaseException = self._outcomes[handle.key][1]
         if isinstance(outcome, BaseException):
@@ -636,6 +650,8 @@ class Context:
     def forget_children(self) -> None:
         """Drop the handles of all children, which refer to this context. For the worker, when the run has ended."""
         self._children.clear()
+        self._keys.clear()
+        self.cancels.close()
 
     def add_outcome(self, key: str, outcome: Any | BaseException) -> None:
         """Store a child's result or error, which the log has now."""

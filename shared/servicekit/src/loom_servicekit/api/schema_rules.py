@@ -122,6 +122,9 @@ _RULES: Mapping[type, Callable[[Limits], Rule]] = {
     c.Park: _park_rule,
     c.StartChild: _owner_rule,
     c.StartChildren: _children_rule,
+    c.CancelChildren: lambda limits: {
+        "properties": {"keys": {"minItems": 1, "maxItems": limits.append_events, "uniqueItems": True}}
+    },
     c.Attach: _owner_rule,
     c.ContinueAsNew: _continue_rule,
     c.SetMeta: _set_meta_rule,

@@ -139,3 +139,25 @@ class Attach(Call[ChildStarted]):
     chain: SeenChain
     on_parent_close: Literal["terminate", "cancel", "abandon"] = "abandon"
     scope: Literal["run", "chain"] = "chain"
+
+
+@lenient_dataclass
+class ChildrenCancelled:
+    """The keys that have no child. All other children have a cancel request now, or have ended."""
+
+    unknown: tuple[str, ...]
+
+
+@strict_dataclass
+class CancelChildren(Call[ChildrenCancelled]):
+    """Request the cancellation of up to 100 children, with the credential of their parent.
+
+    Each is cancelled as by `cancel`, unless it has ended or has a request already, so a retry changes nothing. It gets
+    the default time for its cleanup, or that of its parent's cancel request if this is longer.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    credential: Credential
+    keys: tuple[str, ...]  # each once
+    reason: str | None = None

@@ -35,7 +35,8 @@ class Cancel(Call[CancelRequested]):
     """Request cancellation of an execution, so that it cleans up and ends.
 
     `chain`: the execution's chain, or `*` for any. `deadline_ms`: how long it may take before the supervisor terminates
-    it. This time doesn't run while no worker has the execution. A second request can only shorten it.
+    it. This time stands still while the execution has no worker, is blocked, or waits for a rate or for cancelled
+    children. A second request can only shorten it.
 
     `by`: the cause of the request. You can send `deadline` only after the execution's `deadline_at` has passed.
     """

@@ -101,6 +101,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "cancel-requested":
             steps = f", and cleans up when its running steps have ended: {reason.detail}" if reason.detail else ""
             return f"got a cancel request {past} ago{steps}"
+        case "cancelled-children":
+            return "has cancelled its children, and goes on when they have ended"
         case "log-filling":
             return f"has filled its log with {reason.detail}: continue as new, or start another execution"
         case "outbox":
@@ -225,7 +227,8 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """
     keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
     through = f"waits for its child {keys}, which " if keys else ""
-    beside = [(way[0], each) for each in way[0].reasons if each.code in ("map", "unread", "set-aside", *LEFT_AT_END)]
+    own = ("cancelled-children", "map", "unread", "set-aside", *LEFT_AT_END)
+    beside = [(way[0], each) for each in way[0].reasons if each.code in own]
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]

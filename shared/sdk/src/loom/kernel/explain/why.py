@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
 from loom.ids import ExecutionId, Instant, WorkflowKey
-from loom.kernel.calls import Cause, Reason
+from loom.kernel.calls import Cause, Reason, Why
 from loom.kernel.explain.text import format_reason
 from loom.kernel.model.approvals import DECISION, Approval
 from loom.kernel.model.heads import LIVE, Head, Pin, Status
@@ -21,6 +21,7 @@ from loom.kernel.model.parks import (
     Wait,
     answer_from_children,
     children_of,
+    is_for_cancelled,
 )
 from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.model.store_limits import Limits, filling_of
@@ -133,6 +134,8 @@ def _why_parked(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         yield Reason(code="circle", since=head.status_at, detail=" › ".join((*diagnostics.circle, head.execution_id)))
     for wait in head.waits:
         yield from _why_waiting(head, wait, diagnostics)
+    if any(map(is_for_cancelled, head.waits)):
+        yield Reason(code="cancelled-children")
     if head.cancel_seq is not None:
         yield Reason(code="cancel-requested", since=head.cancel_requested_at)
 
@@ -270,3 +273,28 @@ def locate_culprit(causes: Sequence[Cause]) -> tuple[tuple[Cause, ...], Reason]:
 
 def _rank(reason: Reason) -> int:
     return BY_URGENCY.index(reason.code) if reason.code in BY_URGENCY else len(BY_URGENCY)
+
+
+def is_stuck(found: Why) -> bool:
+    """Return whether the execution can't end without an operator or a new worker, or only waits for such children."""
+    last = [
+        reasons for reasons in (found.reasons, *(cause.reasons for cause in found.causes)) if not _leads_on(reasons)
+    ]
+    return bool(last) and all(any(_is_dead_end(reason, found.now) for reason in reasons) for reasons in last)
+
+
+def _leads_on(reasons: Sequence[Reason]) -> bool:
+    codes = {reason.code for reason in reasons}
+    return "children" in codes and not codes & {"owned", "circle"}
+
+
+def _is_dead_end(reason: Reason, now: Instant) -> bool:
+    """A full worker doesn't poll, so an execution seems to have none for its first seconds."""
+    match reason.code:
+        case "no-worker":
+            return now - (reason.since or now) > TAKEN_MS
+        case "running-limit":
+            return reason.total == 0
+        case "quarantined":
+            return not reason.pollers
+    return reason.code in ("blocked", "paused", "circle", "no-queue", "unknown-tail")

@@ -111,6 +111,9 @@ Wait = TimerWait | ChildWait | GroupWait | MessageWait | OperatorWait
 SHOWN_MAX = 200
 """How many characters of an unreadable wait are shown to people."""
 
+CANCELLED_CHILDREN = "~cancelled children"
+"""A part of the id of a wait for children that their parent has cancelled. Its cancel deadline stands still then."""
+
 EdgeStatus = Literal["open", "completed", "failed", "cancelled", "removed"]
 
 
@@ -225,6 +228,11 @@ def locate_park(events: Iterable[Event]) -> Event | None:
 def is_for_children(wait: Wait) -> bool:
     """Return whether children that end can answer this wait."""
     return isinstance(wait, ChildWait | GroupWait)
+
+
+def is_for_cancelled(wait: Wait) -> bool:
+    """Return whether this is a wait for the end of children that their parent has cancelled."""
+    return is_for_children(wait) and CANCELLED_CHILDREN in wait.id
 
 
 def is_unnamed(wait: Wait) -> TypeGuard[GroupWait]:

@@ -1,13 +1,43 @@
-"""The deadline of a cancel request, after which the supervisor terminates the execution."""
+"""The deadline of a cancel request, after which the supervisor terminates the execution.
+
+No time counts for which Loom itself holds the execution, or its workflow function couldn't undo what it did. Only a
+head whose stored deadline has passed has its log read for these times, so no frequent call keeps an account of them.
+"""
 
 from __future__ import annotations
 
-from loom.ids import Instant
-from loom.kernel.model.heads import Head, Status
-from loom.kernel.model.parks import OperatorWait
+import math
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import NamedTuple
+
+from loom.ids import Instant, Sequence
+from loom.kernel.model.events import AUDIT_KINDS, Event, EventKind
+from loom.kernel.model.heads import GrantRow, Head, Status
+from loom.kernel.model.parks import (
+    Edge,
+    OperatorWait,
+    Wait,
+    earliest_wake,
+    is_for_cancelled,
+    is_for_children,
+    waits_from,
+)
+from loom.kernel.rules.awaited import OPEN, locate_unnamed
+from loom.kernel.store.rates import rate_of
 from loom.kernel.store.view import View
 
-CLAIMS_MAX = 10  # with more claims since the request, the time counts from the first one, so that it ends
+CLAIMS_MAX = 10  # with more claims since the request, the time no longer begins again, so that it ends
+RUN_MS = 1_000  # this much of the time for which a run of a chain is held counts, or the chain might never end
+DEPTH_MAX = 8  # of children that wait for their children; a deeper wait counts, so that a circle ends
+PAGE = 1_000
+
+
+class _Used(NamedTuple):
+    """The time that counts so far, and whether it runs now."""
+
+    ms: int
+    is_running: bool
 
 
 def is_cancel_overdue(view: View, head: Head, now: Instant) -> bool:
@@ -17,23 +47,134 @@ def is_cancel_overdue(view: View, head: Head, now: Instant) -> bool:
 
 
 def cancel_ends_at(view: View, head: Head, now: Instant) -> Instant | None:
-    """Return when an open cancel request terminates the execution, or None while its time stands still.
+    """Return the earliest time at which an open cancel request terminates the execution. None: its time stands still.
 
-    The time doesn't run while no worker has the execution, or while it is blocked. It begins again with the next owner.
-    Otherwise an execution could be terminated before its workflow function has undone what it did.
+    The time also begins again with each of the next few owners.
     """
     if head.cancel_deadline is None or head.cancel_requested_at is None or head.unfenced:
         return head.cancel_deadline
-    is_blocked = any(isinstance(wait, OperatorWait) for wait in head.waits)
-    if is_blocked or (head.status is not Status.PARKED and not head.holds_lease(now)):
+    if _is_held(head, now):
         return None
     allowed_ms = head.cancel_deadline - head.cancel_requested_at
-    return Instant(_began_at(view, head, head.cancel_requested_at) + allowed_ms)
+    if (earliest := _began_at(view, head, head.cancel_requested_at) + allowed_ms) > now:
+        return Instant(earliest)
+    since = max(head.cancel_requested_at, head.created_at)
+    used = view.once(_count_used, head, since, now, 0)
+    return Instant(head.cancel_deadline + now - since - used.ms) if used.is_running else None
+
+
+def shorten_deadline(view: View, head: Head, left_ms: int, now: Instant) -> Instant:
+    """Return the deadline to store for an open request, so that at most `left_ms` more count."""
+    assert head.cancel_deadline is not None
+    return min(head.cancel_deadline, Instant(now + left_ms - _count_held_ms(view, head, now)))
+
+
+def carry_deadline(view: View, head: Head, now: Instant) -> Instant | None:
+    """Return the deadline to store for the next run of the chain, which can't read for how long this one was held."""
+    if head.cancel_deadline is None:
+        return None
+    return Instant(head.cancel_deadline + max(0, _count_held_ms(view, head, now) - RUN_MS))
+
+
+def _count_held_ms(view: View, head: Head, now: Instant) -> int:
+    if head.cancel_requested_at is None or head.unfenced:
+        return 0
+    since = max(head.cancel_requested_at, head.created_at)
+    return max(0, now - since - view.once(_count_used, head, since, now, 0).ms)
+
+
+def _is_held(head: Head, now: Instant) -> bool:
+    """Return whether it waits for a worker or a slot, or is parked for something that is up to Loom."""
+    if head.status is Status.PARKED:
+        return any(map(_is_hold, head.waits))
+    return not head.holds_lease(now) and not head.unfenced
+
+
+def _is_hold(wait: Wait) -> bool:
+    return isinstance(wait, OperatorWait) or rate_of(wait) is not None or is_for_cancelled(wait)
 
 
 def _began_at(view: View, head: Head, requested_at: Instant) -> Instant:
     """Return from when the time counts. A later run of a chain gets none of its own, or the chain might never end."""
     if head.created_at > requested_at:
         return requested_at
-    claims = [grant.at for grant in view.grants(head.row_id) if grant.owner and grant.at > requested_at]
-    return (claims[-1] if len(claims) <= CLAIMS_MAX else claims[0]) if claims else requested_at
+    claims = _list_claims(view, head, requested_at)
+    return claims[-1].at if 0 < len(claims) <= CLAIMS_MAX else requested_at
+
+
+def _list_claims(view: View, head: Head, since: Instant) -> list[GrantRow]:
+    return [grant for grant in view.grants(head.row_id) if grant.owner and grant.at >= since]
+
+
+def _count_used(view: View, head: Head, since: Instant, now: Instant, depth: int) -> _Used:
+    """Count the time after `since`. While the execution waits for children, that of the oldest counts as its own."""
+    account = _Account(since)
+    for mark in _list_marks(view, head, since):
+        account.add_event(mark) if isinstance(mark, Event) else account.add_claim(mark.at)
+    if _is_held(head, now):
+        return _Used(account.used_ms, False)
+    if not any(map(is_for_children, head.waits)):
+        account.count_until(now)
+        return _Used(account.used_ms, True)
+    parked_at = max(since, head.status_at)
+    if depth == DEPTH_MAX:
+        return _Used(account.used_ms + now - parked_at, True)
+    child = _locate_oldest_child(view, head)
+    below = _Used(0, False) if child is None else view.once(_count_used, child, parked_at, now, depth + 1)
+    return _Used(account.used_ms + below.ms, below.is_running)
+
+
+def _list_marks(view: View, head: Head, since: Instant) -> list[GrantRow | Event]:
+    """Return the claims and the events in their order. Only tokens tell it, because times may be equal."""
+    events = (event for event in _read_log(view, head) if event.kind not in AUDIT_KINDS)
+    marks: list[GrantRow | Event] = [*_list_claims(view, head, since), *events]
+    return sorted(marks, key=lambda mark: mark.fence if isinstance(mark, Event) else mark.token)
+
+
+def _read_log(view: View, head: Head) -> Iterator[Event]:
+    """Yield the events from the cancel request on, or all if there is none."""
+    seq = head.cancel_seq or 1
+    while seq <= head.last_seq and (page := view.events(head.row_id, Sequence(seq), PAGE)):
+        yield from page
+        seq = page[-1].seq + 1
+
+
+def _locate_oldest_child(view: View, head: Head) -> Head | None:
+    """Return the first awaited child that hasn't ended. None: the supervisor is about to resume the parent."""
+    if locate_unnamed(head.waits):
+        edges: Iterable[Edge] = view.marked_edges(head.ref, OPEN, 1)
+    else:
+        edges = view.awaited_edges([head])[head.incarnation].values()
+    return next((view.head_of(edge.child.incarnation) for edge in edges if not edge.ended), None)
+
+
+class _Account:
+    """Adds up the times between events and claims that count. Pass them in their order."""
+
+    def __init__(self, since: Instant) -> None:
+        self.used_ms = 0
+        self._at: int = since  # the time before this is accounted for
+        self._turn_at = 0  # a rate holds a step until then
+        self._stops_at = math.inf  # from then on it is up to Loom that the execution continues
+
+    def add_claim(self, at: Instant) -> None:
+        """Skip the time since the last event. Nothing shows for how much of it the execution had no worker."""
+        self._at, self._stops_at = max(self._at, at), math.inf
+
+    def add_event(self, event: Event) -> None:
+        """Count the time up to the event, and note whether a hold begins with it."""
+        self.count_until(event.recorded_at)
+        if event.kind == EventKind.EXECUTION_SUSPENDED:
+            waits = waits_from(event.payload.parse()["waits"])
+            is_held = any(_is_hold(wait) or is_for_children(wait) for wait in waits)
+            self._turn_at, self._stops_at = 0, 0 if is_held else earliest_wake(waits) or math.inf
+        elif event.kind == EventKind.EXECUTION_RESUMED:
+            self._stops_at = 0
+        elif event.kind == EventKind.EXECUTION_STEP_DELAYED:
+            with suppress(LookupError, TypeError, ValueError, ArithmeticError, RecursionError):  # an owner's payload
+                self._turn_at = max(self._turn_at, int(event.payload.parse()["until"]))
+
+    def count_until(self, at: Instant) -> None:
+        """Count the time since the last event or claim."""
+        self.used_ms += int(max(0, min(at, self._stops_at) - max(self._at, self._turn_at)))
+        self._at = max(self._at, at)

@@ -16,6 +16,7 @@ from loom.kernel.model.legality import check_legal
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode, split_members
 from loom.kernel.model.records import NewMeta
+from loom.kernel.rules.cancel_deadlines import carry_deadline
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.end import close_log, read_cancel_request
 from loom.kernel.rules.fence import authorize_writer, check_own
@@ -98,6 +99,7 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
         replay=replay_of(tx.features),
         rules=None,
         cancel_seq=None if request is None else Sequence(1),
+        cancel_deadline=carry_deadline(view, head, tx.now),
     )
     changes = ChangeBuilder(view, tx, following)
     changes.reset_claim_counts()

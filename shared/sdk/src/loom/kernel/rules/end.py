@@ -9,15 +9,15 @@ from loom.errors import ExecutionPinned, IllegalTransition, Invalid, NotYet, Res
 from loom.ids import ANY, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind, request_in
-from loom.kernel.model.heads import EDGE_STATUS, Head, Status
+from loom.kernel.model.heads import EDGE_STATUS, LIVE, Head, Status
 from loom.kernel.model.hints import ChildDone
-from loom.kernel.model.legality import Writer
+from loom.kernel.model.legality import Writer, check_legal
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.pins import why_pinned
 from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.model.tombstones import empty_edges, make_tombstone
-from loom.kernel.rules.cancel_deadlines import is_cancel_overdue
-from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.cancel_deadlines import is_cancel_overdue, shorten_deadline
+from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.fence import (
     authorize,
     check_own,
@@ -28,6 +28,7 @@ from loom.kernel.rules.fence import (
     token_matches,
 )
 from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.leases import check_together
 from loom.kernel.rules.resume import reopen
 from loom.kernel.rules.sizes import check_result
 from loom.kernel.store.change import Change, RemoveRows, TxContext
@@ -127,16 +128,44 @@ def cancel(view: View, call: c.Cancel, tx: TxContext) -> Change:
     if head.cancel_seq is not None and not head.ended:
         return _shorten_deadline(view, head, call, tx)
     _check_not_ended(head)
-    if head.unknown_tail:
-        raise ResumeContended(f"{head.execution_id} was answered by a newer server's event", attempts=1)
+    _check_known_tail(head)
     if call.by == "deadline" and (head.deadline_at is None or head.deadline_at > tx.now):
         raise NotYet(f"the deadline of {head.execution_id} has not passed", execution_id=head.execution_id)
     changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
-    if is_unbegun(head):
-        end(changes, EventKind.EXECUTION_CANCELLED, cancelled_payload(call.by, call.reason))
-    else:
-        _request(changes, call)
+    _request(changes, call.by, call.reason, call.deadline_ms)
     return changes.change(_build_requested(changes.head))
+
+
+def cancel_children(view: View, call: c.CancelChildren, tx: TxContext) -> Change:
+    """Request a cancel of the children under these keys, for the owner of their parent (I57).
+
+    Raises Invalid unless the keys are distinct, TooLarge if there are too many.
+    """
+    check_own(call.credential, call.namespace, call.execution_id)
+    parent = view.head_named(call.namespace, call.execution_id)
+    writer = authorize(parent, call.credential, tx)
+    assert parent is not None
+    check_legal(EventKind.CHILD_STARTED, writer, parent)
+    check_together(call.keys, tx.limits.append_events)
+    edges = {key: view.edge(parent.ref, key) for key in call.keys}
+    running = dict.fromkeys(edge.child.execution_id for edge in edges.values() if edge and not edge.ended)
+    heads = view.heads_named(call.namespace, running).values()
+    children = [ChangeBuilder(view, tx, head) for head in heads if head and head.status in LIVE and not head.cancel_seq]
+    for changes in children:
+        _check_known_tail(changes.head)
+        _request(changes, "parent", call.reason, _choose_deadline_ms(parent, tx))
+    return merge_changes(children, c.ChildrenCancelled(unknown=tuple(key for key in edges if edges[key] is None)))
+
+
+def _choose_deadline_ms(parent: Head, tx: TxContext) -> int:
+    """Return the time for a child's cleanup. Whoever gave its parent more time expects slow cleanups."""
+    parent_ms = (parent.cancel_deadline or 0) - (parent.cancel_requested_at or 0)
+    return max(parent_ms, tx.limits.cancel_deadline_ms)
+
+
+def _check_known_tail(head: Head) -> None:
+    if head.unknown_tail:
+        raise ResumeContended(f"{head.execution_id} was answered by a newer server's event", attempts=1)
 
 
 def is_unbegun(head: Head) -> bool:
@@ -147,10 +176,13 @@ def is_unbegun(head: Head) -> bool:
     return head.status is Status.PENDING and head.link == 1
 
 
-def _request(changes: ChangeBuilder, call: c.Cancel) -> None:
+def _request(changes: ChangeBuilder, by: str, reason: str | None, deadline_ms: int | None) -> None:
+    if is_unbegun(changes.head):
+        end(changes, EventKind.EXECUTION_CANCELLED, cancelled_payload(by, reason))
+        return
     now = changes.tx.now
-    deadline_ms = changes.tx.limits.cancel_deadline_ms if call.deadline_ms is None else call.deadline_ms
-    seq = changes.add(EventKind.EXECUTION_CANCEL_REQUESTED, encode({"by": call.by, "reason": call.reason}))
+    deadline_ms = changes.tx.limits.cancel_deadline_ms if deadline_ms is None else deadline_ms
+    seq = changes.add(EventKind.EXECUTION_CANCEL_REQUESTED, encode({"by": by, "reason": reason}))
     changes.update_head(cancel_requested_at=now, cancel_seq=seq, cancel_deadline=Instant(now + deadline_ms))
     changes.hint_owner("cancel")
     if changes.head.status is Status.PARKED:
@@ -160,7 +192,7 @@ def _request(changes: ChangeBuilder, call: c.Cancel) -> None:
 def _shorten_deadline(view: View, head: Head, call: c.Cancel, tx: TxContext) -> Change:
     changes = ChangeBuilder(view, tx, head)
     if call.deadline_ms is not None and head.cancel_deadline is not None:
-        changes.update_head(cancel_deadline=min(head.cancel_deadline, Instant(tx.now + call.deadline_ms)))
+        changes.update_head(cancel_deadline=shorten_deadline(view, head, call.deadline_ms, tx.now))
     return changes.change(_build_requested(changes.head))
 
 

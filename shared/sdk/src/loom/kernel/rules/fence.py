@@ -18,6 +18,7 @@ SURFACE_OF: dict[type, str] = {
     c.Park: "park",
     c.StartChild: "children",
     c.StartChildren: "children-batch",
+    c.CancelChildren: "children-cancel",
     c.Attach: "attach",
     c.ContinueAsNew: "continue",
     c.Send: "messages",

@@ -117,7 +117,7 @@ class Attempts:
         self.ended: deque[RunningAttempt] = deque()
         self._running: dict[str, RunningAttempt] = {}
         self._unwanted: list[RunningAttempt] = []
-        self._leaving: set[RunningAttempt] = set()  # cancelled steps whose function hasn't returned yet
+        self._leaving: set[RunningAttempt] = set()  # steps that a cleanup waits for, until their function returns
         self._credential = credential
         self._threads = threads
         self._wake = wake
@@ -139,7 +139,7 @@ class Attempts:
 
     @property
     def has_cancelled(self) -> bool:
-        """True while a step is still running that the workflow has cancelled. A thread can't be stopped."""
+        """True while a step runs that is cancelled, or began before a cancel request. A thread can't be stopped."""
         return bool(self._leaving) or any(not running.has_left for running in self._unwanted)
 
     def launch(self, command: Command) -> None:
@@ -161,6 +161,10 @@ class Attempts:
         self._running[command.id] = running
         running.task.add_done_callback(lambda _: self._on_done(running))
         command.future.add_done_callback(lambda _: self._on_future_done(running))
+
+    def note_running(self) -> None:
+        """Count the running steps as cancelled. A cancel request misses shielded ones and those of other tasks."""
+        self._leaving.update(each for each in self._running.values() if each.has_begun and not each.has_left)
 
     def end_all(self, reason: Ending) -> None:
         """Cancel every running step. `this_step().ending` is `reason` in them."""

@@ -7,12 +7,13 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from functools import partial
 
-from loom.kernel.model.parks import Group, GroupWait
+from loom.kernel.model.parks import CANCELLED_CHILDREN, Group, GroupWait
 from loom.worker.effects.commands import AwaitGroup, Command
 from loom.worker.event_loop import groups
 
 NAMED_MAX = 16  # a park for more children names none of them (ADR 19)
 WAIT_ID = "children"
+WAIT_IDS = (WAIT_ID, CANCELLED_CHILDREN)  # of a wait in place of all, without and with one for cancelled children
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,9 +121,10 @@ class ChildWaits:
     def make_wait(self) -> GroupWait:
         """Return one wait in place of all. Unless they are a single gather of all members, any child ends it."""
         only = next(iter(self.started.values())).request if len(self.started) == 1 else None
+        id = CANCELLED_CHILDREN if any(CANCELLED_CHILDREN in each for each in self.started) else WAIT_ID
         if isinstance(only, AwaitGroup) and only.policy == "all":
-            return GroupWait(id=WAIT_ID, group=Group(members=(), on_error=only.on_error))
-        return GroupWait(id=WAIT_ID, group=Group(members=(), policy="any"))
+            return GroupWait(id=id, group=Group(members=(), on_error=only.on_error))
+        return GroupWait(id=id, group=Group(members=(), policy="any"))
 
     def list_changes(self) -> Marks:
         """Return the keys that the function has begun and ceased to await since the marks in its log."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from itertools import chain
 from typing import Any, NamedTuple
 
 from loom.client.failures import RAISED_BY_USERS, read_failure
@@ -16,7 +17,7 @@ from loom.kernel.store import map_progress, rates
 from loom.worker.context import ChildHandle, Context
 from loom.worker.driving import child_waits, defaults
 from loom.worker.driving.blocked_steps import BlockedSteps
-from loom.worker.driving.child_waits import WAIT_ID, ChildWaits
+from loom.worker.driving.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.driving.undos import Undos
 from loom.worker.effects.commands import (
     Announce,
@@ -32,6 +33,7 @@ from loom.worker.effects.commands import (
     Commands,
     RunStep,
     Sleep,
+    StopRequest,
     command_of,
 )
 from loom.worker.effects.outcomes import continuation_in
@@ -59,6 +61,9 @@ class WorkflowInstance:
         self.defaults = defaults.Defaults(self.converter)
         self.commands = Commands(self.loop, self.converter, head.replay_rules)
         self.context = Context(self.commands, head.ref, head.link, head.replay_rules, workflow)
+        self.cancels = self.context.cancels
+        self.has_stops = head.replay_rules >= 7
+        self._has_earlier_runs = head.link > 1
         self._records_defaults = head.replay_rules > 3
         self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
         self._uses_cancel_heard = (
@@ -87,8 +92,8 @@ class WorkflowInstance:
 
     @property
     def done(self) -> bool:
-        """True when the workflow function has returned or raised."""
-        return self._task is not None and self._task.done()
+        """True when the workflow function has returned or raised, and the children that it cancels have ended."""
+        return self._task is not None and self._task.done() and not self.cancels.delays_end
 
     @property
     def outcome(self) -> Any | BaseException:
@@ -171,7 +176,7 @@ class WorkflowInstance:
         """Return the commands since the last call, in the order in which they were made, without cancelled ones."""
         self._index_new_commands()
         new_commands, self.commands.new, self._indexed = self.commands.new, [], 0
-        taken = [command for command in new_commands if command.open]
+        taken = self.cancels.let_pass([command for command in new_commands if command.open])
         self._taken += [command for command in taken if not isinstance(command.request, AwaitChild | AwaitGroup)]
         return taken
 
@@ -193,7 +198,8 @@ class WorkflowInstance:
 
     def has_new_receive(self) -> bool:
         """Return whether `take_new_commands` would return a wait for a message."""
-        return any(isinstance(command.request, AwaitMessage) and command.open for command in self.commands.new)
+        commands = chain(self.commands.new, self.cancels.list_released())
+        return any(isinstance(command.request, AwaitMessage) and command.open for command in commands)
 
     def take_misfit(self) -> tuple[Sequence, StepFailed] | None:
         """Return the MESSAGE_CONSUMED of a message that didn't fit, and the error. None if the log has them all."""
@@ -355,6 +361,8 @@ class WorkflowInstance:
             self._fulfil(command, command.failure)
         elif isinstance(command.request, Sleep):
             self._wake(command)
+        elif isinstance(command.request, StopRequest):
+            self._fulfil(command, payload["found"])
         elif isinstance(command.request, ChildRequest):
             self._fulfil_child(command, command.request, payload["result"])
         elif isinstance(command.request, RunStep) and not command.future.done() and not self.loop.is_detached:
@@ -494,9 +502,9 @@ class WorkflowInstance:
         if event.seq <= self._copied:  # its timers and marks were those of another run
             return
         for wait in payload["waits"]:
-            if wait["id"] == WAIT_ID:
+            if wait["id"] in WAIT_IDS:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
-            if "operator" in wait or wait["id"] == WAIT_ID or wait["id"].startswith(rates.WAIT_PREFIX):
+            if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith(rates.WAIT_PREFIX):
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
             if not command.waits or _form_of(command.waits[0]) not in wait:
@@ -520,7 +528,7 @@ class WorkflowInstance:
             self._give_up_turns()
         self._reset_lost_owners(event)
         for group in self._settle_groups():
-            if payload["wait"] == WAIT_ID:
+            if payload["wait"] in WAIT_IDS:
                 self._left_over |= self.child_waits.list_unneeded(group)
         self.context.advance_time(event.recorded_at)
         command = self.commands.by_id.get(payload["wait"] or "")
@@ -535,6 +543,8 @@ class WorkflowInstance:
         assert self._task is not None
         self.context.advance_time(at)
         self.seen_cancel_seq = request
+        if self.has_stops:
+            self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
         self._task.cancel()
 
     # Commands.

@@ -321,8 +321,39 @@ class AwaitGroup:
         return Group(members=self.keys, policy=self.policy, on_error=self.on_error)
 
 
+@dataclass(frozen=True, slots=True)
+class CancelChildren:
+    """Request a cancel of these children. Ends with the keys that have no child."""
+
+    TYPE: ClassVar[str] = "cancel"
+
+    keys: tuple[str, ...]
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class CheckChildren:
+    """Look at the children with these ids. Ends with True if none can end without an operator or a new worker."""
+
+    TYPE: ClassVar[str] = "check"
+
+    ids: tuple[str, ...]
+
+
 ChildRequest = BeginChild | AttachChild
-Request = RunStep | SendMessage | ChildRequest | Emit | Announce | Sleep | AwaitMessage | AwaitChild | AwaitGroup
+StopRequest = CancelChildren | CheckChildren
+Request = (
+    RunStep
+    | SendMessage
+    | ChildRequest
+    | Emit
+    | Announce
+    | Sleep
+    | AwaitMessage
+    | AwaitChild
+    | AwaitGroup
+    | StopRequest
+)
 LoggedRequest = RunStep | SendMessage | ChildRequest
 """Requests whose start is logged as STEP_STARTED, with the digest of their arguments."""
 

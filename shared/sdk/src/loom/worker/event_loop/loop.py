@@ -19,6 +19,7 @@ from types import FrameType
 from typing import Any, cast
 
 from loom.errors import Detached, NotReplaySafe
+from loom.worker.event_loop.blocks import list_awaited
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 
@@ -38,6 +39,7 @@ _UNSAFE = {
 }
 
 _AS_COMPLETED = asyncio.as_completed.__code__
+_SHIELD = asyncio.shield.__code__
 _WAIT = asyncio.wait.__code__
 
 logger = logging.getLogger("loom.worker.loop")
@@ -69,7 +71,9 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         self.poison: NotReplaySafe | None = None
         self.is_detached = False
         self.is_replaying = False  # an earlier owner has run the same code, and has logged its lines
+        self.shielded: set[str] = set()  # the branches that `asyncio.shield` has got
         self._ready: deque[asyncio.Handle] = deque()
+        self._idlers: deque[WorkflowFuture] = deque()
         self._open: dict[int, WorkflowTask] = {}  # in order of creation; also keeps unreferenced tasks alive
         self._children: Counter[str] = Counter()
         self._numbers = itertools.count()
@@ -92,6 +96,9 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             return
         with _as_running_loop(self):
             for _ in range(CALLBACKS_MAX):
+                while self._idlers and not self._ready:
+                    if not (idler := self._idlers.popleft()).done():
+                        idler.set_result(None)
                 if not self._ready:
                     return
                 handle = self._ready.popleft()
@@ -100,6 +107,15 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
                         handle._run()  # private, but every loop calls it; it reports errors to call_exception_handler
         if self._ready:
             self._poison(NotReplaySafe("a loop that never waits", "an await of what the loop polls for"))
+
+    def wait_until_idle(self) -> WorkflowFuture:
+        """Return a future that ends when all other tasks wait, before the function gets its next event."""
+        self._idlers.append(self.create_future())
+        return self._idlers[-1]
+
+    def count_created(self, branch: str) -> int:
+        """Return how many tasks this branch has created."""
+        return self._children[branch]
 
     def cancel_branches(self) -> None:
         """Cancel all tasks that are still running, oldest first."""
@@ -212,6 +228,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         Raises NotReplaySafe if `asyncio.wait` calls this for several futures, one of them a gather. It returns sets of
         them, whose order then depends on memory addresses.
         """
+        if (caller := sys._getframe(1)).f_code is _SHIELD:
+            self.shielded |= list_awaited(caller.f_locals["inner"])
         members = _list_waited_for()
         if len(members) > 1 and not all(isinstance(member, WorkflowFuture | WorkflowTask) for member in members):
             self.refuse_unsafe("asyncio.wait over a gather or an asyncio.Future", "tasks, or ctx.wait")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Sequence
 from contextvars import Context, copy_context
 from typing import Any, cast
 
@@ -39,6 +39,7 @@ class WorkflowTask(asyncio.Task[Any]):
         context: Context | None,
     ) -> None:
         self.branch = branch
+        self.gathered: Sequence[asyncio.Future[Any]] = ()  # the members of the `ctx.gather` that it awaits
         self._variables = copy_context() if context is None else context
         self._held = _Held(coroutine)
         # asyncio adds each new task to one weak set for the whole process. Tasks of many workflows with the same number

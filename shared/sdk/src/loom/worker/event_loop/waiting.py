@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from loom.worker.event_loop import groups
+from loom.worker.event_loop.tasks import WorkflowTask
 
 Members = list[asyncio.Future[Any]]
 
@@ -25,9 +26,13 @@ async def gather(members: Members, policy: groups.Policy, on_error: groups.OnErr
         failed += isinstance(came, BaseException)
         return groups.is_enough(policy, on_error, len(arrivals) - failed, failed, members=len(members))
 
+    task = asyncio.current_task()
+    assert isinstance(task, WorkflowTask)
+    task.gathered = members
     try:
         await _until(is_met, members)
     finally:
+        task.gathered = ()
         for member in members:
             member.cancel()
     return groups.result_of(policy, on_error, arrivals)
@@ -82,8 +87,9 @@ async def _until(is_enough: Callable[[int, asyncio.Future[Any]], bool], members:
 
 
 @asynccontextmanager
-async def timeout(sleep: asyncio.Future[None]) -> AsyncIterator[None]:
-    """Cancel the block when the sleep ends first, and raise TimeoutError."""
+async def timeout(sleep: asyncio.Future[None], due: asyncio.Future[None] | None = None) -> AsyncIterator[None]:
+    """Cancel the block when the sleep ends first, and raise TimeoutError. With `due`, do it only when that ends."""
+    due = due or sleep
     task = asyncio.current_task()
     assert task is not None
     asked_before, expired = task.cancelling(), False
@@ -94,7 +100,7 @@ async def timeout(sleep: asyncio.Future[None]) -> AsyncIterator[None]:
             expired = True
             task.cancel()
 
-    sleep.add_done_callback(expire)
+    due.add_done_callback(expire)
     try:
         yield
     except asyncio.CancelledError as error:
@@ -102,7 +108,8 @@ async def timeout(sleep: asyncio.Future[None]) -> AsyncIterator[None]:
             raise TimeoutError from error
         raise
     finally:
-        sleep.remove_done_callback(expire)
+        due.remove_done_callback(expire)
+        due.cancel()
         sleep.cancel()
 
 

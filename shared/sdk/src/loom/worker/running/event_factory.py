@@ -49,6 +49,11 @@ def step_completed(command: Command, at: Instant, result: Packed | None = None) 
     return replace(_event(EventKind.STEP_COMPLETED, command, result=result.json, at=at), types=result.types)
 
 
+def children_found(command: Command, found: object, at: Instant) -> NewEvent:
+    """Build the event for a command that has cancelled or checked children. `found` is no value of the user's."""
+    return _event(EventKind.STEP_COMPLETED, command, found=found, at=at)
+
+
 def defaults_made(result: Packed, at: Instant) -> NewEvent:
     """Build the event that records the defaults which factories have made for omitted fields."""
     payload = {"command": f"{FIRST_BRANCH}/{defaults.TYPE}/0", "type": defaults.TYPE, "result": result.json, "at": at}

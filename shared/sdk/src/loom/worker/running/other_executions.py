@@ -1,4 +1,4 @@
-"""The commands that act on other executions: messages, and starts and adoptions of children."""
+"""The commands that act on other executions: messages, and starts, adoptions and cancels of children."""
 
 from __future__ import annotations
 
@@ -9,13 +9,14 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from loom.client.payloads.converter import Packed
-from loom.errors import Invalid, KeyReused, Refused, Shredded
-from loom.ids import Instant
+from loom.errors import Invalid, KeyReused, NotFound, Refused, Shredded
+from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
+from loom.kernel.explain.why import is_stuck
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
-from loom.worker.effects.commands import BeginChild, ChildRequest, Command, SendMessage
+from loom.worker.effects.commands import BeginChild, CancelChildren, CheckChildren, ChildRequest, Command, SendMessage
 from loom.worker.running import event_factory
 from loom.worker.running.batches import split_children
 from loom.worker.running.owned_log import OwnedLog
@@ -110,6 +111,38 @@ class OtherExecutions:
             for command, item in sorted(started, key=lambda each: each[1].seq or math.inf):  # in the order of the log
                 assert isinstance(command.request, BeginChild)
                 await self._record_child(command, command.request, item)
+
+    async def stop_children(self, command: Command) -> None:
+        """Cancel or check children. Both may be repeated, so only the end is recorded."""
+        if isinstance(command.request, CancelChildren):
+            found: object = await self._cancel_children(command.request)
+        else:
+            assert isinstance(command.request, CheckChildren)
+            found = await self._are_stuck(command.request.ids)
+        await self._log.record(event_factory.children_found(command, found, self._now()))
+
+    async def _cancel_children(self, request: CancelChildren) -> list[str]:
+        unknown: list[str] = []
+        for first in range(0, len(request.keys), most := self._limits.append_events):
+            call = c.CancelChildren(
+                namespace=self._own.namespace,
+                execution_id=self._own.execution_id,
+                credential=self._own,
+                keys=request.keys[first : first + most],
+                reason=request.reason,
+            )
+            unknown += (await self._log.ask(call)).unknown
+        return unknown
+
+    async def _are_stuck(self, ids: tuple[str, ...]) -> bool:
+        for id in ids:
+            try:
+                why = await self._log.ask(c.ReadWhy(namespace=self._own.namespace, execution_id=ExecutionId(id)))
+            except NotFound:  # its outcome is on its edge
+                return False
+            if not is_stuck(why):
+                return False
+        return True
 
     async def _record_child(self, command: Command, request: ChildRequest, started: c.ChildStarted) -> None:
         if started.seq is None:

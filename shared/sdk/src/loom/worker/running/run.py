@@ -88,6 +88,7 @@ DEADLINE_DELAY_MS = 60_000  # before an execution without any time can be claime
 SUSPECT_AFTER = 2  # owners in a row that died during the same step: then it runs in a process of its own
 BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a known cause: then the execution is blocked
 REASON_CHARS_MAX = 1_000
+TIMED_OUT_MAX_MS = 60_000  # for a step that a timeout has cancelled to end, before new commands start anyway
 GRACE_S = 1.0  # for cancelled steps to finish
 REPEATED = "A resume can't help, because the event log has this error or the workflow's reaction to it"
 _WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
@@ -168,6 +169,8 @@ class Run:
         self._cancel_deadline: Instant | None = None
         self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
         self._has_unread = False  # the execution has ended with messages in its inbox
+        self._timeouts = 0  # how many of the function's this run has seen
+        self._go_on_at = Instant(0)  # the latest time to start commands after the last of them
         self._stopping = False
 
     def stop(self) -> None:
@@ -296,7 +299,10 @@ class Run:
             if overfull := await self._prepare_maps() or (self._undos and self._locate_crowded_undos()):
                 return await self._block_for(overfull)
             if self._log.has_unseen_cancel():
+                self._attempts.note_running()
                 await self._log.record_cancel(self._now())
+            elif stop := self._instance.cancels.take_call():
+                await self._others.stop_children(stop)
             elif misfit := self._instance.take_misfit():
                 await self._set_aside(*misfit)
             elif sleep := self._sleeps.take(now):
@@ -508,25 +514,31 @@ class Run:
         return None if due is None else max(0, due - self._now()) / 1000
 
     async def _wait_for_cancelled_steps(self) -> bool:
-        """After a cancel request, wait until a cancelled step has ended. Return False if there is nothing to wait for.
+        """After a cancel request or a timeout, wait until a step has ended. Return False if none must be waited for.
 
-        Only then may the workflow clean up. Otherwise a refund could overtake the payment that it should undo. Half of
-        the time until the cancel deadline is left for the cleanup, even if a step doesn't end.
+        Only then may the workflow clean up. Otherwise a refund could overtake the payment that it should undo.
         """
-        if self._instance.seen_cancel_seq is None or not self._attempts.has_cancelled:
+        if self._timeouts != self._instance.cancels.timeouts:
+            self._timeouts, self._go_on_at = self._instance.cancels.timeouts, Instant(self._now() + TIMED_OUT_MAX_MS)
+        if not self._attempts.has_cancelled:
             return False
-        call = c.ReadHead(namespace=self._own.namespace, execution_id=self._own.execution_id)
-        head = await self._log.ask(call)
-        if head.cancel_deadline != self._cancel_deadline:
-            self._cancel_deadline = head.cancel_deadline
-            self._clean_up_at = Instant((self._now() + (head.cancel_deadline or self._now())) // 2)
-        left_ms = self._clean_up_at - self._now()
+        left_ms = await self._choose_cleanup_time() - self._now()
         if left_ms > 0:
             due = self._next_due()
             await self._wait_until(min(left_ms / 1000, left_ms / 1000 if due is None else due))
         else:
             self._attempts.end_spared()
         return left_ms > 0
+
+    async def _choose_cleanup_time(self) -> Instant:
+        """Leave half of the time until the cancel deadline for the cleanup, even if a step doesn't end."""
+        if self._instance.seen_cancel_seq is None:
+            return self._go_on_at
+        head = await self._log.ask(c.ReadHead(namespace=self._own.namespace, execution_id=self._own.execution_id))
+        if head.cancel_deadline != self._cancel_deadline:
+            self._cancel_deadline = head.cancel_deadline
+            self._clean_up_at = Instant((self._now() + (head.cancel_deadline or self._now())) // 2)
+        return self._clean_up_at
 
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()

@@ -1,0 +1,52 @@
+"""The tasks that belong to a block of a workflow function, such as that of a `ctx.timeout`."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Container
+from dataclasses import dataclass
+from typing import Any
+
+from loom.worker.event_loop.tasks import WorkflowTask
+
+
+@dataclass(frozen=True, slots=True)
+class Block:
+    """The task `branch` with the tasks that it has created from number `first` on, and the `awaited` ones.
+
+    The tasks that any of the others create belong to it, too. An empty `branch` stands for the whole function.
+    """
+
+    branch: str
+    first: int
+    awaited: Container[str]
+
+    def has(self, branch: str, shielded: Container[str] = ()) -> bool:
+        """Return whether this task belongs to the block. A `shielded` one only does if the block awaits it directly."""
+        if branch == self.branch:
+            return True
+        while branch and (branch in self.awaited or branch not in shielded):
+            if branch in self.awaited:
+                return True
+            branch, _, number = branch.rpartition(".")
+            if branch == self.branch:
+                return int(number) >= self.first
+        return False
+
+
+def list_awaited(future: asyncio.Future[Any]) -> set[str]:
+    """Return the branches of the tasks that a cancel of this future would reach, also its own."""
+    found, waiting = {future}, [future]
+    while waiting:
+        more = set(_list_members(waiting.pop())) - found
+        found |= more
+        waiting += more
+    return {each.branch for each in found if isinstance(each, WorkflowTask)}
+
+
+def _list_members(future: asyncio.Future[Any]) -> list[asyncio.Future[Any]]:
+    """Return what a task awaits, or what an `asyncio.gather` has gathered. asyncio has no public way to these."""
+    if isinstance(future, WorkflowTask):
+        awaited = getattr(future, "_fut_waiter", None)
+        return [*future.gathered, *([] if awaited is None else [awaited])]
+    return list(getattr(future, "_children", ()))
