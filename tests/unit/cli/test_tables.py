@@ -48,7 +48,7 @@ def test_show_prints_the_deadline_of_a_cancel_request_until_the_execution_ends()
     ended = a_head(cancel_requested_at=BEGAN_AT, status=Status.CANCELLED, ended_at=BEGAN_AT)
 
     assert dict(format_head(running).pairs)["cancel requested"] == (
-        "2023-11-14 22:13:20.000Z, to be terminated at 2023-11-14 22:14:20.000Z if still running"
+        "2023-11-14 22:13:20.000Z, to be terminated at 2023-11-14 22:14:20.000Z or later if still running"
     )
     assert dict(format_head(ended).pairs)["cancel requested"] == "2023-11-14 22:13:20.000Z"
 

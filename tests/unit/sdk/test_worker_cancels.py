@@ -653,6 +653,46 @@ def test_the_steps_after_a_timeout_wait_a_minute_for_its_step(seconds, effects):
     assert ledger == effects
 
 
+@loom.step
+async def release(what: str) -> None:
+    await asyncio.sleep(30)
+    ledger.append(f"undid {what}")
+
+
+@pytest.mark.parametrize("warm", [WARM, None], ids=["warm", "cold"])
+@pytest.mark.parametrize("cancel", [{}, None], ids=["cancel", "failure during a timeout"])
+def test_undos_run_after_the_cancelled_children(cancel, warm):
+    @loom.workflow
+    async def parent(ctx: loom.Context) -> None:
+        await note.options(undo=release)("seat")
+        async with ctx.timeout(12):
+            await ctx.wait([*pay_twice(ctx), ctx.sleep(15)], return_when=asyncio.FIRST_COMPLETED)
+            raise ValueError
+
+    play(parent, cancel=cancel, warm=warm)
+
+    assert ledger == ["seat", "a ended", "b ended", "undid seat"]
+
+
+def test_a_cancel_request_during_the_undos_leaves_the_ended_function_alone():
+    """A replay still has the tasks that the first owner has cancelled."""
+    tries = []
+
+    @loom.step(retry=loom.Retry(3, initial=30, jitter=False))
+    async def release_later(what: str) -> None:
+        tries.append(what)
+        if len(tries) < 3:
+            raise OSError
+
+    @loom.workflow
+    async def parent(ctx: loom.Context) -> None:
+        await note.options(undo=release_later)("seat")
+        await ctx.wait([ctx.run_child(pay)], timeout=1)
+        raise ValueError
+
+    assert (play(parent, cancel={}, warm=None).status, tries, ledger) == ("failed", ["seat"] * 3, ["seat"])
+
+
 # --- the deadline
 
 
@@ -776,9 +816,9 @@ MUTANTS = {
         (cancels.Awaiting, "__aexit__", exit_plainly),
         test_another_task_does_not_take_a_cancelled_child_for_a_failed_one,
     ),
-    "no wait at the end of a block": (
+    "cancel before the timeout": (
         (cancels._Stop, "wait", skip),
-        test_a_block_that_ends_by_itself_waits_for_the_cancelled_children,
+        lambda: test_a_timeout_is_raised_after_its_children_have_ended(in_gather, WARM),
     ),
     "held withdrawal": (
         (cancels, "Announce", type(None)),

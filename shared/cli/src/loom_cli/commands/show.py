@@ -151,7 +151,7 @@ def _format_cancel(head: Head) -> str:
     requested = show_instant(head.cancel_requested_at)
     if head.ended:
         return requested
-    return f"{requested}, to be terminated at {show_instant(head.cancel_deadline)} if still running"
+    return f"{requested}, to be terminated at {show_instant(head.cancel_deadline)} or later if still running"
 
 
 def children_table(edges: Iterable[Edge]) -> TableBlock:

@@ -285,7 +285,7 @@ class Client(ScheduleMethods, QueueMethods):
         """Ask the execution to stop. The workflow function gets a CancelledError and can clean up.
 
         If that takes longer than `deadline`, by default 10 minutes, the execution is terminated. The time stands still
-        while it has no worker or is blocked.
+        while it has no worker, is blocked, or waits for a rate or for its cancelled children.
         """
         call = c.Cancel(
             namespace=self.namespace,

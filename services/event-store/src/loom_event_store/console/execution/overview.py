@@ -101,7 +101,7 @@ def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:
         "Lease ends": head.lease_until if head.owner else None,
         "Deadline": head.deadline_at,
         "Cancel requested": head.cancel_requested_at,
-        "Terminated if still running": head.cancel_deadline,
+        "Terminated at the earliest": head.cancel_deadline,
     }
     tags: list[Node] = [[a(".tag", href=listing_of(head.namespace, tag=tag))[tag], " "] for tag in meta.tags]
     return {

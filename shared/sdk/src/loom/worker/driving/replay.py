@@ -62,7 +62,7 @@ class WorkflowInstance:
         self.commands = Commands(self.loop, self.converter, head.replay_rules)
         self.context = Context(self.commands, head.ref, head.link, head.replay_rules, workflow)
         self.cancels = self.context.cancels
-        self.has_stops = head.replay_rules >= 7
+        self._has_stops = head.replay_rules >= 7
         self._has_earlier_runs = head.link > 1
         self._records_defaults = head.replay_rules > 3
         self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
@@ -543,7 +543,7 @@ class WorkflowInstance:
         assert self._task is not None
         self.context.advance_time(at)
         self.seen_cancel_seq = request
-        if self.has_stops:
+        if self._has_stops and not self.done:  # otherwise only its undos are left
             self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
         self._task.cancel()
 

@@ -1,8 +1,10 @@
 """The end of awaited children after a cancel request or a timeout. Otherwise a cleanup could overtake their work.
 
 Both begin a *stop*: a task that cancels the children and waits for them. Meanwhile the new commands of the interrupted
-code are held back. A cancel request is raised at once, so that steps are cancelled. A timeout is only raised after the
-stop, so that a child which completes anyway returns its result. Logs with rules before 7 have no stops.
+code are held back, and so is the end of the execution.
+
+A cancel request is raised at once, so that steps are cancelled. A timeout is only raised after the stop, so that a
+child which completes anyway returns its result. Logs with rules before 7 have no stops.
 """
 
 from __future__ import annotations
@@ -92,7 +94,6 @@ class Cancels:
         self._outcomes = outcomes
         self._awaits: dict[Awaiting, None] = {}  # the open ones, oldest first
         self._stops: dict[_Stop, None] = {}
-        self._of_request: _Stop | None = None
         self._is_requested = False
         self._held: list[Command] = []
         self._calls: deque[Command] = deque()
@@ -104,8 +105,7 @@ class Cancels:
     def request(self, main: WorkflowTask, *, has_earlier_runs: bool) -> None:
         """Stop the awaited children. Call this right before the main task is cancelled."""
         self._is_requested = True
-        stop = self._of_request = self._plan(Block("", 0, list_awaited(main)), list(self._awaits))
-        if stop is not None:
+        if stop := self._plan(Block("", 0, list_awaited(main)), list(self._awaits)):
             self._loop.create_task(self._stop_for_request(stop, has_earlier_runs))
 
     @asynccontextmanager
@@ -115,7 +115,6 @@ class Cancels:
         assert isinstance(task, WorkflowTask)
         first, due = self._loop.count_created(task.branch), self._loop.create_future()
         was_requested, asked_before = self._is_requested, task.cancelling()
-        stop: _Stop | None = None
 
         def expire() -> None:
             is_cleaning_up = self._is_requested and not was_requested and task.cancelling() > asked_before
@@ -124,20 +123,17 @@ class Cancels:
                 due.set_result(None)
 
         def begin(_: object) -> None:
-            nonlocal stop
             if sleep.cancelled() or due.done():
                 return
             block = Block(task.branch, first, list_awaited(task) - {task.branch})
-            if (stop := self._plan(block, [each for each in self._awaits if each.is_own])) is None:
-                expire()
-            else:
+            if stop := self._plan(block, [each for each in self._awaits if each.is_own]):
                 self._loop.create_task(self._stop_for_timeout(stop, expire))
+            else:
+                expire()
 
         sleep.add_done_callback(begin)
         async with waiting.timeout(sleep, due):
             yield
-        if stop is not None:  # the block has ended by itself, perhaps with the result of one of several children
-            await stop.wait()
 
     # Stops.
 
@@ -201,8 +197,8 @@ class Cancels:
 
     @property
     def delays_end(self) -> bool:
-        """True while the children of a cancelled execution haven't ended."""
-        return self._of_request in self._stops
+        """True while the children of a stop haven't ended."""
+        return bool(self._stops)
 
     def take_call(self) -> Command | None:
         """Return the next command of a stop that needs a call to the store, or None. Nothing may delay these."""
@@ -236,6 +232,5 @@ class Cancels:
     def close(self) -> None:
         """Drop all references to commands, which refer to the context."""
         self._stops.clear()
-        self._of_request = None
         self._held.clear()
         self._calls.clear()
