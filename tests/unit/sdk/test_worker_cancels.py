@@ -640,6 +640,20 @@ def test_a_cleanup_waits_for_the_running_step_of_another_task():
     assert ledger == ["charged", "refunded"]
 
 
+def test_a_shielded_step_is_not_cancelled_when_the_cleanup_stops_waiting():
+    async def work(ctx):
+        slow = ctx.step("slow", asyncio.sleep, 400)
+        try:
+            await asyncio.shield(slow)
+        finally:
+            await note("cleaning up")
+            await slow
+
+    play(with_refund(work), cancel={})
+
+    assert ledger == ["cleaning up", "refunded"]
+
+
 def test_children_are_cancelled_while_a_step_still_ends():
     play(with_refund(lambda ctx: ctx.gather(charge(60), ctx.run_child(pay))), cancel={})
 

@@ -186,7 +186,7 @@ class Attempts:
     def end_spared(self) -> None:
         """Cancel the steps that a cancel has spared, because the time for the cleanup runs out."""
         for running in self._leaving:
-            if not running.cancels:
+            if running.view.ending is not None and not running.cancels:
                 self._interrupt(running, "cancel")
 
     def drop_waiting(self) -> None:

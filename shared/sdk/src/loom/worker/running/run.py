@@ -526,7 +526,7 @@ class Run:
         if left_ms > 0:
             due = self._next_due()
             await self._wait_until(min(left_ms / 1000, left_ms / 1000 if due is None else due))
-        else:
+        elif self._instance.seen_cancel_seq is not None:
             self._attempts.end_spared()
         return left_ms > 0
 
