@@ -9,6 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import loom
+from loom.kernel.model.questions import locate_question
 from loom.reruns import DryReplay
 from loom.testing import Loom, run_virtually
 from loom.worker.driving import child_waits
@@ -85,9 +86,11 @@ async def check_rerun(program, values, down, how):
         assert outcome.status == "failed"
         _, old_log = await read_log(env, "drawn")
         effects.down, before = None, len(effects.calls)
+        done = list_results(env)
 
         options = {"new_id": "fork"} if "fork" in how else {"with_children": "children" in how}
         rerun = await env.client.rerun("drawn", code=DryReplay(*workflows) if "code" in how else None, **options)
+        asked = await answer_all(env, rerun.execution.execution_id)
         result = await env.client.result(rerun.execution.execution_id, timeout=60)
 
         head, log = await read_log(env, rerun.execution.execution_id)
@@ -96,15 +99,30 @@ async def check_rerun(program, values, down, how):
         await in_callback(lambda: check_same_replay(workflows[0], Recording(head, result, log)))
         check_steps(rerun.preview, old_log, log)
         check_keys(effects.calls, before, down, is_fork="fork" in how)
-        if how == "code children":
-            done = {form["result"] for form in list_steps(old_log, "STEP_COMPLETED").values()}
-            assert not is_flat(program) or done.isdisjoint(tag for _, tag, _ in effects.calls[before:])
+        assert asked <= {effect.name for effect in rerun.preview.asks}
+        assert done.isdisjoint(tag for _, tag, _ in effects.calls[before:])
         await assert_consistent(env.memory)
 
 
-def is_flat(program):
-    """Return whether no step follows a handled failure or waits for a place in a map, and so may depend on it."""
-    return "failing" not in str(program) and "map" not in str(program)
+def list_results(env):
+    """Return the recorded results of the steps of all executions, which are their tags."""
+    logs = env.memory.rows.log.values()
+    return {form["result"] for log in logs for form in list_steps(log, "STEP_COMPLETED").values()}
+
+
+async def answer_all(env, execution_id):
+    """Keep whatever the run and its children ask about, until it has ended. Return the names that the run asked."""
+    asked = set()
+    for _ in range(600):
+        if (await env.client.get(execution_id)).ended:
+            break
+        for head in [head async for head in env.client.list(statuses=["parked"]) if head.display_status == "blocked"]:
+            name = locate_question(head.waits)
+            assert name is not None, head.waits
+            asked.update([name] if head.execution_id == execution_id else [])
+            await env.client.resume(head.execution_id, keep=[name])
+        await asyncio.sleep(0.1)
+    return asked
 
 
 def check_steps(preview, old_log, log):
@@ -117,8 +135,10 @@ def check_steps(preview, old_log, log):
     ends = [list_steps(each, "STEP_COMPLETED") | list_steps(each, "STEP_FAILED") for each in (old_log, log)]
     began = list_steps(old_log, "STEP_STARTED").keys()
     assert began == kept | again | behind
-    assert all(ends[0][step] == ends[1][step] for step in kept)
-    assert began & list_steps(log[place:], "STEP_STARTED").keys() == again | behind
+    assert all(ends[0][step].get("result") == ends[1][step].get("result") for step in kept)
+    ran = {step for step, form in list_steps(log[place:], "STEP_STARTED").items() if "kept" not in form}
+    assert began & ran == (again | behind) - {effect.id for effect in preview.asks}
+    assert preview.twice == ()
 
 
 def check_keys(calls, before, down, *, is_fork):
@@ -139,5 +159,5 @@ def test_rerun_after_any_failure_returns_what_the_program_would_have(program, se
     """I67: each way to rerun gets a failure of its own, drawn from all steps of the program and of its children."""
     values, tags = run_virtually(lambda: play_without_failure(program))
     rng = Random(seed)
-    for how in ("code children", rng.choice(["plain", "plain", "code", "children", "fork", "fork code"])):
+    for how in ("plain", rng.choice(["code children", "code", "children", "fork", "fork code"])):
         run_virtually(lambda how=how: check_rerun(program, values, rng.choice(tags), how))

@@ -24,6 +24,8 @@ async def fail(shell, *ids):
         ("--apply plan.json --new-keys", "--new-keys needs an ID or --failed"),
         ("--apply missing.json", "missing.json can't be read"),
         ("a --result ship=1 --result ship=2", "names a step twice"),
+        ("a --keep refund --repeat refund", "refund can't be both kept and repeated"),
+        ("--apply plan.json --keep refund", "--keep needs an ID or --failed"),
         ("a --from pack", "it has charge, ship, refund"),
         ("a --code missing.py", "no file missing.py"),
         ("a --as b --with-children", "a fork can't rerun children"),
@@ -65,7 +67,7 @@ async def test_child_that_its_parent_has_started_anew_is_left_out_of_many(shell)
     await child.end(FAILED, FAILURE)
     await parent.end(FAILED, FAILURE)
     assert "rerun without it" not in (await shell("rerun", child.ref.execution_id)).out
-    await shell("rerun", "parent", "--yes")
+    await shell("rerun", "parent", "--from", "k", "--yes")
 
     result = await shell("rerun", "--failed", "--yes")
 

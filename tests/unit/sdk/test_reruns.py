@@ -129,7 +129,7 @@ async def test_step_keeps_its_key_and_gets_all_attempts_in_each_rerun(env, clien
     """I67: a step that was only copied has its key, too. Later steps get new ones."""
     await fail(env, order)
     world.down.add("ship")
-    await client.rerun("x")
+    await client.rerun("x", repeat=["call"])
     await env.until("x", "failed")
     world.down.clear()
 
@@ -214,9 +214,9 @@ async def batch(ctx, count: int, limit: int, on_error: str):
 async def test_dry_replay_keeps_the_items_of_a_map_that_completed(env, client):
     """Without the failed items, the map reaches the others later than it did."""
     await fail(env, batch, 60, 5, "collect", status="completed")
-    plain = (await client.rerun("x", dry_run=True)).preview
+    plain = (await client.rerun("x", start_at="0/call/3", dry_run=True)).preview
 
-    preview = (await client.rerun("x", code=DryReplay(batch))).preview
+    preview = (await client.rerun("x", code=DryReplay(batch), repeat=["call"])).preview
 
     assert len(plain.behind) > 50
     assert (ids(preview.again), ids(preview.behind)) == (["0/call/3", "0/call/17"], ["0/call/60"])
@@ -242,7 +242,7 @@ async def test_dry_replay_keeps_no_step_whose_arguments_are_hidden(env, client):
     """The first `write` was for the failure. Without that, it is for the second call, and looks the same."""
     await fail(env, journal, status="completed")
 
-    await client.rerun("x", code=DryReplay(journal))
+    await client.rerun("x", code=DryReplay(journal), repeat=["write"])
 
     assert await client.result("x") == ["wrote first", "wrote second"]
     assert world.twice == ["first"]
@@ -253,7 +253,7 @@ async def test_dry_replay_keeps_nothing_that_follows_a_replaced_result(env, clie
     """The report has the same argument, but may depend on the result in other ways."""
     await fail(env, batch, 6, 3, "collect", status="completed")
 
-    await client.rerun("x", results={"0/call/1": "new", "0/call/4": "newer"}, code=DryReplay(batch))
+    await client.rerun("x", results={"0/call/1": "new", "0/call/4": "newer"}, code=DryReplay(batch), repeat=["call"])
 
     assert await client.result("x") == "report of 6"
     assert world.twice == ["report of 6"]
@@ -368,7 +368,7 @@ async def test_cancelled_execution_forgets_the_request(env, client):
     await client.cancel("x")
     await env.until("x", "cancelled")
 
-    preview = (await client.rerun("x")).preview
+    preview = (await client.rerun("x", repeat=["call"])).preview
     await client.send("x", "go")
 
     await client.result("x")
@@ -427,10 +427,10 @@ async def test_parent_takes_the_outcome_of_a_child_that_was_rerun_alone(env, cli
 
 @scenario(tree, leaf, down=["load 2"])
 async def test_failed_child_starts_anew_with_those_behind_it(env, client):
-    """The cut moves before its start."""
+    """Behind an explicit place, it has no outcome to go on with."""
     await fail_tree(env, 4)
 
-    preview = (await client.rerun("x")).preview
+    preview = (await client.rerun("x", start_at="0/leaf/2@1")).preview
 
     assert (ids(preview.again), ids(preview.behind)) == (["0/leaf/2@1"], ["0/leaf/3@1"])
     assert await client.result("x") == 4
@@ -445,13 +445,13 @@ async def forest(ctx):
 
 @scenario(forest, leaf, down=["load 2"])
 async def test_dry_replay_keeps_the_children_of_a_map(env, client):
-    """Only the failed one starts anew."""
+    """The failed one goes on from its own log."""
     await fail(env, forest, status="completed")
 
     await client.rerun("x", code=DryReplay(forest))
 
     assert await client.result("x") == [f"load {number}" for number in range(25)]
-    assert world.twice == ["fetch 2", "load 2"]
+    assert world.twice == ["load 2"]
 
 
 @loom.step(retry=loom.Retry(max_attempts=1, then="block"))
@@ -506,7 +506,7 @@ async def test_coded_large_value_and_subject_outlive_the_old_run(env, client):
     await client.start(heavy.options(id="x", subject="ada"))
     await client.result("x")
     world.down.clear()
-    old = (await client.rerun("x", code=DryReplay(heavy))).of
+    old = (await client.rerun("x", code=DryReplay(heavy), repeat=["call"])).of
     await client.result("x")
 
     await env.memory.ask(c.Delete(namespace=old.namespace, execution_id=old.execution_id, incarnation=old.incarnation))

@@ -51,7 +51,9 @@ async def start_failed(harness: Harness, **members: Any) -> Execution:
     """Return an execution whose step `charge` completed, and `ship` failed. It has then refunded, and failed."""
     execution = await harness.start_owned(**members)
     steps = (started("charge"), completed("charge", types=RawJson('"note"')), started("ship"), failed("ship"))
-    await execution.append(*steps, started("refund"), completed("refund"), event(FAILED, FAILURE))
+    await execution.append(
+        *steps, started("refund"), completed("refund"), event(FAILED, FAILURE | {"cause": ["0/ship/0"]})
+    )
     return execution
 
 
@@ -80,7 +82,7 @@ async def read_preview(execution: Execution, **members: Any) -> c.RerunPreview:
 async def _read_keys(execution: Execution) -> list[str]:
     log = [(each.kind, each.payload.parse()) for each in await execution.log()]
     kept = [form["key"] for kind, form in log if kind == "STEP_STARTED" and "key" in form]
-    return kept + [key for _, key in log[-1][1]["keys"].values()]
+    return kept + [key for _, key in log[-1][1]["keys"].values() if key]
 
 
 @SUITE.case
@@ -92,7 +94,7 @@ async def the_new_run_gets_the_id_and_the_log_before_the_failure(harness: Harnes
     new = await make_rerun(old)
 
     log, now, then = await new.log(), await new.head(), await old.ended_link.head()
-    check_equal(await new.kinds(), ["EXECUTION_STARTED", "STEP_STARTED", "STEP_COMPLETED", RERUN])
+    check_equal(await new.kinds(), ["EXECUTION_STARTED", "STEP_STARTED", "STEP_COMPLETED", "EXECUTION_KEPT", RERUN])
     check_equal(replace(log[2], fence=before[2].fence, traceparent=before[2].traceparent), before[2], "the result")
     check_equal(await old.ended_link.log(), before, "the old log")
     check_equal((now.display_status, now.chain, now.link, now.subject), ("runnable", head.chain, 2, "ada"))
@@ -109,9 +111,12 @@ async def a_preview_sorts_the_effects_and_changes_nothing(harness: Harness) -> N
     async with harness.check_unchanged(old):
         preview = await read_preview(old)
 
-    check_equal(preview.kept, (c.PastEffect(id="0/charge/0", type="step", status="completed"),))
-    check_equal(preview.again, (c.PastEffect(id="0/ship/0", type="step", status="failed", keeps_key=True),))
-    check_equal(preview.behind, (c.PastEffect(id="0/refund/0", type="step", status="completed"),))
+    check_equal(preview.kept, (c.PastEffect(id="0/charge/0", type="step", status="completed", name="charge"),))
+    check_equal(
+        preview.again, (c.PastEffect(id="0/ship/0", type="step", status="failed", keeps_key=True, name="ship"),)
+    )
+    check_equal(preview.behind, (c.PastEffect(id="0/refund/0", type="step", status="completed", name="refund"),))
+    check_equal((preview.asks, preview.after_failure, preview.twice), (preview.behind, preview.behind, ()))
 
 
 @SUITE.case
@@ -277,16 +282,16 @@ async def _start_failed_parent(harness: Harness) -> tuple[Execution, dict[str, E
     await children["good"].end(value=7)
     await children["bad"].end(FAILED, FAILURE)
     await parent.append(event("CHILD_OUTCOME", child_key="bad"), event("CHILD_OUTCOME", child_key="good"))
-    await parent.end(FAILED, FAILURE)
+    await parent.end(FAILED, FAILURE | {"cause": ["bad"]})
     return parent, children
 
 
 @SUITE.case
 async def children_that_run_or_have_completed_are_kept(harness: Harness) -> None:
-    """I41: the cut moves before a failed child. The end of the old run no longer cancels a kept one."""
+    """I41: an explicit cut moves before a failed child. The end of the old run no longer cancels a kept one."""
     old, children = await _start_failed_parent(harness)
 
-    new = await make_rerun(old)
+    new = await make_rerun(old, start_at="5")
 
     edges = [(key, edge.status, edge.consumed_at_seq) for key, edge in (await new.edges()).items()]
     check_equal(edges, [("good", "completed", None), ("slow", "open", None)])

@@ -22,7 +22,7 @@ from loom.kernel.reruns.cuts import find_replaced
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.worker.driving import defaults
 from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, RunStep, Sleep
+from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
 from loom.worker.registry import Workflow, register
 from loom.worker.running.owned_log import in_callback
 
@@ -96,7 +96,7 @@ class _Search:
         self._wake(self._instance.take_new_commands())
         while self._ready and not self._instance.done:
             await self._try_next()
-            self._wake(command for command in self._instance.take_new_commands() if not _hides_arguments(command))
+            self._wake(command for command in self._instance.take_new_commands() if not command.hides_arguments)
 
         needed = [entry for entry in recorded if await self._has_kept_defaults(entry)]
         seqs = dict.fromkeys(entry.event.seq for entry in (*self._kept, *needed))
@@ -185,11 +185,3 @@ def _may_keep(entry: Entry, withheld: Collection[str | None]) -> bool:
     if entry.is_end:
         return not entry.is_timeout and entry.command not in withheld
     return entry.kind == K.STEP_STARTED and entry.type != SLEEP
-
-
-def _hides_arguments(command: Command) -> bool:
-    """Return whether a step gets values that no digest covers. Behind the cut, its id may have been another call's."""
-    function = command.request.step.plain if isinstance(command.request, RunStep) else None
-    is_inner = "<locals>" in getattr(function, "__qualname__", "")
-    has_values = any(getattr(function, name, None) for name in ("__closure__", "__defaults__", "__kwdefaults__"))
-    return isinstance(function, partial) or (is_inner and has_values)

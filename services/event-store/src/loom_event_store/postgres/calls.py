@@ -164,6 +164,8 @@ def _build_started(call: c.Start, incarnation: Incarnation) -> c.Started:
 
 
 def _start_child(call: c.StartChild, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.ChildStarted] | None:
+    if call.kept is not None:
+        return None
     if call.credential is None:
         return None
     return _start_all(call, call.credential, [call], (), limits, incarnations, lambda started: started.items[0])

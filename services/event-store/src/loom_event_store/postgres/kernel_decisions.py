@@ -124,6 +124,8 @@ def locks_of(call: Any) -> Locks:
         case c.Send(sender=sender) if sender is not None:
             names = {(call.namespace, call.execution_id), (sender.namespace, sender.execution_id)}
             return Locks(frozenset(names))
+        case c.StartChild(kept=c.OldChild(child_id=old_id)):
+            return Locks(frozenset({(call.namespace, call.execution_id), (call.namespace, old_id)}))
         case c.StartChildren() | c.StartChild(credential=Credential()):
             names = {(call.namespace, call.execution_id)} | {(call.namespace, id) for id in _ids_of_children(call)}
             return Locks(frozenset(names), call=call)

@@ -156,9 +156,11 @@ SELECT heads.head,
   FROM json_each(:heads) CROSS JOIN heads ON heads.head = json_each.value;
 
 -- name: edges_around (postgres)
--- the edges from and to these executions, without the outcomes
+-- the edges from and to these executions, with only those outcomes that may refer to large values
 SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
-       child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
+       child_namespace, child_id, child_incarnation, edges.status, on_parent_close,
+       CASE WHEN consumed_at_seq IS NULL AND strpos(outcome, '{"loom.value"') > 0 THEN outcome END AS outcome,
+       CASE WHEN consumed_at_seq IS NULL AND strpos(types, '{"loom.value"') > 0 THEN types END AS types,
        scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
   FROM own.edges AS edges JOIN own.heads AS heads ON heads.head = edges.parent_head
  WHERE edges.parent_head = ANY (:heads::bigint[]) OR edges.child_incarnation = ANY (:incarnations::bigint[])

@@ -5,17 +5,19 @@ from __future__ import annotations
 import asyncio
 import secrets
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from dataclasses import replace
 
 from loom.errors import Invalid, NotParked, Refused, ResumeContended
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import parks as p
 from loom.kernel.model.heads import Head
+from loom.kernel.model.questions import check_answers, locate_question
 from loom.kernel.text.events import why_blocked
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import iterate_heads
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import declare_incarnation, declare_server
+from loom_cli.frame.arguments import declare_incarnation, declare_server, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock
 
@@ -32,8 +34,18 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--wait", metavar="WAIT", help="the wait to answer (default: the operator's wait, if there is one)"
     )
+    declare_answers(parser)
     declare_incarnation(parser)
     declare_server(parser)
+
+
+def declare_answers(parser: ArgumentParser) -> None:
+    """Add the flags that answer the questions of a rerun."""
+    for flag, what in (
+        ("--keep", "in a rerun, use the old outcome of this step or child"),
+        ("--repeat", "in a rerun, run this step or child again although it has completed"),
+    ):
+        parser.add_argument(flag, action="append", type=filled_text, metavar="NAME", help=f"{what}; repeatable")
 
 
 def read_rate(text: str) -> float:
@@ -49,6 +61,7 @@ async def _resume(args: Namespace, session: Session) -> Exit:
         raise Invalid("pass the ID of an execution, or --blocked for all blocked ones")
     if not args.blocked and (args.workflow or args.dry_run):
         raise Invalid("--workflow and --dry-run need --blocked")
+    check_answers(args.keep or (), args.repeat or ())
     return await (_resume_blocked if args.blocked else _resume_one)(args, session)
 
 
@@ -56,7 +69,7 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         seen = c.ReadPark(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
         park = await server.store.ask(seen)
-        resumed = await server.store.ask(plan_resume(park, args.park, args.wait))
+        resumed = await server.store.ask(_add_answers(plan_resume(park, args.park, args.wait), args))
     session.output.value(resumed, f"event {resumed.resumed_seq}")
     session.output.note(f"runnable; the next free worker continues it (token {resumed.token.display})")
     return Exit.COMPLETED
@@ -89,6 +102,10 @@ def _resume_call(execution: ExecutionRef, park_seq: Sequence, wait: str | None) 
     )
 
 
+def _add_answers(call: c.Resume, args: Namespace) -> c.Resume:
+    return replace(call, keep_names=tuple(args.keep or ()), repeat_names=tuple(args.repeat or ()))
+
+
 def _operator_wait(waits: tuple[p.Wait, ...]) -> str | None:
     return next((each.id for each in waits if isinstance(each, p.OperatorWait)), None)
 
@@ -100,11 +117,12 @@ async def _resume_blocked(args: Namespace, session: Session) -> Exit:
     """Resume them one after the other. If the command is interrupted, the next one continues with the rest."""
     async with session.connect(args.url) as server:
         found = iterate_heads(server.store, args.namespace, ["blocked"], workflow=args.workflow)
-        blocked = [head async for head, _ in found]
+        names = {*(args.keep or ()), *(args.repeat or ())}
+        blocked = [head async for head, _ in found if not names or locate_question(head.waits) in names]
         if args.dry_run:
             results = ["blocked"] * len(blocked)
         else:
-            results = await _resume_each(blocked, args.rate, server.store, session.output)
+            results = await _resume_each(blocked, args, server.store, session.output)
     rows = tuple(
         (head.execution_id, head.workflow_key, result, why_blocked(head.waits) or "")
         for head, result in zip(blocked, results, strict=True)
@@ -117,22 +135,22 @@ async def _resume_blocked(args: Namespace, session: Session) -> Exit:
     return Exit.FAILED if "contended" in results else Exit.COMPLETED
 
 
-async def _resume_each(blocked: list[Head], rate: float, store: EventStore, output: Output) -> list[str]:
+async def _resume_each(blocked: list[Head], args: Namespace, store: EventStore, output: Output) -> list[str]:
     results: list[str] = []
     with output.progress(lines=False) as show:
         for head in blocked:
             if results:
-                await asyncio.sleep(1 / rate)
-            results.append(await _try_resume(store, head))
+                await asyncio.sleep(1 / args.rate)
+            results.append(await _try_resume(store, head, args))
             show(f"resuming: {len(results)} of {len(blocked)}")
     return results
 
 
-async def _try_resume(store: EventStore, head: Head) -> str:
+async def _try_resume(store: EventStore, head: Head, args: Namespace) -> str:
     """Resume the execution if it is still at the park that was listed."""
     assert head.park_seq is not None, "blocked executions are parked"
     try:
-        await store.ask(_resume_call(head.ref, head.park_seq, _operator_wait(head.waits)))
+        await store.ask(_add_answers(_resume_call(head.ref, head.park_seq, _operator_wait(head.waits)), args))
     except Refused:
         return "no longer blocked"
     except ResumeContended:
@@ -147,5 +165,8 @@ park in the meantime, the command fails instead of resuming a later one.
 After you have deployed a fix, resume all blocked executions of a workflow:
 
     loom resume --blocked --workflow order
+
+A rerun blocks before it would repeat a step or child that has completed. Answer with --keep or --repeat. With
+--blocked, these only resume the executions that ask about such a name.
 """
 COMMAND = Command("resume", "resume a blocked or parked execution", _declare, _resume, details=DETAILS)

@@ -22,7 +22,7 @@ from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.payloads.plain import encode_plain
 from loom.client.requests import await_reply
-from loom.client.reruns import Code, Planner, Wish, apply_plan
+from loom.client.reruns import Code, Planner, Wish, apply_plan, list_names
 from loom.client.runs import Cursor, Runs
 from loom.client.schedules import ScheduleMethods, ask_about_schedules
 from loom.client.status import read_status
@@ -321,8 +321,10 @@ class Client(ScheduleMethods, QueueMethods):
         )
         return await self.store.ask(call)
 
-    async def resume(self, execution_id: str) -> c.Resumed:
+    async def resume(self, execution_id: str, *, keep: Iterable[str] = (), repeat: Iterable[str] = ()) -> c.Resumed:
         """Resume a parked or blocked execution, as an operator. A blocked workflow function tries again.
+
+        `keep` and `repeat` answer the question of a rerun, as in `rerun`: `await client.resume("x", keep=["refund"])`.
 
         Raises NotParked if the execution is not parked.
         """
@@ -333,6 +335,8 @@ class Client(ScheduleMethods, QueueMethods):
             execution_id=name,
             incarnation=park.execution.incarnation,
             park_seq=park.park_seq or Sequence(0),
+            keep_names=list_names(keep),
+            repeat_names=list_names(repeat),
             batch_id=secrets.token_hex(16),
         )
         return await self.store.ask(call)
@@ -348,18 +352,22 @@ class Client(ScheduleMethods, QueueMethods):
         code: Code | None = None,
         with_children: bool = False,
         with_parent: bool = False,
+        keep: Iterable[str] = (),
+        repeat: Iterable[str] = (),
         dry_run: bool = False,
     ) -> c.RerunResult:
         """Run a failed, cancelled, blocked or completed execution again: `await client.rerun("order-17")`.
 
-        The new run keeps the results before the failed step, or before `start_at`. The result's `preview` lists what is
-        kept and what runs again. With `dry_run` you only get that.
+        The new run keeps the outcomes that can't depend on the failure, and reruns failed children from their own logs.
+        It blocks before any other step or child that had completed. With `start_at`, all after that step runs again.
+        The result's `preview` lists what is kept, runs again and will ask. With `dry_run` you only get that.
 
+        - `keep`, `repeat`: the names of such steps and children, to use their old outcomes or to run them again
         - `results`: values in place of the recorded results, by the names or ids of their steps
         - `new_id`: fork the execution under this id, and leave the original as it is
         - `new_keys`: give new idempotency keys to the steps that run again
         - `code`: a `loom.reruns.DryReplay` of your workflows, to keep later results that don't depend on the failure
-        - `with_children`: rerun failed children too, instead of starting them anew
+        - `with_children`: rerun failed children first, also with `start_at`, which otherwise starts them anew
         - `with_parent`: rerun the parents of this child too. You get the result for the topmost one
 
         Raises IllegalTransition if the execution is still in progress, and Invalid if its log has no such step.
@@ -373,6 +381,8 @@ class Client(ScheduleMethods, QueueMethods):
             new_keys=new_keys,
             with_children=with_children,
             with_parent=with_parent,
+            keep=list_names(keep),
+            repeat=list_names(repeat),
         )
         plan = await planner.plan(execution_id, Wish(start_at=start_at, results=packed, new_id=new_id))
         return plan[-1].result if dry_run else await apply_plan(self.store, plan)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Protocol
 
@@ -54,6 +54,7 @@ class Wish:
     start_at: str | None = None
     results: Mapping[str, Packed] = field(default_factory=dict)
     new_id: str | None = None
+    guarded: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,6 +68,8 @@ class Planner:
     new_keys: bool = False
     with_children: bool = False
     with_parent: bool = False
+    keep: tuple[str, ...] = ()
+    repeat: tuple[str, ...] = ()
 
     async def plan(self, execution_id: str, wish: Wish) -> list[Planned]:
         """Return the plan for this execution. Raises the errors of `Rerun`, and Invalid if `code` doesn't fit."""
@@ -99,6 +102,7 @@ class Planner:
             replace(
                 self._make_call(head),
                 start_at=wish.start_at,
+                guarded=wish.guarded,
                 results=tuple(
                     c.NewResult(step=step, payload=each.json, types=each.types) for step, each in results.items()
                 ),
@@ -119,6 +123,8 @@ class Planner:
             incarnation=head.incarnation,
             last_seq=head.last_seq,
             new_keys=self.new_keys,
+            keep_names=self.keep,
+            repeat_names=self.repeat,
             keep_children=self.with_children or self.with_parent,
         )
 
@@ -131,13 +137,9 @@ class Planner:
         taken, has_failed = edge.consumed_at_seq, parent.status is not Status.COMPLETED
         if taken is not None and has_failed and (await self._preview(self._make_call(parent))).result.cut <= taken:
             taken = None
-        plan = await self._plan_below(parent, Wish(start_at=None if taken is None else str(taken)), edge)
-        if any(each.id == edge.child_key for each in (*plan[-1].preview.again, *plan[-1].preview.behind)):
-            raise Invalid(
-                f"{parent.execution_id} started {edge.child.execution_id} after its own failure, and would start it "
-                "anew: rerun the parent alone, or pass its code"
-            )
-        return plan
+        return await self._plan_below(
+            parent, Wish() if taken is None else Wish(start_at=str(taken), guarded=True), edge
+        )
 
     async def _locate_parent(self, child: Head) -> tuple[Head, Edge] | None:
         """Return the parent with its edge. None if there is none, or if it still waits and gets the new outcome."""
@@ -169,3 +171,8 @@ async def apply_plan(store: EventStore, plan: Sequence[Planned]) -> c.RerunResul
     """Make the calls in their order, and return the result of the last one with its preview."""
     results = [await store.ask(planned.call) for planned in plan]
     return replace(results[-1], preview=plan[-1].preview)
+
+
+def list_names(names: Iterable[str]) -> tuple[str, ...]:
+    """Return the names of steps and children for a call. A text is one name."""
+    return (names,) if isinstance(names, str) else tuple(names)

@@ -215,6 +215,8 @@ class Values:
 
     async def read_event(self, event: Event) -> Event:
         """Return the event with its values and its note in place of their markers."""
+        if event.kind == EventKind.EXECUTION_KEPT:  # its values are read when the run takes them
+            return event
         paths = _VALUES.get(event.kind) or (_DETAILS.get(event.kind, ()),)
         payload = await self._read_at(event.payload, paths, may_dangle=event.kind in _FROM_OUTSIDE)
         types = None if event.types is None else await self.read(event.types)

@@ -22,6 +22,7 @@ from loom.kernel.failures import queries as failure_queries
 from loom.kernel.failures.rows import FailureView
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import rules as rerun_rules
+from loom.kernel.reruns import takes
 from loom.kernel.retention import exports
 from loom.kernel.retention import rules as retention_rules
 from loom.kernel.rules import (
@@ -64,7 +65,7 @@ class StoreView(AuditView, ScheduleView, FailureView, Protocol):
 
 DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.Start: start.start,
-    c.StartChild: children.start_child,
+    c.StartChild: takes.start_or_take_child,
     c.StartChildren: children.start_children,
     c.CancelChildren: end.cancel_children,
     c.Attach: children.attach,

@@ -657,6 +657,10 @@ class Context:
         """Store a child's result or error, which the log has now."""
         self._outcomes[key] = len(self._outcomes), outcome
 
+    def list_outcomes(self) -> dict[str, Any]:
+        """Return the results and errors of the children that have ended, by key."""
+        return {key: outcome for key, (_, outcome) in self._outcomes.items()}
+
     def arrivals_of(self, keys: Iterable[str]) -> groups.Arrivals:
         """Return the outcomes of those children that have ended, in the order of the log."""
         ended = sorted((self._outcomes[key][0], place, key) for place, key in enumerate(keys) if key in self._outcomes)

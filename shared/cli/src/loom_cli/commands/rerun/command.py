@@ -13,7 +13,7 @@ from loom.kernel.reruns.text import EFFECT_COLUMNS, format_counts, format_start,
 from loom.reruns import DryReplay
 from loom.stores.event_store import EventStore
 from loom_cli.commands.rerun import plans
-from loom_cli.commands.resume import read_rate
+from loom_cli.commands.resume import declare_answers, read_rate
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
@@ -27,6 +27,8 @@ _FOR_MANY = {"workflow": "--workflow", "since": "--since"}
 _FOR_PLANNING = {
     "code": "--code",
     "new_keys": "--new-keys",
+    "keep": "--keep",
+    "repeat": "--repeat",
     "with_children": "--with-children",
     "with_parent": "--with-parent",
     "plan": "--plan",
@@ -41,8 +43,9 @@ def _declare(parser: ArgumentParser) -> None:
     add("--as", dest="new_id", type=filled_text, metavar="NEW_ID", help="fork under this ID, and leave the original")
     add("--result", action="append", type=_result, metavar="STEP=JSON", help="replace a step's result; repeatable")
     add("--new-keys", action="store_true", help="give new idempotency keys to the steps that run again")
+    declare_answers(parser)
     add("--code", action="append", metavar="FILE", help="your workflows, to keep later results too; repeatable")
-    add("--with-children", action="store_true", help="rerun failed children too, instead of starting them anew")
+    add("--with-children", action="store_true", help="rerun failed children first, also with --from or --code")
     add("--with-parent", action="store_true", help="rerun the child's parents too, with their other failed children")
     add("--failed", action="store_true", help="rerun all failed executions instead of one")
     add("--workflow", type=filled_text, help="with --failed: only executions of this workflow")
@@ -114,6 +117,8 @@ def _make_planner(store: EventStore, args: Namespace, output: Output) -> Planner
         new_keys=args.new_keys,
         with_children=args.with_children,
         with_parent=args.with_parent,
+        keep=tuple(args.keep or ()),
+        repeat=tuple(args.repeat or ()),
     )
 
 

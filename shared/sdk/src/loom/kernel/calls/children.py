@@ -32,6 +32,22 @@ class ChildStarted:
 
 
 @strict_dataclass
+class OldChild:
+    """A child that a rerun has from the old run. If it has failed or was cancelled, it is rerun from its own log.
+
+    `seq`: the EXECUTION_KEPT that has the child. `item`: its id there. `child_id`: the child's execution id.
+    `new_keys`, `keep_names`, `repeat_names`: the options for the child's rerun.
+    """
+
+    seq: Sequence
+    item: str
+    child_id: ExecutionId
+    new_keys: bool = False
+    keep_names: tuple[str, ...] = ()
+    repeat_names: tuple[str, ...] = ()
+
+
+@strict_dataclass
 class StartChild(Call[ChildStarted]):
     """Start a child. Its parent's credential is checked in the same transaction (I30).
 
@@ -43,6 +59,9 @@ class StartChild(Call[ChildStarted]):
 
     `input_digest`: your own digest of the input's value. Inputs with the same one count as equal, also if they are
     encrypted or the child's log was deleted.
+
+    `kept`: a child of the old run, which a rerun takes instead of a new one. While that is still cleaning up after a
+    cancel request, nothing is written and `seq` is null. Call again later.
     """
 
     namespace: Namespace
@@ -64,6 +83,7 @@ class StartChild(Call[ChildStarted]):
     group: str | None = None
     priority: int | None = None
     input_digest: str | None = None
+    kept: OldChild | None = None
 
 
 @strict_dataclass

@@ -37,6 +37,7 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     None: _WORK,  # application events, and unknown kinds without a stamp
     EventKind.EXECUTION_STARTED: {},  # sequence 1 of start only
     EventKind.EXECUTION_RERUN: {Writer.STORE: _STARTED},  # after the copied events
+    EventKind.EXECUTION_KEPT: {Writer.STORE: _STARTED},  # right before that
     EventKind.EXECUTION_SUSPENDED: {**_OWN, Writer.STORE: _STARTED},
     EventKind.EXECUTION_RESUMED: {Writer.ACQUIRER: _PARKED, Writer.STORE: _PARKED},
     EventKind.EXECUTION_COMPLETED: _OWN,
@@ -74,6 +75,7 @@ CALL_OF: dict[EventKind, str] = {
     EventKind.EXECUTION_RESUMED: "resume",
     EventKind.EXECUTION_CONTINUED: "continue_as_new",
     EventKind.EXECUTION_RERUN: "rerun",
+    EventKind.EXECUTION_KEPT: "rerun",
     EventKind.EXECUTION_CANCEL_REQUESTED: "cancel",
     EventKind.CHILD_STARTED: "start_child` or `attach",
     **dict.fromkeys(sorted(AUDIT_KINDS), "append_if_unchanged"),

@@ -20,6 +20,9 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.reruns.entries import KEYED, SLEEP, Entry, name_in
 
+LOG_BYTES_MAX = 64 << 20
+"""The size of the largest log that can be rerun, because one transaction copies it."""
+
 
 @dataclass(frozen=True, slots=True)
 class Selection:
@@ -41,7 +44,7 @@ def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping
 
     Raises Invalid if `keep` has an event that can't be kept.
     """
-    chosen = [entry for entry in log[: cut - 1] if entry.kind != K.EXECUTION_CANCEL_REQUESTED]
+    chosen = [entry for entry in log[: cut - 1] if entry.kind not in (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_KEPT)]
     chosen += (entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_PATCHED)  # kept events may need them
     closings = {entry.form["key"]: entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
     kept = set(keep)
@@ -138,14 +141,16 @@ def read_key(head: Head, start: Entry) -> str:
     return str(start.form.get("key") or f"{head.execution_id}@{int(head.incarnation)}/{start.seq}")
 
 
-def list_keys(old: Head, log: Sequence[Entry], selection: Selection) -> dict[str, Any]:
-    """Return the digest and key of each step that is open at the cut, or hasn't started since an earlier rerun."""
-    keys = {entry.form["command"]: [entry.form.get("digest"), read_key(old, entry)] for entry in selection.reopened}
-    last = next((entry for entry in reversed(log) if entry.kind == K.EXECUTION_RERUN), None)
-    if last is None or last not in selection.copied:
-        return keys
-    started = {entry.command for entry in selection.copied}
-    return {command: key for command, key in last.form["keys"].items() if command not in started} | keys
+def list_keys(old: Head, starts: Iterable[Entry]) -> dict[str, Any]:
+    """Return the digest and the key of each of these steps, by its id."""
+    return {entry.form["command"]: [entry.form.get("digest"), read_key(old, entry)] for entry in starts}
+
+
+def list_unused_keys(log: Sequence[Entry], rerun: Entry) -> dict[str, Any]:
+    """Return the same for the steps that haven't started since this earlier rerun."""
+    starts = [entry for entry in log[rerun.seq :] if entry.kind == K.STEP_STARTED]
+    used = {entry.form.get("key") for entry in starts}
+    return {command: pair for command, pair in rerun.form["keys"].items() if pair[1] not in used}
 
 
 def list_wakes(log: Sequence[Entry], selection: Selection, start_at: str | None) -> dict[str, Any]:

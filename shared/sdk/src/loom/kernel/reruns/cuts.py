@@ -7,42 +7,69 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from loom.errors import Invalid
-from loom.kernel.calls import NewResult
+from loom.kernel.calls import NewResult, Rerun
 from loom.kernel.model.events import TERMINAL_KINDS, request_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.reruns.causes import locate_cause
+from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry
-from loom.kernel.text.events import why_blocked
 
 NAMES_SHOWN = 10
-_TIMEOUTS = ("MessageTimeout", "TimeoutError")
 
 
 @dataclass(frozen=True, slots=True)
 class Cut:
-    """`start_at`: the command or child that was asked for or has failed. The cut may lie before its events."""
+    """`start_at`: the command or child that was asked for or has failed. The cut may lie before its events.
+
+    `turn`: the event from which on the new run may differ.
+    """
 
     seq: int
     start_at: str | None = None
+    turn: int = 0
+
+
+def guards(call: Rerun) -> bool:
+    """Return whether the call leaves the cut to Loom, or asks for the same care."""
+    return call.start_at is None or call.guarded
 
 
 def choose_cut(
-    head: Head, log: Sequence[Entry], start_at: str | None, replaced: Collection[str], lost: Collection[str]
+    head: Head,
+    log: Sequence[Entry],
+    effects: Effects,
+    start_at: str | None,
+    replaced: Collection[str],
+    lost: Collection[str],
 ) -> Cut:
     """Return the cut. `replaced`: the steps that get another result. `lost`: the children that can't be kept.
 
     Raises Invalid if the log has no `start_at`, or if a completed execution needs one.
     """
-    end = next((entry.seq for entry in log if entry.kind in TERMINAL_KINDS), head.park_seq or head.last_seq)
+    end = _locate_end(head, log)
     if start_at is not None:
         wanted = _find_named(log, start_at, end)
     else:
-        wanted = _locate_failure(head, log, end) or Cut(end)
+        cause = locate_cause(head, log, effects, end)
+        wanted = Cut(cause.seq, cause.command or cause.child) if cause else Cut(end)
         if head.status is Status.COMPLETED and wanted.start_at is None and not replaced:
             raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
     changed = (entry.seq for entry in log if entry.is_end and entry.command in replaced)
-    seq = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
-    return Cut(_move_back(log, seq, lost), wanted.start_at)
+    turn = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
+    return Cut(_move_back(log, turn, lost), wanted.start_at, turn)
+
+
+def locate_failure(head: Head, log: Sequence[Entry], effects: Effects) -> int | None:
+    """Return the event at which a run that hasn't completed saw its failure or its cancel request, or None."""
+    if head.status is Status.COMPLETED:
+        return None
+    cause = locate_cause(head, log, effects, _locate_end(head, log))
+    return min(filter(None, (cause and cause.seq, _locate_cancel(head, log))), default=None)
+
+
+def _locate_end(head: Head, log: Sequence[Entry]) -> int:
+    return next((entry.seq for entry in log if entry.kind in TERMINAL_KINDS), head.park_seq or head.last_seq)
 
 
 def find_replaced(log: Sequence[Entry], results: Iterable[NewResult]) -> dict[str, NewResult]:
@@ -80,56 +107,6 @@ def _list_names(log: Iterable[Entry]) -> str:
     names = list(dict.fromkeys(entry.name for entry in log if entry.type in ("step", "child")))
     more = ", …" if len(names) > NAMES_SHOWN else ""
     return f"it has {', '.join(names[:NAMES_SHOWN])}{more}" if names else "it has no steps"
-
-
-def _locate_failure(head: Head, log: Sequence[Entry], end: int) -> Cut | None:
-    """Return the cut at the failure that ended the run. None if there is none, or the workflow has got over it."""
-    failures = [entry for entry in log if entry.is_failure]
-    if head.status is Status.COMPLETED:
-        found = failures
-    else:
-        error = why_blocked(head.waits) or _read_error(log[end - 1])
-        timeouts = [entry for entry in log if entry.is_timeout and entry.is_end] if error.startswith(_TIMEOUTS) else []
-        causes = _list_overlapping(log, [entry for entry in failures if _is_cause(entry, error)])
-        found = causes or timeouts[-1:] or (_list_last(log, failures) if head.status is Status.FAILED else [])
-    return Cut(found[0].seq, found[0].command or found[0].child) if found else None
-
-
-def _read_error(end: Entry) -> str:
-    try:
-        form = end.event.payload.parse() if end.kind == K.EXECUTION_FAILED else None
-    except (ValueError, RecursionError):
-        form = None
-    members = form if isinstance(form, dict) else {}
-    return "\n".join(str(members.get(name, "")) for name in ("type", "message", "traceback"))
-
-
-def _is_cause(entry: Entry, error: str) -> bool:
-    """Return whether the error that ended the run quotes this failure."""
-    failure = entry.form.get("failure") or entry.form.get("outcome")
-    members = failure if isinstance(failure, dict) else {}
-    kind, message = members.get("type", entry.form.get("status")), members.get("message", "")
-    return str(kind) in error and str(message)[:200] in error
-
-
-def _list_overlapping(log: Sequence[Entry], failures: list[Entry]) -> list[Entry]:
-    """Return the last failure, and those that happened while its step or child ran. Earlier ones were handled."""
-    if not failures:
-        return []
-    last = failures[-1]
-    began = next(entry.seq for entry in log if (entry.command, entry.child) == (last.command, last.child))
-    return [entry for entry in failures if entry.seq >= began]
-
-
-def _list_last(log: Sequence[Entry], failures: list[Entry]) -> list[Entry]:
-    """Return the failures after which only steps of the same name began, as in a batch that raises its own error."""
-    starts = [entry for entry in log if entry.kind == K.STEP_STARTED and entry.type in ("step", "child")]
-    others = [entry.seq for entry in starts if entry.name != starts[-1].name]
-    return [
-        entry
-        for entry in failures
-        if starts and entry.seq > (max(others, default=0) if entry.name == starts[-1].name else starts[-1].seq)
-    ]
 
 
 def _locate_cancel(head: Head, log: Sequence[Entry]) -> int | None:

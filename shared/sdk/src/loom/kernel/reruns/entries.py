@@ -80,6 +80,11 @@ class Entry:
         return is_of_step or (self.kind == K.CHILD_OUTCOME and self.form["status"] != "completed")
 
     @property
+    def is_repeat(self) -> bool:
+        """Whether it starts a child that the copied log had started already, after the child's own rerun."""
+        return self.kind == K.CHILD_STARTED and "again" in self.form
+
+    @property
     def has_companion(self) -> bool:
         """Whether the event before it was written in the same append, and is all that its command does."""
         return self.kind == K.STEP_COMPLETED and self.type in ("emit", "announce")
@@ -108,6 +113,11 @@ def read_entries(events: Iterable[Event]) -> list[Entry]:
 def name_in(command: str) -> str:
     """Return the name in the id of a command. Return any other text as it is."""
     return command.partition("/")[2].rpartition("/")[0] or command
+
+
+def branch_in(command: str) -> str:
+    """Return the branch in the id of a command."""
+    return command.partition("/")[0]
 
 
 def _is_timer(resumed: dict[str, Any]) -> bool:

@@ -6,18 +6,20 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from loom.kernel.calls import PastEffect
+from loom.kernel.calls import PastEffect, Rerun
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import REPLY_KINDS
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.copies import Selection
+from loom.kernel.reruns.cuts import locate_failure
+from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import KEYED, Entry
 from loom.kernel.reruns.relatives import Relatives
+from loom.kernel.reruns.shelving import Shelving
 from loom.kernel.store.digests import chain_id
-
-Effects = tuple[PastEffect, ...]
+from loom.kernel.store.shelves import Item
 
 UNREACHED = "begins after the cut, so it can't get a result: replace it in a later rerun"
 """The end of the note, or the error, about such a step."""
@@ -47,25 +49,65 @@ def _is_left_alone(edge: Edge) -> bool:
 
 
 def sort_effects(
-    log: Sequence[Entry], selection: Selection, children: Mapping[str, Any], anew: Collection[str], *, keeps_keys: bool
-) -> tuple[Effects, Effects, Effects]:
-    """Return the effects that are kept, happen again, and lie behind the cut.
+    log: Sequence[Entry],
+    selection: Selection,
+    shelving: Shelving,
+    children: Mapping[str, Any],
+    anew: Collection[str],
+    call: Rerun,
+) -> dict[str, tuple[PastEffect, ...]]:
+    """Return the effects by the members of a preview: `kept`, `again` and `behind`, and also `asks` and `twice`.
 
     `children`: the status of each child by its key. `anew`: the steps and children that the rerun is meant for.
     """
     copied, reopened = set(selection.copied), set(selection.reopened)
     replaced = {entry.command for entry in selection.copied if "replaced" in entry.form}
-    kept, again, behind = [], [], []
+    keeps_keys = not call.new_keys and call.new_id is None
+    groups: dict[str, list[PastEffect]] = {name: [] for name in ("kept", "again", "behind", "asks", "twice")}
     for entry, effect in _list_effects(log, children):
+        if entry in shelving.items:
+            continue
         if entry in copied:
-            kept.append(replace(effect, status="completed") if entry.command in replaced else effect)
-        elif entry in reopened:
-            again.append(replace(effect, keeps_key=keeps_keys))
-        elif effect.type == "child" and effect.id in anew:
-            again.append(effect)
-        else:
-            behind.append(effect)
-    return tuple(kept), tuple(again), tuple(behind)
+            groups["kept"].append(replace(effect, status="completed") if entry.command in replaced else effect)
+            continue
+        effect = replace(effect, keeps_key=keeps_keys and entry.command in shelving.keys)
+        is_meant = entry in reopened or entry in shelving.independent or (effect.type == "child" and effect.id in anew)
+        groups["again" if is_meant else "behind"].append(effect)
+        if effect.type in (*KEYED, "child") and (effect.status == "completed" or effect.type == "child"):
+            groups["twice"].append(effect)
+    for entry, item in (*shelving.items.items(), *((None, item) for item in shelving.carried)):
+        is_meant = entry is None or entry in copied or entry in shelving.independent or item.id in anew
+        _add_item(groups, item, call, is_meant=is_meant)
+    return {name: tuple(effects) for name, effects in groups.items()}
+
+
+def _add_item(groups: dict[str, list[PastEffect]], item: Item, call: Rerun, *, is_meant: bool) -> None:
+    effect = PastEffect(id=item.id, type=item.type, status=item.status, name=item.name, label=item.label)
+    is_sound = item.status in ("completed", "unfinished")
+    if item.asks and (item.name not in call.keep_names or not is_sound):
+        groups["behind"].append(effect)
+        groups["asks"].append(effect)
+    elif is_sound:
+        groups["kept"].append(effect)
+    else:
+        groups["again" if is_meant else "behind"].append(replace(effect, is_rerun=True))
+
+
+def list_after_failure(
+    head: Head, log: Sequence[Entry], children: Mapping[str, Any] | None = None
+) -> tuple[PastEffect, ...]:
+    """Return the steps, sends and children that the old run began after its failure, such as a refund.
+
+    `children`: the status of each child by its key. By default that is what the log has.
+    """
+    effects = Effects(log)
+    if (failure := locate_failure(head, log, effects)) is None:
+        return ()
+    if children is None:
+        children = {effect.begun.form["key"]: _status_of(effect.end) for effect in effects.all if effect.begun}
+    independent = effects.list_independent(log[failure - 1])
+    later = {effect.begun or effect.start for effect in effects.all if effect not in independent}
+    return tuple(effect for entry, effect in _list_effects(log, children) if entry in later)
 
 
 def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator[tuple[Entry, PastEffect]]:
@@ -75,9 +117,11 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
     for entry in log:
         form = entry.form
         if entry.kind == K.STEP_STARTED and entry.type in KEYED:
-            yield entry, PastEffect(id=form["command"], type=form["type"], status=_status_of(ends.get(entry.command)))
-        elif entry.kind == K.CHILD_STARTED:
-            yield entry, PastEffect(id=form["key"], type="child", status=children.get(form["key"], "cancelled"))
+            status, label = _status_of(ends.get(entry.command)), form.get("label")
+            yield entry, PastEffect(id=form["command"], type=form["type"], status=status, name=entry.name, label=label)
+        elif entry.kind == K.CHILD_STARTED and not entry.is_repeat:
+            status = children.get(form["key"], "cancelled")
+            yield entry, PastEffect(id=form["key"], type="child", status=status, name=form["workflow"])
         elif entry.type == "emit":
             yield entry, PastEffect(id=entry.name.removeprefix("emit "), type="emit", status="completed")
         elif entry.kind == K.MESSAGE_CONSUMED and form["name"] != DECISION:

@@ -13,11 +13,15 @@ from loom.kernel.store.view import View
 
 @dataclass(frozen=True, slots=True)
 class Child:
-    """A child of the old run. `now`: its `edge`, as it would be to the child's newest run."""
+    """A child of the old run. `now`: its `edge`, as it would be to the child's newest run.
+
+    `newest`: the head of that run, or None if it was deleted.
+    """
 
     edge: Edge
     now: Edge
     is_cancelling: bool
+    newest: Head | None = None
 
     @property
     def status(self) -> Any:
@@ -71,7 +75,7 @@ def _follow(view: View, edge: Edge, newest: Head | None, earlier: Head | None) -
         now = reopen_edge(edge, newest)
         if newest.ended and (end := view.terminal_event(newest.row_id)):
             now = replace(now, status=EDGE_STATUS[newest.status], outcome=end.payload, types=end.types)
-    return Child(edge, now, not now.ended and newest.cancel_seq is not None)
+    return Child(edge, now, not now.ended and newest.cancel_seq is not None, newest)
 
 
 def _is_waiting(edge: Edge, parent: Head | None) -> bool:

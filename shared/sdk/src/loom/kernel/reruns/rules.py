@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from loom.errors import AlreadyExists, FleetBehind, IllegalTransition, Invalid, TooLarge, UnchangedMismatch
-from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Sequence
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import TERMINAL_KINDS
 from loom.kernel.model.events import EventKind as K
@@ -15,12 +15,24 @@ from loom.kernel.model.gates import REPLAY_5, REPLAY_7
 from loom.kernel.model.heads import EDGE_STATUS, Head, InboxMessage, Status
 from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.parks import Edge
+from loom.kernel.model.questions import check_answers
 from loom.kernel.model.raw_json import encode
 from loom.kernel.reruns import copies, inbox, slots
+from loom.kernel.reruns.copies import LOG_BYTES_MAX
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
+from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, read_entries
-from loom.kernel.reruns.previews import SUPERSEDED, UNREACHED, explain_served, sort_effects, why_handled
+from loom.kernel.reruns.failed_children import list_lost
+from loom.kernel.reruns.previews import (
+    SUPERSEDED,
+    UNREACHED,
+    explain_served,
+    list_after_failure,
+    sort_effects,
+    why_handled,
+)
 from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
+from loom.kernel.reruns.shelving import Shelver, Shelving
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancelled_payload, close_log
 from loom.kernel.rules.fence import require_live
@@ -28,10 +40,8 @@ from loom.kernel.rules.idempotency import first_event, named_head
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.store.change import Change, TxContext, UseValues, WriteEdge, WriteMeta
 from loom.kernel.store.digests import chain_id, digest_of, ended_link_id
+from loom.kernel.store.shelves import write_items
 from loom.kernel.store.view import View
-
-LOG_BYTES_MAX = 64 << 20
-"""The size of the largest log that can be rerun, because one transaction copies it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +56,7 @@ class _Plan:
     relatives: Relatives
     children: dict[str, Child]
     lost: set[str]
+    shelving: Shelving
     messages: tuple[InboxMessage, ...] = ()
 
     @property
@@ -71,6 +82,7 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
     new = None if call.dry_run else _make_head(old, call, tx)
     plan = _make_plan(call, old, read_entries(view.whole_logs((old.row_id,))[old.row_id]), relatives)
     plan = replace(plan, messages=messages)
+    _check_gate(plan, tx)
     result = c.RerunResult(of=old.ref, last_seq=old.last_seq, cut=Sequence(plan.cut.seq), start_at=plan.cut.start_at)
     if new is None:
         return Change((), replace(result, preview=_make_preview(plan)))
@@ -121,6 +133,7 @@ def _check_rerunnable(old: Head, call: c.Rerun, tx: TxContext) -> None:
         raise TooLarge(f"a log of {old.log_bytes} bytes, at most {LOG_BYTES_MAX} can be rerun: start a new execution")
     if call.keep_children and call.new_id is not None:
         raise Invalid("a fork can't rerun children, which belong to the original: let it start its own")
+    check_answers(call.keep_names, call.repeat_names)
     for result in call.results:
         check_payload_size(result.payload, "a result", tx.limits, result.types)
 
@@ -138,14 +151,10 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
 
 def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives) -> _Plan:
     _check_agreement(old, log)
-    started = {entry.child for entry in log if entry.kind == K.CHILD_STARTED}
-    lost = {
-        key
-        for key, child in relatives.children.items()
-        if key in started and not child.is_sound and (not call.keep_children or child.now.status == "removed")
-    }
-    results = find_replaced(log, call.results)
-    cut = choose_cut(old, log, call.start_at, results, lost)
+    started = {entry.form["key"] for entry in log if entry.kind == K.CHILD_STARTED}
+    lost = list_lost(call, old, log, relatives.children) & started
+    results, effects = find_replaced(log, call.results), Effects(log)
+    cut = choose_cut(old, log, effects, call.start_at, results, lost)
     if call.cut not in (None, cut.seq):
         raise UnchangedMismatch(
             f"the cut of {old.execution_id} is at event {cut.seq} now, not {call.cut}: preview the rerun again",
@@ -154,9 +163,29 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
     selection = copies.select(log, cut.seq, call.keep, results)
     begun = {entry.child for entry in selection.list_kind(K.CHILD_STARTED)}
     children = {key: child for key, child in relatives.children.items() if key in begun or key not in started}
-    plan = _Plan(call, old, log, cut, selection, relatives, children, lost)
+    undone: set[str] = set()
+    shelver = Shelver(
+        call=call,
+        old=old,
+        log=log,
+        effects=effects,
+        cut=cut,
+        selection=selection,
+        children=relatives.children,
+        undone=undone,
+    )
+    plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelver.sort())
     _check_selection(plan, set(results))
     return plan
+
+
+def _check_gate(plan: _Plan, tx: TxContext) -> None:
+    """Older workers would ignore a shelf, and repeat what it has."""
+    if REPLAY_7 not in tx.features and (items := plan.shelving.all):
+        raise FleetBehind(
+            f"keeping {items[0].name} in a rerun needs the feature gate {REPLAY_7}: finish the upgrade, then turn the "
+            "gate on. Until then, pass --with-children or --code to keep more, or --from to repeat all after a step"
+        )
 
 
 def _check_agreement(old: Head, log: list[Entry]) -> None:
@@ -182,15 +211,19 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
 def _make_preview(plan: _Plan) -> c.RerunPreview:
     statuses = {key: child.status for key, child in plan.relatives.children.items()}
     anew = plan.lost | {plan.cut.start_at or ""}
-    kept, again, behind = sort_effects(plan.log, plan.selection, statuses, anew, keeps_keys=plan.keeps_keys)
+    groups = sort_effects(plan.log, plan.selection, plan.shelving, statuses, anew, plan.call)
     consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
-    waited = (child for key, child in plan.children.items() if key not in consumed and child.now.status != "removed")
-    children = tuple(chain_id(child.now.child) for child in waited if not child.is_sound)
+    waited = [child for key, child in plan.children.items() if key not in consumed]
+    waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
+    children = (chain_id(each.now.child) for each in waited if not each.is_sound and each.now.status != "removed")
     return c.RerunPreview(
-        kept=kept,
-        again=again,
-        behind=behind,
-        children=children,
+        kept=groups["kept"],
+        again=groups["again"],
+        behind=groups["behind"],
+        asks=groups["asks"],
+        twice=groups["twice"],
+        after_failure=list_after_failure(plan.old, plan.log, statuses),
+        children=tuple(dict.fromkeys(children)),
         notes=tuple(_list_notes(plan)),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
         handled=why_handled(plan.old, plan.relatives),
@@ -246,6 +279,8 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
         created_at=now,
         status_at=now,
     )
+    if old.lease_ms is None and old.delay_ms and (due_at := old.created_at + old.delay_ms) > now:  # it has never run
+        head = replace(head, not_before=Instant(due_at), delay_ms=due_at - now)
     if call.new_id is not None:
         return head
     inherited = {
@@ -265,15 +300,19 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
     outdated = inbox.list_outdated(plan.log, plan.selection, is_fork=is_fork) if new.replay >= 7 else []
     news = inbox.list_news(plan.log, plan.selection, outdated)
     following.copy(copies.rewrite(plan.old, new, plan.selection.copied, news))
+    for page in write_items(plan.shelving.all):
+        following.add(K.EXECUTION_KEPT, page)
+    keys = plan.shelving.keys
     payload: dict[str, Any] = {name: getattr(result, name) for name in ("of", "last_seq", "cut", "start_at")}
     payload |= {
         "execution": new.ref,
         "run": new.link,
         "fork": is_fork,
-        "keys": copies.list_keys(plan.old, plan.log, plan.selection) if plan.keeps_keys else {},
+        "keys": keys if plan.keeps_keys else {command: [digest, None] for command, (digest, _) in keys.items()},
         "wakes": copies.list_wakes(plan.log, plan.selection, plan.cut.start_at),
     }
     if new.replay >= 7:
+        payload |= {"keep": plan.call.keep_names, "repeat": plan.call.repeat_names, "new_keys": plan.call.new_keys}
         payload[inbox.OUTDATED] = outdated
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
     inbox.carry_approvals(following, plan.selection, outdated)
@@ -308,7 +347,8 @@ def _hand_over(ended: ChangeBuilder, following: ChangeBuilder, plan: _Plan) -> t
         following.write_edge(reopen_edge(edge, new))
     for edge in plan.relatives.served:
         ended.write_edge(replace(edge, child=ended.head.ref))
-    running = {key for key, child in plan.children.items() if not child.edge.ended}
+    kept = plan.children.keys() | {item.id for item in plan.shelving.items.values() if item.child}
+    running = {key for key, child in plan.relatives.children.items() if key in kept and not child.edge.ended}
     edges = [
         replace(
             child.edge,

@@ -8,12 +8,13 @@ from dataclasses import replace
 from loom.errors import TooLarge
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.pins import AUDIT_OWNER, Ties, is_in_force, why_pinned
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
-from loom.kernel.model.tombstones import empty_edges, make_tombstone
+from loom.kernel.model.tombstones import make_tombstone
 from loom.kernel.rules.fleet import DAY_MS, list_purges
-from loom.kernel.store.change import Change, TxContext, WriteEdge, WriteHead, WriteTombstones
+from loom.kernel.rules.outcomes import STOPPED, release_edges
+from loom.kernel.store.change import Change, TxContext, WriteHead, WriteTombstones
 from loom.kernel.store.view import View
 
 PAGE_EVENTS, PAGE_LOG_BYTES = 20_000, 64 << 20
@@ -66,7 +67,8 @@ def delete_ended(view: View, call: c.DeleteEnded, tx: TxContext) -> Change:
         kept=tuple(c.KeptLog(incarnation=h.incarnation, why=reasons[h.row_id]) for h in heads if h.row_id in reasons),
         gone=tuple(log.incarnation for log in call.items if log.incarnation not in there),
     )
-    emptied = (WriteEdge(edge) for head in going for edge in empty_edges(ties[head.row_id].as_child))
+    as_child = [edge for head in going for edge in ties[head.row_id].as_child]
+    emptied = release_edges(view, as_child, STOPPED | LIVE, {head.row_id for head in going})
     tombstones = WriteTombstones(
         tuple(make_tombstone(head, tx.now, call.reason) for head in going),
         tuple(edge for head in going for edge in ties[head.row_id].as_parent),

@@ -15,7 +15,7 @@ from loom.kernel.model.legality import Writer, check_legal
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.pins import why_pinned
 from loom.kernel.model.raw_json import NULL, RawJson, encode
-from loom.kernel.model.tombstones import empty_edges, make_tombstone
+from loom.kernel.model.tombstones import make_tombstone
 from loom.kernel.rules.cancel_deadlines import is_cancel_overdue, shorten_deadline
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.fence import (
@@ -29,6 +29,7 @@ from loom.kernel.rules.fence import (
 )
 from loom.kernel.rules.idempotency import first_event, named_head
 from loom.kernel.rules.leases import check_together
+from loom.kernel.rules.outcomes import STOPPED, release_edges
 from loom.kernel.rules.resume import reopen
 from loom.kernel.rules.sizes import check_result
 from loom.kernel.store.change import Change, RemoveRows, TxContext
@@ -327,7 +328,6 @@ def _check_deletable(view: View, head: Head, call: c.Delete, tx: TxContext) -> N
 def _leave_tombstone(changes: ChangeBuilder) -> Change:
     head = changes.head
     changes.head = make_tombstone(head, changes.tx.now, f"a request of {changes.tx.actor or 'a client'}")
-    for edge in empty_edges(changes.edges_of_child()):
-        changes.write_edge(edge)
+    changes.write(*release_edges(changes.view, changes.edges_of_child(), STOPPED))
     changes.write(RemoveRows(head.row_id, head.ref, changes.tx.now))
     return changes.change(c.Tombstone(token=head.token, final_status=head.status))

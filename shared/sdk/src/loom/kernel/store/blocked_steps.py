@@ -16,6 +16,9 @@ MEMBER = "blocks"
 REF = "loom/blocked"
 """The name of the transcript with the note. It decides nothing, and only counts under the token that it names."""
 
+REPEATED = "A resume can't help, because the event log has this error or the workflow's reaction to it"
+"""The end of the reason of such a block. A rerun recognises it, also in the logs of older workers."""
+
 STEPS_MAX = 1_000  # in a note
 
 

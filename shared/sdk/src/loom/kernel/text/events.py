@@ -166,7 +166,7 @@ def _format_step_started(form: Mapping[str, Any]) -> str:
 def _format_step_completed(form: Mapping[str, Any]) -> str:
     if form.get("type") == map_progress.TYPE:
         return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
-    replaced = " (replaced in a rerun)" if "replaced" in form else ""
+    replaced = " (replaced in a rerun)" if "replaced" in form else " (kept in a rerun)" if "kept" in form else ""
     return str(form["command"]) + (f": {format_value(form['result'])}" if "result" in form else "") + replaced
 
 
@@ -203,6 +203,7 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.EXECUTION_SUSPENDED: _format_suspended,
     K.EXECUTION_RESUMED: _format_resumed,
     K.EXECUTION_RERUN: _format_rerun,
+    K.EXECUTION_KEPT: lambda form: f"steps and children of the old run: {len(form)}",
     K.EXECUTION_CANCEL_REQUESTED: _by,
     K.EXECUTION_CANCELLED: _format_cancelled,
     K.EXECUTION_FAILED: format_failure,

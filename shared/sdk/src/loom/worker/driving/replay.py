@@ -10,6 +10,7 @@ from loom.client.failures import RAISED_BY_USERS, read_failure
 from loom.client.payloads.converter import choose_converter, split_input
 from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
 from loom.ids import ExecutionRef, Instant, Sequence, Token
+from loom.kernel.model import questions
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson
@@ -17,7 +18,9 @@ from loom.kernel.store import map_progress, rates
 from loom.worker.context import ChildHandle, Context
 from loom.worker.driving import child_waits, defaults
 from loom.worker.driving.blocked_steps import BlockedSteps
+from loom.worker.driving.causes import list_causes
 from loom.worker.driving.child_waits import WAIT_IDS, ChildWaits
+from loom.worker.driving.shelves import Shelf
 from loom.worker.driving.undos import Undos
 from loom.worker.effects.commands import (
     Announce,
@@ -73,6 +76,8 @@ class WorkflowInstance:
         self._payload_bytes = 0
         self.blocked_steps = BlockedSteps()
         self.undos = Undos(self.commands, self.context.now, has_cleanups=head.replay_rules >= 7)
+        self.shelf = Shelf()
+        self._asked_at: Instant | None = None  # when the open park began, if it is a question
         self._workflow = workflow
         self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
         self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
@@ -155,6 +160,8 @@ class WorkflowInstance:
                 self._compare_park(event, payload)
             case EventKind.EXECUTION_RESUMED:
                 self._deliver_resume(event, payload)
+            case EventKind.EXECUTION_KEPT:
+                self.shelf.add_items(event)
             case EventKind.EXECUTION_RERUN:
                 self._begin_rerun(event, payload)
             case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
@@ -239,6 +246,14 @@ class WorkflowInstance:
             for command in self.commands.by_id.values()
         )
 
+    def list_causes(self, error: BaseException) -> list[str] | None:
+        """Return the commands and children whose errors have led to this one. None if none has failed or timed out."""
+        commands, outcomes = self.commands.by_id.values(), self.context.list_outcomes()
+        has_errors = any(isinstance(outcome, BaseException) for outcome in outcomes.values()) or any(
+            each.failure is not None or (isinstance(each.request, Sleep) and each.ended) for each in commands
+        )
+        return list_causes(error, commands, outcomes) if has_errors else None
+
     def children_out_of_reach(self) -> set[str]:
         """Return the keys of children that were not awaited and that no later run can refer to."""
         return {key for key in self._children & self.context.own_keys if not self.context.arrivals_of((key,))}
@@ -287,7 +302,7 @@ class WorkflowInstance:
         return await self._workflow.function(self.context, *args, **kwargs)
 
     def _begin_rerun(self, event: Event, payload: Any) -> None:
-        """Go on as the new run. Only commands that are open here take over their old keys and deadlines."""
+        """Go on as the new run. Only commands that are open here take over their old deadlines."""
         self.context.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
         if payload["fork"]:
             self.undos.forget()
@@ -295,9 +310,7 @@ class WorkflowInstance:
             self.context.ask_anew(payload["outdated"])
         if event.seq <= self._copied:  # of an earlier rerun
             return
-        for id, (digest, key) in payload["keys"].items():
-            if (command := self.commands.by_id.get(id)) and command.digest == digest:
-                command.key = key
+        self.shelf.apply_rerun(payload)
         for id, wake_at in payload["wakes"].items():
             if command := self.commands.by_id.get(id):
                 command.wake_at = Instant(wake_at)
@@ -310,6 +323,7 @@ class WorkflowInstance:
         if command.has_undo:
             self.undos.note_start(command)
         command.started_seq = event.seq
+        self.shelf.apply_start(command, payload)
         command.key = payload.get("key")
         command.tried_by = event.fence
         if isinstance(command.request, Sleep):
@@ -409,6 +423,7 @@ class WorkflowInstance:
         event = command.request.event
         # Keep this text: a workflow may pass it to a step, whose arguments must be the same in every replay.
         error = None if event is None else MessageTimeout(f"{event} did not come within {command.request.delay_ms} ms")
+        command.failure = error
         self._fulfil(command, error)
 
     def _deliver_message(self, event: Event, payload: Any) -> None:
@@ -446,6 +461,7 @@ class WorkflowInstance:
         assert isinstance(request, ChildRequest)
         if isinstance(request, BeginChild) and request.workflow != payload["workflow"]:
             raise NonDeterminism(f"a child of {payload['workflow']}", f"a child of {request.workflow}", _at(event))
+        self.shelf.apply_start(command, payload)
         self._fulfil_child(command, request, payload["child"])
 
     def _fulfil_child(self, command: Command, request: ChildRequest, child: Any) -> None:
@@ -502,6 +518,9 @@ class WorkflowInstance:
         if event.seq <= self._copied:  # its timers and marks were those of another run
             return
         for wait in payload["waits"]:
+            if wait["id"] == questions.WAIT_ID and "operator" in wait:
+                self._asked_at = event.recorded_at
+                self.shelf.apply_question(wait["operator"]["at"], wait["operator"]["reason"])
             if wait["id"] in WAIT_IDS:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
             if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith(rates.WAIT_PREFIX):
@@ -524,6 +543,8 @@ class WorkflowInstance:
     def _deliver_resume(self, event: Event, payload: Any) -> None:
         self._parked = False
         self.blocked_steps.apply_resume(payload)
+        if self._asked_at is not None:
+            self._end_question(payload, event.recorded_at - self._asked_at)
         if payload.get("by") == "operator":
             self._give_up_turns()
         self._reset_lost_owners(event)
@@ -534,6 +555,14 @@ class WorkflowInstance:
         command = self.commands.by_id.get(payload["wait"] or "")
         if command is not None and isinstance(command.request, Sleep):
             self._wake(command)
+
+    def _end_question(self, payload: Any, waited_ms: int) -> None:
+        """Note the answers. Timeouts have stood still, or the question would end them and so start a cleanup."""
+        self._asked_at = None
+        self.shelf.apply_answers(payload)
+        for command in self.commands.by_id.values():
+            if command.open and command.wake_at is not None and _name_in(command.id) != "sleep":
+                command.wake_at = Instant(command.wake_at + max(0, waited_ms))
 
     def _reset_lost_owners(self, event: Event) -> None:
         """Stop counting the owners before this event as lost: they parked the execution, or it was evicted."""

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from functools import partial
 from typing import Any, ClassVar, Literal
 
 from loom.client.payloads.annotations import read_signature
@@ -36,6 +37,7 @@ from loom.kernel.model.parks import (
 )
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store import rates
+from loom.kernel.store.shelves import Item
 from loom.kernel.store.validation import text_form
 from loom.misuse import misuse, tolerate
 from loom.worker.effects.bugs import locate_bug
@@ -375,6 +377,7 @@ class Command:
     fingerprint: Fingerprint | None = None  # from replay rules 4 on, the source of `digest`
     started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
     key: str | None = None  # the idempotency key instead, if it is from before a rerun
+    kept: Item | None = None  # the old run's outcome, which a rerun takes instead of running it
     wake_at: Instant | None = None  # deadline of a sleep, once it is in the log
     tried_by: Token | None = None  # the owner that started it or recorded its last delay or failed attempt
     attempts: int = 0  # number of failed attempts in the log
@@ -404,6 +407,14 @@ class Command:
     def is_logged(self) -> bool:
         """True if the log has an event of this command."""
         return self.started_seq is not None or self.ended
+
+    @property
+    def hides_arguments(self) -> bool:
+        """True if it is a step that gets values which no digest covers, so that another call may look the same."""
+        function = self.request.step.plain if isinstance(self.request, RunStep) else None
+        is_inner = "<locals>" in getattr(function, "__qualname__", "")
+        has_values = any(getattr(function, name, None) for name in ("__closure__", "__defaults__", "__kwdefaults__"))
+        return isinstance(function, partial) or (is_inner and has_values)
 
     @property
     def label(self) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from loom.client.failures import RAISED_BY_USERS, describe_exception
@@ -11,6 +11,7 @@ from loom.client.payloads.converter import Packed
 from loom.errors import Continuation
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import NULL, encode
+from loom.kernel.reruns import causes
 
 
 class ResultTooLarge(ValueError):
@@ -37,9 +38,10 @@ def is_completion(terminal: NewEvent | BaseException) -> bool:
     return isinstance(terminal, NewEvent) and terminal.kind == EventKind.EXECUTION_COMPLETED
 
 
-def failed_event(error: BaseException) -> NewEvent:
-    """Build the event for an execution that failed with `error`."""
-    return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode(describe_exception(error)))
+def failed_event(error: BaseException, cause: Sequence[str] | None = None) -> NewEvent:
+    """Build the event for an execution that failed with `error`. `cause`: the commands and children behind it."""
+    members = describe_exception(error) | ({} if cause is None else {causes.MEMBER: list(cause)})
+    return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode(members))
 
 
 def check_size(result: Packed, bytes_max: int) -> Packed:

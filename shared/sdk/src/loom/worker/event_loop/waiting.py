@@ -12,6 +12,7 @@ from loom.worker.event_loop import groups
 from loom.worker.event_loop.tasks import WorkflowTask
 
 Members = list[asyncio.Future[Any]]
+SLEEP_OF_TIMEOUT = "_loom_sleep"  # the attribute of a TimeoutError with the sleep that has caused it
 
 
 async def gather(members: Members, policy: groups.Policy, on_error: groups.OnError) -> Any:
@@ -105,7 +106,9 @@ async def timeout(sleep: asyncio.Future[None], due: asyncio.Future[None] | None 
         yield
     except asyncio.CancelledError as error:
         if expired and task.uncancel() <= asked_before:
-            raise TimeoutError from error
+            timed_out = TimeoutError()
+            vars(timed_out)[SLEEP_OF_TIMEOUT] = sleep
+            raise timed_out from error
         raise
     finally:
         due.remove_done_callback(expire)

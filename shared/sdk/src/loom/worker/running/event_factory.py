@@ -11,7 +11,7 @@ from loom.errors import StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
-from loom.kernel.store import blocked_steps, map_progress
+from loom.kernel.store import blocked_steps, map_progress, shelves
 from loom.worker.driving import defaults
 from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, Command, Emit, RunStep
@@ -22,7 +22,9 @@ def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
     """Build the event that precedes the command's side effects."""
     step = command.request if isinstance(command.request, RunStep) else None
     label, undoes = (_read_label(step, has_codec), step.undoes) if step else (None, None)
-    given = {name: text for name, text in (("label", label), ("key", command.key), ("undoes", undoes)) if text}
+    kept = command.kept.id if command.kept and command.kept.child is None else None
+    texts = {"label": label, "key": command.key, "undoes": undoes, shelves.MEMBER: kept}
+    given = {name: text for name, text in texts.items() if text}
     return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **more)
 
 
@@ -52,6 +54,12 @@ def step_completed(command: Command, at: Instant, result: Packed | None = None) 
 def children_found(command: Command, found: object, at: Instant) -> NewEvent:
     """Build the event for a command that has cancelled or checked children. `found` is no value of the user's."""
     return _event(EventKind.STEP_COMPLETED, command, found=found, at=at)
+
+
+def step_kept(command: Command, item: shelves.Item, at: Instant) -> NewEvent:
+    """Build the event that gives a command the result which it had in the old run."""
+    members = {shelves.MEMBER: item.id, **({} if item.result is None else {"result": item.result})}
+    return replace(_event(EventKind.STEP_COMPLETED, command, **members, at=at), types=item.types)
 
 
 def defaults_made(result: Packed, at: Instant) -> NewEvent:

@@ -31,15 +31,18 @@ from loom.errors import (
 )
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import questions
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import Operator, OperatorWait, Wait
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.blocked_steps import REPEATED
 from loom.kernel.text.events import format_block
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.deadlines import Deadlines
 from loom.worker.driving.pauses import Pauses
 from loom.worker.driving.rates import Permits
 from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.driving.shelves import Question
 from loom.worker.driving.undos import LogFull
 from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (
@@ -66,6 +69,7 @@ from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.inbox import Inbox
+from loom.worker.running.keeping import Keeper
 from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.missed_messages import report_unanswered, report_unread
 from loom.worker.running.open_waits import OpenWaits
@@ -90,7 +94,6 @@ BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a know
 REASON_CHARS_MAX = 1_000
 TIMED_OUT_MAX_MS = 60_000  # for a step that a timeout has cancelled to end, before new commands start anyway
 GRACE_S = 1.0  # for cancelled steps to finish
-REPEATED = "A resume can't help, because the event log has this error or the workflow's reaction to it"
 _WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
 
 logger = logging.getLogger("loom.worker.run")
@@ -153,6 +156,7 @@ class Run:
         self._undos = instance.undos
         self._ends = StepEnds(self._log, self._instance, runtime, self._now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(self._log, self._ends, runtime.limits, self._now, claimed.head.queue)
+        self._keeper = Keeper(self._log, self._instance.shelf, self._others, self._now)
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
         self._blocked = self._instance.blocked_steps
@@ -209,6 +213,7 @@ class Run:
         try:
             try:
                 await self._replay()
+                self._keeper.begin()
                 if self._warm_since:
                     return await self._advance()
                 await self._log.compare_status()
@@ -217,6 +222,8 @@ class Run:
                 return await self._leave_to_newer_code() or await self._block(error)
             except (StepFailed, UnsupportedValue) as error:
                 return await self._block_for(error)
+            except Question as question:
+                return await self._block_to_ask(question)
         except EventRejected as error:
             return await self._fail(error.__cause__ or error)
         except TooLarge as error:  # of a value, perhaps only for a proxy
@@ -292,6 +299,8 @@ class Run:
                 await self._log.record(event_factory.defaults_made(await self._log.values.write_packed(made), now))
             for name in self._instance.context.patches.take_new():
                 await self._announcer.record_patch(name)
+            if await self._keeper.take_due(is_cancelled=self._log.cancel_seq is not None):
+                continue
             if self._instance.done and not self._is_undoing:
                 if result := await self._settle():
                     return result
@@ -358,20 +367,22 @@ class Run:
     async def _start(self, new_commands: list[Command]) -> None:
         """Record new commands as started, in the order of their calls. Then start all that are still wanted."""
         self._has_begun = True
+        self._instance.shelf.choose(new_commands)
         for command in new_commands:
             self._remember_wait(command)
         groups = list(self._make_start_events(new_commands))
         acts = [
             command for command in new_commands if not isinstance(command.request, _WAITS) or self._is_over(command)
         ]
-        if self._stopping or self._children_to_ignore or not await self._others.begin_with_events(acts, groups):
+        is_plain = not self._stopping and not self._children_to_ignore and not any(each.kept for each in acts)
+        if not is_plain or not await self._others.begin_with_events(acts, groups):
             for events in split_into_batches(groups, self._runtime.limits):
                 await self._append(*events)
         in_order = put_approvals_first(new_commands)
         for starts_child, group in groupby(in_order, lambda command: isinstance(command.request, BeginChild)):
             commands = list(group)
             if starts_child and len(commands) > 1 and not self._stopping:
-                await self._others.begin_together([command for command in commands if command.open])
+                await self._others.begin_together([each for each in commands if each.open and not each.kept])
             for command in commands:
                 if command.open and not self._stopping:
                     await self._begin(command)
@@ -406,6 +417,8 @@ class Run:
 
     async def _begin(self, command: Command) -> None:
         match command.request:
+            case _ if command.kept is not None:
+                await self._keeper.take(command, command.kept)
             case RunStep() if command in self._blocked:
                 pass
             case RunStep() if command.retry_at is not None and command.retry_at > self._now():
@@ -472,6 +485,7 @@ class Run:
     async def _consume_outcomes(self) -> bool:
         are_many = self._runtime.gates.has_replay_5 and self._instance.has_many_children
         keys = await (self._ended_children.take_among_many() if are_many else self._ended_children.take_among_few())
+        keys = [key for key in keys if key not in self._instance.shelf.stopped]
         waits = {key: wait for key in keys if (wait := self._children.locate_watcher(key))}
         outcomes = [(event_factory.outcome_consumed(wait.id, key),) for key, wait in waits.items()]
         for events in split_into_batches(outcomes, self._runtime.limits):
@@ -505,12 +519,14 @@ class Run:
 
     def _is_busy(self) -> bool:
         """Return whether the execution must not park: a step runs, or the next attempt at one is due soon."""
-        retry_at = self._pauses.first
+        retry_at = self._keeper.due_at or self._pauses.first
         return self._attempts.live or (retry_at is not None and retry_at <= self._now() + PAUSE_MAX_MS)
 
     def _next_due(self) -> float | None:
         """Return the seconds until the next sleep ends or the next attempt is due; None if there is neither."""
-        due = min((at for at in (self._sleeps.first, self._pauses.first) if at is not None), default=None)
+        due = min(
+            (at for at in (self._sleeps.first, self._pauses.first, self._keeper.due_at) if at is not None), default=None
+        )
         return None if due is None else max(0, due - self._now()) / 1000
 
     async def _wait_for_cancelled_steps(self) -> bool:
@@ -617,19 +633,32 @@ class Run:
         operator = Operator(reason=_sanitize(reason), **details)
         return await self._ask_operator(operator, format_block(operator), self._log.cancel_seq)
 
-    async def _ask_operator(self, operator: Operator, outline: str, seen_cancel_seq: Sequence | None) -> RunResult:
-        await self._log.park((OperatorWait(id="blocked", operator=operator),), seen_cancel_seq)
+    async def _ask_operator(
+        self, operator: Operator, outline: str, seen_cancel_seq: Sequence | None, wait: str = "blocked"
+    ) -> RunResult:
+        await self._log.park((OperatorWait(id=wait, operator=operator),), seen_cancel_seq)
         logger.error("%s is blocked: %s", self._own, outline)
         return RunResult.BLOCKED
 
     async def _block_for(self, error: BaseException) -> RunResult:
         """Wait for running steps, then park until an operator decides. The next owner repeats steps that fail now."""
+        await self._stop_function()
+        advice = f". {REPEATED}" if self._instance.repeats(error) else ""
+        cause = next(iter(self._instance.list_causes(error) or ()), None) if advice else None
+        operator = Operator(reason=_sanitize(explain_error(error) + advice), at=cause)
+        return await self._ask_operator(operator, outline_error(error), self._log.cancel_seq)
+
+    async def _block_to_ask(self, question: Question) -> RunResult:
+        """Wait for running steps, then park until an operator says whether to keep or to repeat a command."""
+        await self._stop_function()
+        operator = Operator(reason=_sanitize(str(question)), at=question.command)
+        return await self._ask_operator(operator, operator.reason, self._log.cancel_seq, questions.WAIT_ID)
+
+    async def _stop_function(self) -> None:
+        """Stop the workflow function without its cleanup, and record the steps that run."""
         await in_callback(self._instance.loop.detach)
         self._attempts.drop_waiting()
         await self._finish_steps("detached")
-        advice = f". {REPEATED}" if self._instance.repeats(error) else ""
-        operator = Operator(reason=_sanitize(explain_error(error) + advice))
-        return await self._ask_operator(operator, outline_error(error), self._log.cancel_seq)
 
     async def _settle(self) -> RunResult | None:
         """End the execution after its workflow function has returned or raised. None: its undos come first.
@@ -702,7 +731,7 @@ class Run:
             result = await self._log.values.write_packed(Packed(terminal.payload, terminal.types))
             await self._log.write(replace(terminal, payload=result.json, types=result.types))
         else:
-            await self._log.write(failed_event(terminal))
+            await self._log.write(failed_event(terminal, self._instance.list_causes(terminal)))
             logger.error("%s failed: %s", self._own, outline_exception(terminal))
         self._has_unread = self._log.pending is not None and self._log.pending.messages
         return RunResult.SETTLED
@@ -722,9 +751,7 @@ class Run:
         return await self._end(Shredded(error.subject))
 
     async def _drain(self) -> RunResult:
-        await in_callback(self._instance.loop.detach)
-        self._attempts.drop_waiting()
-        await self._finish_steps("detached")
+        await self._stop_function()
         await self._log.release()
         return RunResult.RELEASED
 

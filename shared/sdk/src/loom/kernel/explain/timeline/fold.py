@@ -114,7 +114,7 @@ class Timeline:
         else:
             state, text = "completed", "" if form.get("result") is None else format_value(form["result"])
         row, at = self._end_attempt(event, form)
-        note = "result replaced in a rerun" if "replaced" in form else row.note
+        note = "result replaced in a rerun" if "replaced" in form else "kept in a rerun" if "kept" in form else row.note
         self._update(("step", command), event, replace(row, state=state, ended_at=at, text=_cut(text), note=note))
         return None
 
@@ -241,7 +241,9 @@ class Timeline:
     def _begin_child(self, event: Event, form: Form) -> None:
         key, child = _read_text(form, "key"), _read_text(form["child"], "execution_id")
         row = make_child(key, child, form.get("workflow"), event.recorded_at)
-        self._begin(("child", key), replace(row, seqs=(event.seq,)))
+        if "again" in form and ("child", key) in self._open:  # it goes on in the row of its copied start
+            return
+        self._begin(("child", key), replace(row, seqs=(event.seq,), note="kept in a rerun" if "kept" in form else ""))
         self.children[key] = self._open["child", key]
 
     def _end_child(self, event: Event, form: Form) -> None:

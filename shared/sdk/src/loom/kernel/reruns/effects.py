@@ -1,0 +1,152 @@
+"""The steps, sends and children of a log, and which of them can't depend on a failure."""
+
+from __future__ import annotations
+
+from collections import defaultdict, deque
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.reruns.entries import KEYED, Entry, branch_in, name_in
+from loom.kernel.store import map_progress
+
+
+@dataclass(slots=True, eq=False)
+class _Map:
+    """One call of `ctx.map`."""
+
+    name: str
+    total: int
+    done: int
+
+
+@dataclass(slots=True, eq=False)
+class Effect:
+    """A step, a send or a child. `begun`: a child's CHILD_STARTED. `end`: its result, failure or outcome."""
+
+    command: str
+    start: Entry
+    begun: Entry | None = None
+    end: Entry | None = None
+
+    @property
+    def failed_at(self) -> int | None:
+        """The sequence of its end, if it has failed or was cancelled."""
+        return self.end.seq if self.end and (self.end.is_failure or self.end.is_cancelled) else None
+
+
+_Items = dict[str, list[Effect]]
+"""The effects of each item of a map, by the branch of its task, or by its command if it has no task."""
+
+
+class Effects:
+    """The effects of a log. `all` has them in the order of their starts."""
+
+    def __init__(self, log: Sequence[Entry]) -> None:
+        starts = (entry for entry in log if entry.kind == K.STEP_STARTED and entry.type in (*KEYED, "child"))
+        by_command = {entry.form["command"]: Effect(entry.form["command"], entry) for entry in starts}
+        self.all = list(by_command.values())
+        self._maps = dict(_list_running_maps(log))
+        for entry in log:
+            if entry.is_end and entry.command in by_command:
+                by_command[entry.command].end = entry
+        self._by_child = _pair_children(log, by_command)
+        for entry in log:
+            if entry.kind == K.CHILD_OUTCOME and entry.child in self._by_child:
+                self._by_child[entry.child].end = entry
+
+    def locate_command(self, entry: Entry) -> str | None:
+        """Return the id of the command that an entry is for. For a child, that is the one which has started it."""
+        effect = self._by_child.get(entry.child or "")
+        return entry.command if effect is None else effect.command
+
+    def list_independent(self, failure: Entry) -> set[Effect]:
+        """Return the effects that began before the workflow saw this entry, and the other items of its map."""
+        return self._list_independent(self.all, failure, ())
+
+    def _list_independent(self, effects: list[Effect], failure: Entry, outer: Collection[_Map]) -> set[Effect]:
+        """An item that has failed too is independent up to its own failure."""
+        found = {effect for effect in effects if effect.start.seq < failure.seq}
+        running, items = self._split(effects, failure, outer)
+        command = self.locate_command(failure) or ""
+        for place, item in items.items():
+            ends = [effect.end for effect in item if effect.end and (effect.failed_at or 0) >= failure.seq]
+            ends += [failure] if f"{branch_in(command)}.".startswith(f"{place}.") else []
+            first = min(ends, key=lambda end: end.seq, default=None)
+            if first is None or item[-1].start.seq < first.seq:
+                found.update(item)
+            elif running is not None:
+                found |= self._list_independent(item, first, (*outer, running))
+        return found
+
+    def list_items(self, failure: Entry) -> list[list[Effect]]:
+        """Return the effects of each item of the map in which this failure has happened. Empty if there is none."""
+        return list(self._split(self.all, failure, ())[1].values())
+
+    def _split(self, effects: list[Effect], failure: Entry, outer: Collection[_Map]) -> tuple[_Map | None, _Items]:
+        command = self.locate_command(failure)
+        for running in self._maps[failure.seq] if command else ():
+            assert command is not None
+            during = [effect for effect in effects if running in self._maps[effect.start.seq]]
+            items = {} if running in outer else _split_by_task(during, branch_in(command))
+            if not items and (running not in outer or running.name == name_in(command)):
+                place = command.rpartition("/")[0]
+                items = {each.command: [each] for each in during if each.command.rpartition("/")[0] == place}
+            if len(items) > 1:
+                return running, items
+        return None, {}
+
+
+def _split_by_task(effects: list[Effect], branch: str) -> _Items:
+    """Group the effects by the tasks beside the one with this branch. Empty unless one of them begins as that does."""
+    parts = branch.split(".")
+    for depth in range(1, len(parts)):
+        tasks: dict[str, list[Effect]] = defaultdict(list)
+        for effect in effects:
+            other = branch_in(effect.command).split(".")
+            if len(other) > depth and other[:depth] == parts[:depth]:
+                tasks[".".join(other[: depth + 1])].append(effect)
+        names = [task[0].start.name for task in tasks.values()]
+        own = tasks.get(".".join(parts[: depth + 1]))
+        if len(tasks) > 1 and names.count(own[0].start.name if own else names[0]) > 1:
+            return tasks
+    return {}
+
+
+def _list_running_maps(log: Sequence[Entry]) -> Iterator[tuple[int, tuple[_Map, ...]]]:
+    """Yield each sequence with the maps that run there, oldest first."""
+    running: tuple[_Map, ...] = ()
+    for entry in log:
+        if isinstance(progress := entry.form.get(map_progress.MEMBER), list):
+            running = tuple(_follow_maps(list(running), progress))
+        yield entry.seq, running
+
+
+def _follow_maps(before: list[_Map], progress: list[object]) -> Iterator[_Map]:
+    for form in progress:
+        match form:
+            case [str(name), int(done), int(total)]:
+                same = (each for each in before if (each.name, each.total) == (name, total) and each.done <= done)
+                found = next(same, None) or _Map(name, total, done)
+                before = [each for each in before if each is not found]
+                found.done = done
+                yield found
+
+
+def _pair_children(log: Sequence[Entry], effects: dict[str, Effect]) -> dict[str, Effect]:
+    """Return the effects by the keys of their children. A generated key has its command, and others come in order."""
+    starts = [entry for entry in log if entry.kind == K.CHILD_STARTED and not entry.is_repeat]
+    paired = {}
+    for entry in starts:
+        key = entry.form["key"]
+        if effect := effects.get(key) or effects.get(key.rpartition("@")[0]):
+            effect.begun, paired[key] = entry, effect
+    waiting: dict[str, deque[Effect]] = defaultdict(deque)
+    for effect in effects.values():
+        if effect.start.type == "child" and effect.begun is None and effect.end is None:
+            waiting[effect.start.name].append(effect)
+    for entry in starts:
+        if entry.child not in paired and not entry.form.get("attached") and waiting[entry.form["workflow"]]:
+            effect = waiting[entry.form["workflow"]].popleft()
+            effect.begun, paired[entry.form["key"]] = entry, effect
+    return paired

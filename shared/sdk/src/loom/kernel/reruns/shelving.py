@@ -1,0 +1,168 @@
+"""The choice of what a rerun does with the steps, sends and children that it doesn't copy (I67).
+
+One that has completed goes on the shelf. It asks first, unless it can't depend on the failure. A step that hasn't
+completed runs again with its old key, and such a child goes on from its own log.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from loom.kernel import calls as c
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import split_members
+from loom.kernel.reruns import copies
+from loom.kernel.reruns.cuts import Cut, guards
+from loom.kernel.reruns.effects import Effect, Effects
+from loom.kernel.reruns.entries import KEYED, Entry, branch_in
+from loom.kernel.reruns.failed_children import can_go_on, is_rerun_in_place
+from loom.kernel.reruns.relatives import Child
+from loom.kernel.store.shelves import MEMBER, Item, KeptChild, read_items
+
+
+@dataclass(frozen=True, slots=True)
+class Shelving:
+    """`items`: those of this log, by the entries that begin them. `carried`: those that an earlier rerun has left.
+
+    `keys`: the digest and the key of each step that runs again. `independent`: the first entries of the effects that
+    the failure can't have changed.
+    """
+
+    items: dict[Entry, Item]
+    carried: list[Item]
+    keys: dict[str, Any]
+    independent: set[Entry]
+
+    @property
+    def all(self) -> list[Item]:
+        return [*self.items.values(), *self.carried]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Shelver:
+    """Sorts the effects of one log. `undone`: the commands that run again with new keys, and without a question."""
+
+    call: c.Rerun
+    old: Head
+    log: Sequence[Entry]
+    effects: Effects
+    cut: Cut
+    selection: copies.Selection
+    children: Mapping[str, Child]
+    undone: Collection[str] = ()
+
+    def sort(self) -> Shelving:
+        """Return the shelf and the keys. Behind an explicit `start_at`, only the names to keep go on the shelf."""
+        copied, is_guarded = set(self.selection.copied), guards(self.call)
+        independent = self.effects.list_independent(self.log[self.cut.turn - 1]) if is_guarded else set()
+        left = [each for each in self.effects.all if _first(each) not in copied and each.command not in self.undone]
+        made = ((each, self._make_item(each, asks=each not in independent)) for each in left)
+        items = {_first(effect): item for effect, item in made if item is not None and self._is_wanted(item)}
+        if is_guarded and not self.call.keep_children:
+            items |= dict(self._list_started())
+        failed = (each.start for each in left if each.start.type in KEYED and not _has_completed(each) and is_guarded)
+        starts = [each for each in (*self.selection.reopened, *failed) if each not in items]
+        keys = copies.list_keys(self.old, (each for each in starts if each.command not in self.undone))
+        carried: list[Item] = []
+        if rerun := next((entry for entry in reversed(self.log) if entry.kind == K.EXECUTION_RERUN), None):
+            keys = (copies.list_unused_keys(self.log, rerun) if is_guarded or rerun in copied else {}) | keys
+            carried = list(_rename(self._list_carried(rerun), {item.id for item in items.values()}))
+        return Shelving(items, carried, keys, set(map(_first, independent)))
+
+    def _is_wanted(self, item: Item) -> bool:
+        if not guards(self.call):
+            return item.name in self.call.keep_names and item.id != self.cut.start_at
+        return not (item.asks and item.name in self.call.repeat_names)
+
+    def _make_item(self, effect: Effect, *, asks: bool) -> Item | None:
+        """Return None for an effect that has left nothing to keep."""
+        start, end = effect.start, effect.end
+        item = Item(
+            id=effect.command,
+            type=start.form["type"],
+            name=start.name,
+            branch=branch_in(effect.command),
+            digest=start.form.get("digest", ""),
+            asks=asks,
+            label=start.form.get("label"),
+        )
+        if effect.begun is not None:
+            child = self.children.get(effect.begun.form["key"])
+            return child and self._add_child(item, child)
+        if start.type not in KEYED or end is None or not _has_completed(effect):
+            return None
+        key = copies.read_key(self.old, start) if self.call.new_id is None else None
+        return replace(item, key=key, result=split_members(end.event.payload).get("result"), types=end.event.types)
+
+    def _add_child(self, item: Item, child: Child, *, is_started: bool = False) -> Item:
+        """A child that has failed asks only if its log is of no use, because it would then start anew."""
+        edge, is_done = child.now, child.status == "completed"
+        kept = KeptChild(
+            execution=edge.child,
+            chain=child.newest and child.newest.chain,
+            workflow=edge.workflow,
+            input_digest=edge.input_digest,
+            is_started=is_started,
+        )
+        return replace(
+            item,
+            id=edge.child_key,
+            status=child.status,
+            asks=item.asks if child.is_sound else not can_go_on(child),
+            result=edge.outcome if is_done else None,
+            types=edge.types if is_done else None,
+            child=kept,
+        )
+
+    def _list_started(self) -> Iterator[tuple[Entry, Item]]:
+        """Yield the failed and cancelled children that the copied log has, without their outcomes."""
+        consumed = self.selection.number(K.CHILD_OUTCOME, "key")
+        begun = {entry.child: entry for entry in self.selection.list_kind(K.CHILD_STARTED) if not entry.is_repeat}
+        started = {entry.child for entry in self.log if entry.kind == K.CHILD_STARTED}
+        inherited = {
+            each.child: each for each in self.log if each.kind == K.CHILD_OUTCOME and each.child not in started
+        }
+        for key, entry in (inherited | begun).items():
+            child = self.children.get(key or "")
+            if child and not child.is_sound and key not in consumed and is_rerun_in_place(self.call, self.old, child):
+                name = entry.form.get("workflow") or (child.edge.workflow or entry.name).partition("@")[0]
+                item = Item(id="", type="child", name=name, branch="", digest="")
+                yield entry, self._add_child(item, child, is_started=True)
+
+    def _list_carried(self, rerun: Entry) -> Iterator[Item]:
+        """Yield the items of this log's own shelf that its run has neither taken nor repeated."""
+        since = [each for each in self.effects.all if _first(each).seq > rerun.seq]
+        taken = {_first(each).form.get(MEMBER) for each in since if each.begun or each.end}
+        repeated = {
+            (_first(each).child or each.command, each.start.form.get("digest"))
+            for each in since
+            if MEMBER not in _first(each).form and (each.begun or each.start.type in KEYED)
+        }
+        for entry in self.log:
+            for item in read_items(entry.event.payload) if entry.kind == K.EXECUTION_KEPT else ():
+                if item.id in taken or (item.id, item.digest) in repeated or (item.child and item.child.is_started):
+                    continue
+                asks = item.asks or (self.cut.turn <= rerun.seq and item.status == "completed")
+                if not (asks and item.name in self.call.repeat_names):
+                    yield replace(item, asks=asks, key=item.key if self.call.new_id is None else None)
+
+
+def _first(effect: Effect) -> Entry:
+    """Return the entry by which a log has the effect: a child counts from its CHILD_STARTED."""
+    return effect.begun or effect.start
+
+
+def _has_completed(effect: Effect) -> bool:
+    return effect.end is not None and effect.end.kind == K.STEP_COMPLETED
+
+
+def _rename(items: Iterable[Item], used: set[str]) -> Iterator[Item]:
+    """Give each item an id of its own. One whose place another call has taken can still be found by its arguments."""
+    for item in items:
+        while item.id in used:
+            item = replace(item, id=f"{item.id}'")
+        used.add(item.id)
+        yield item

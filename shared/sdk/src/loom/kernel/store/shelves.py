@@ -1,0 +1,85 @@
+"""The shelf of a rerun: outcomes from behind the cut, which the new run takes instead of running their commands.
+
+The store writes it as EXECUTION_KEPT events. The payload of each has the items by their ids.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, fields
+from typing import Any
+
+from loom.ids import Chain, ExecutionRef
+from loom.kernel.model.raw_json import RawJson, encode, split_members
+
+MEMBER = "kept"
+"""In the events of a command that was taken from the shelf: the id of the item."""
+
+ITEMS_MAX, CHARS_MAX = 200, 256 << 10  # an event ends after this much; the store parses one for each child
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KeptChild:
+    """A child of an earlier run, with what a new edge needs. `is_started`: the copied log has started it already."""
+
+    execution: ExecutionRef
+    chain: Chain | None
+    workflow: str | None
+    input_digest: str | None
+    is_started: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Item:
+    """A completed step or send, or a child in any status. `id`: the id of its command, or the child's key.
+
+    `digest`: that of its arguments. `asks`: it may depend on the failure, so only an operator can have it kept.
+    `result` and `types` are as the old run has stored them, so they may be coded or stand for large values.
+    """
+
+    id: str
+    type: str
+    name: str
+    branch: str
+    digest: str
+    status: Any = "completed"
+    asks: bool = False
+    label: str | None = None
+    key: str | None = None
+    result: RawJson | None = None
+    types: RawJson | None = None
+    child: KeptChild | None = None
+
+
+_DEFAULTS = {field.name: field.default for field in fields(Item) if field.name != "id"}
+
+
+def write_items(items: Iterable[Item]) -> Iterator[RawJson]:
+    """Yield the payloads of the events that hold these items."""
+    page: dict[str, RawJson] = {}
+    size = 0
+    for item in items:
+        members = {name: value for name, default in _DEFAULTS.items() if (value := getattr(item, name)) != default}
+        page[item.id] = encode(members)
+        size += len(page[item.id])
+        if len(page) == ITEMS_MAX or size >= CHARS_MAX:
+            yield encode(page)
+            page, size = {}, 0
+    if page:
+        yield encode(page)
+
+
+def read_items(payload: RawJson) -> Iterator[Item]:
+    """Yield the items of one event."""
+    return (read_item(id, text) for id, text in split_members(payload).items())
+
+
+def read_item(id: str, text: RawJson) -> Item:
+    """Return the item with this member of a payload. Its values keep their text."""
+    members: dict[str, Any] = {
+        name: value if name in ("result", "types") else value.parse() for name, value in split_members(text).items()
+    }
+    if child := members.get("child"):
+        chain = child["chain"] and Chain.parse(child["chain"])
+        members["child"] = KeptChild(**child | {"execution": ExecutionRef.decode(child["execution"]), "chain": chain})
+    return Item(id=id, **members)
