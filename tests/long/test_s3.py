@@ -25,7 +25,7 @@ from tests.fixtures.executions import NAMESPACE, end_execution, read_head
 from tests.fixtures.own_tables import tables_of_file
 from tests.fixtures.paths import ROOT
 from tests.fixtures.proxy import running_proxy
-from tests.fixtures.seaweed import BUCKET, SECRET, running_seaweed
+from tests.fixtures.seaweed import BUCKET, LOCKED, SECRET, running_seaweed
 
 LOCATION = f"s3://{BUCKET}/loom/tests"
 NOW = ManualClock().now()
@@ -82,6 +82,24 @@ async def test_executions_come_back_from_the_bucket_and_orphans_go(seaweed, stor
     with pytest.raises(ArchiveUnavailable, match="NoSuchKey"):
         await bucket.read(repeated.file, 0, 1)
     await bucket.delete(repeated.file)
+
+
+async def test_a_bucket_with_object_lock_accepts_checksums_beside_the_variables_of_another_account(
+    seaweed, monkeypatch
+):
+    """The server checks the signature of each request. The first client is the one that has written."""
+    theirs = {"ACCESS_KEY_ID": "theirs", "SECRET_ACCESS_KEY": "another", "SESSION_TOKEN": "token"}
+    for name, value in theirs.items():
+        monkeypatch.setenv(f"AWS_{name}", value)
+    bucket = open_bucket(f"s3://{LOCKED}/loom", seaweed.settings())
+
+    await bucket.put("a", b"data")
+
+    assert bucket._stores[0].config["checksum_algorithm"] == "SHA256"
+    assert await bucket.read("a", 0, 4) == b"data"
+    await bucket.delete("a")
+    with pytest.raises(ArchiveUnavailable, match="NoSuchKey"):
+        await bucket.read("a", 0, 4)
 
 
 @pytest.mark.parametrize(
