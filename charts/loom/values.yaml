@@ -112,7 +112,8 @@ jobs:
   createTopics: false
   # Number of replicas of each new topic.
   topicReplicas: 3
-  # Seconds after which a Job has failed.
+  # Seconds after which a Job has failed. The Job that migrates only has this deadline if you change it, because a
+  # migration that needs longer is rolled back at each try.
   deadlineSeconds: 900
   # Annotations of the Jobs, such as the sync wave of a GitOps tool.
   # @schema {additionalProperties: {type: string}}
@@ -181,6 +182,8 @@ monitoring:
     timerSeconds: 30
     # `LoomOutboxStalled` fires if a message waits longer than this for Kafka.
     outboxSeconds: 60
+    # `LoomSnapshotOld` fires if the oldest snapshot in Postgres stays more than this many transactions old.
+    snapshotTransactions: 10000
 
 archive:
   # Volume to which retention writes the event logs of executions before it deletes them, as in a pod's `volumes`:

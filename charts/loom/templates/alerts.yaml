@@ -64,6 +64,13 @@ spec:
           annotations:
             summary: The event store can't publish to Kafka, so executions wake some seconds late.
             runbook_url: {{ .runbooks }}#loomoutboxstalled
+        - alert: LoomSnapshotOld
+          expr: max(loom_db_oldest_snapshot_transactions{namespace=~"{{ $in }}"}) > {{ int64 (ternary .snapshotTransactions 10000 (hasKey . "snapshotTransactions")) }}
+          for: 10m
+          labels: {severity: ticket, namespace: {{ $.Release.Namespace }}}
+          annotations:
+            summary: A dump or a long transaction keeps Postgres from removing dead rows, so claims get slower.
+            runbook_url: {{ .runbooks }}#loomsnapshotold
         - alert: LoomDeadLetters
           expr: sum by (topic, class) (increase(loom_dead_letter_total{namespace=~"{{ $in }}"}[15m])) > 0
           labels: {severity: ticket, namespace: {{ $.Release.Namespace }}}

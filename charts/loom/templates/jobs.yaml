@@ -37,8 +37,11 @@ spec:
 
 {{/* The specification of a role's Job. */}}
 {{- define "loom.job" -}}
-activeDeadlineSeconds: {{ int64 .root.Values.jobs.deadlineSeconds }}
 backoffLimit: 6
+{{- $deadline := int64 .root.Values.jobs.deadlineSeconds }}
+{{- if or (ne .role "migrate") (ne $deadline 900) }}
+activeDeadlineSeconds: {{ $deadline }}
+{{- end }}
 podFailurePolicy:
   rules:
     - action: Ignore

@@ -85,3 +85,17 @@ async def test_only_the_database_owner_can_finish_a_restore(database: EventStore
     application = await asyncpg.connect(database.application)
     assert await application.fetchval("SELECT epoch FROM event_store.store") == 1
     await application.close()
+
+
+async def test_restore_finish_outlasts_the_statement_timeout(database, postgres):
+    """It reads all heads. A trigger stands for a store that has many."""
+    await postgres.execute(
+        f"""
+        CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.6); RETURN NEW; END';
+        CREATE TRIGGER slow BEFORE INSERT ON event_store.restores FOR EACH ROW EXECUTE FUNCTION slow();
+        ALTER DATABASE "{database.name}" SET statement_timeout = '500ms'
+        """,
+        database.name,
+    )
+
+    assert (await finish_restore("--reason", "slow", "--database", database.owner))[0] == 0

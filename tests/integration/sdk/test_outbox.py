@@ -3,16 +3,21 @@
 
 import asyncio
 import zlib
+from contextlib import closing
 from dataclasses import dataclass
 from decimal import Decimal
 from types import SimpleNamespace
 
 import asyncpg
 import psycopg
+import psycopg2
 import pytest
 import sqlalchemy
-from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
-from sqlalchemy.orm import Session
+from alembic.autogenerate import produce_migrations, render_python_code
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from sqlalchemy.ext.asyncio import AsyncSession, async_scoped_session, async_sessionmaker, create_async_engine
+from sqlalchemy.orm import Session, scoped_session, sessionmaker
 
 import loom
 from loom import tracing
@@ -25,6 +30,7 @@ from loom.outbox.relay import Relay
 from loom.stores.memory import MemoryEventStore
 from loom.subjects import KeyedCodec
 from tests.fixtures.documents import list_blocks
+from tests.fixtures.proxy import running_proxy
 from tests.fixtures.served_store import run_worker
 from tests.fixtures.spans import record_spans
 
@@ -58,6 +64,10 @@ class Shop:
     @property
     def outbox(self):
         return loom.Outbox(self.client)
+
+    @property
+    def strict(self):
+        return loom.Outbox(self.client, strict=True)
 
     def relay(self, store=None):
         return Relay(self.pool, store or self.client.store, self.client.namespace)
@@ -103,8 +113,38 @@ async def through_async_psycopg(shop, write):
         await write(connection)
 
 
-def make_engine(shop, create=sqlalchemy.create_engine, driver="psycopg"):
-    return create(shop.url.replace("postgresql:", f"postgresql+{driver}:"), poolclass=sqlalchemy.NullPool)
+async def through_psycopg_block(shop, write):
+    with psycopg.connect(shop.url, autocommit=True) as connection, connection.transaction():
+        await write(connection.cursor())
+
+
+async def through_psycopg2(shop, write):
+    with closing(psycopg2.connect(shop.url)) as connection, connection:
+        await write(connection)
+
+
+async def through_psycopg2_block(shop, write):
+    with closing(psycopg2.connect(shop.url)) as connection:
+        connection.autocommit = True
+        with connection, connection.cursor() as cursor:
+            await write(cursor)
+
+
+def make_engine(shop, create=sqlalchemy.create_engine, driver="psycopg", **options):
+    return create(shop.url.replace("postgresql:", f"postgresql+{driver}:"), poolclass=sqlalchemy.NullPool, **options)
+
+
+async def through_scoped_session(shop, write):
+    session = scoped_session(sessionmaker(make_engine(shop, driver="psycopg2")))
+    with closing(session):
+        await write(session)
+        session.commit()
+
+
+async def through_async_scoped_session(shop, write):
+    session = async_scoped_session(async_sessionmaker(make_engine(shop, create_async_engine)), asyncio.current_task)
+    async with session.begin():
+        await write(session)
 
 
 async def through_session(shop, write):
@@ -128,6 +168,11 @@ async def through_engine(shop, write):
         (through_asyncpg, True),
         (through_psycopg, False),
         (through_async_psycopg, True),
+        (through_psycopg_block, False),
+        (through_psycopg2, False),
+        (through_psycopg2_block, False),
+        (through_scoped_session, False),
+        (through_async_scoped_session, True),
         (through_session, False),
         (through_async_session, True),
         (through_engine, False),
@@ -138,7 +183,7 @@ async def test_only_a_committed_start_runs(shop, through, is_async):
     text, ids = "100% :kind $1 \\ \0 \N{SNOWMAN}", []
 
     async def write(connection):
-        started = shop.outbox.start(connection, echo, text, Decimal("1.10"))
+        started = shop.strict.start(connection, echo, text, Decimal("1.10"))
         ids.append(await started if is_async else started)
         if len(ids) == 1:
             raise RolledBack
@@ -151,6 +196,139 @@ async def test_only_a_committed_start_runs(shop, through, is_async):
     assert (await shop.ids(), await shop.rows()) == (ids[1:], [])
     async with run_worker(shop.client, [echo]):
         assert await shop.client.result(ids[1], type=tuple[str, Decimal]) == (text, Decimal("1.10"))
+
+
+async def outside_asyncpg(shop, write):
+    async with shop.pool.acquire() as connection:
+        await write(connection)
+
+
+async def outside_psycopg(shop, write):
+    with psycopg.connect(shop.url, autocommit=True) as connection:
+        await write(connection)
+
+
+async def outside_async_psycopg(shop, write):
+    async with await psycopg.AsyncConnection.connect(shop.url, autocommit=True) as connection:
+        await write(connection)
+
+
+async def outside_psycopg2(shop, write):
+    with closing(psycopg2.connect(shop.url)) as connection:
+        connection.autocommit = True
+        await write(connection)
+
+
+async def outside_session(shop, write):
+    with Session(make_engine(shop, driver="psycopg2", isolation_level="AUTOCOMMIT")) as session, session.begin():
+        await write(session)
+
+
+async def outside_async_engine(shop, write):
+    async with make_engine(shop, create_async_engine, "asyncpg", isolation_level="AUTOCOMMIT").begin() as connection:
+        await write(connection)
+
+
+async def outside_async_session(shop, write):
+    engine = make_engine(shop, create_async_engine).execution_options(isolation_level="AUTOCOMMIT")
+    async with AsyncSession(engine) as session:
+        await write(session)
+
+
+@pytest.mark.parametrize(
+    ("outside", "is_async"),
+    [
+        (outside_asyncpg, True),
+        (outside_psycopg, False),
+        (outside_async_psycopg, True),
+        (outside_psycopg2, False),
+        (outside_session, False),
+        (outside_async_engine, True),
+        (outside_async_session, True),
+    ],
+)
+async def test_a_call_outside_a_transaction_is_refused_or_logged(shop, caplog, outside, is_async):
+    """Only the one that isn't strict is written, and without any commit."""
+
+    async def finish(calling):
+        return await calling if is_async else calling
+
+    async def write(connection):
+        with pytest.raises(Invalid, match="start for refused is outside a transaction"):
+            await finish(shop.strict.start(connection, ship.options(id="refused"), 1))
+        await finish(shop.outbox.send(connection, "logged", "paid", 1))
+        assert await shop.rows() == [("logged", None)]
+
+    await outside(shop, write)
+
+    assert ["send for logged is outside a transaction" in line for line in caplog.messages] == [True]
+
+
+async def test_alembic_creates_the_table_through_asyncpg_and_never_drops_it(shop):
+    """With the manual's line. The table is the same as that of `loom outbox sql`."""
+    columns = "column_name, data_type, is_nullable, column_default, identity_generation"
+    catalogue = (
+        f"SELECT {columns} FROM information_schema.columns WHERE table_name = 'loom_outbox' ORDER BY ordinal_position",
+        "SELECT indexdef FROM pg_indexes WHERE tablename = 'loom_outbox' ORDER BY 1",
+    )
+    printed, metadata = [await shop.pool.fetch(query) for query in catalogue], sqlalchemy.MetaData()
+    await shop.pool.execute("DROP TABLE orders")
+
+    def revise(connection):
+        """Run the revision that Alembic proposes, and return its code."""
+        context = MigrationContext.configure(connection, opts={"compare_server_default": True})
+        code = render_python_code(produce_migrations(context, metadata).upgrade_ops, migration_context=context)
+        exec(f"if True:\n    {code}", {"op": Operations(context), "sa": sqlalchemy})
+        return code
+
+    async with make_engine(shop, create_async_engine, "asyncpg").begin() as connection:
+        assert "drop_table('loom_outbox')" in await connection.run_sync(revise)
+        for _ in range(2):  # Alembic may load `env.py` more than once
+            exec(
+                *list_blocks("docs/clients.md", "The outbox with Alembic"), {"loom": loom, "target_metadata": metadata}
+            )
+        assert "create_table('loom_outbox'" in await connection.run_sync(revise)
+        assert "op." not in await connection.run_sync(revise)
+
+    assert [await shop.pool.fetch(query) for query in catalogue] == printed
+
+
+@pytest.mark.parametrize("rows", [0, 1])
+async def test_a_relay_leaves_a_connection_that_has_become_read_only(shop, rows):
+    """It delivers nothing from there, and also notices it if there is nothing to deliver."""
+    async with asyncpg.create_pool(shop.url, min_size=1, max_size=1, reset=lambda _: asyncio.sleep(0)) as pool:
+        async with pool.acquire() as connection:
+            for _ in range(rows):
+                await shop.outbox.start(connection, ship, 1)
+            await connection.execute("SET default_transaction_read_only = on")
+        relay = Relay(pool, shop.client.store, shop.client.namespace)
+
+        with pytest.raises(asyncpg.ReadOnlySQLTransactionError):
+            await relay.deliver_some()
+
+        assert await shop.ids() == []
+        await shop.drain(relay)
+    assert (len(await shop.ids()), await shop.rows()) == (rows, [])
+
+
+async def test_a_relay_leaves_a_connection_whose_server_has_vanished(shop, postgres, monkeypatch):
+    """Such a server doesn't close it."""
+    async with running_proxy() as proxy:
+        proxy.target_port = postgres.port
+        url = shop.url.replace(f":{postgres.port}/", f":{proxy.port}/")
+        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
+            relay, before = Relay(pool, shop.client.store, "default"), await pool.fetchval("SELECT pg_backend_pid()")
+            proxy.stall()
+
+            with monkeypatch.context() as patch:
+                patch.setattr(relay_module, "ROUND_S", 0)
+                patch.setattr(relay_module, "STATEMENTS_S", 0.05)
+                with pytest.raises(TimeoutError, match="didn't respond in time"):
+                    await relay.deliver_some()
+
+            proxy.flow()
+            assert not await relay.deliver_some()
+            assert await pool.fetchval("SELECT pg_backend_pid()") != before
 
 
 @pytest.mark.parametrize("example", ["with_asyncpg", "with_sqlalchemy"])

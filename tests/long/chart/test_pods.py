@@ -176,6 +176,18 @@ def test_migration_job_retries_only_failures_that_can_pass() -> None:
     assert codes == [sorted(final | {2})]
 
 
+def test_a_migration_has_no_deadline_unless_the_values_change_it():
+    """A migration that needs longer would be rolled back at each try."""
+
+    def deadlines(*options):
+        topics = ("--set", "jobs.createTopics=true,kafka.bootstrap={kafka:9092}")
+        jobs = of_kind(render(LOOM, scenario("minimal"), *topics, *options), "Job")
+        return {job["metadata"]["name"]: job["spec"].get("activeDeadlineSeconds") for job in jobs}
+
+    assert deadlines() == {"loom-migrate": None, "loom-topics": 900}
+    assert deadlines("--set", "jobs.deadlineSeconds=60") == {"loom-migrate": 60, "loom-topics": 60}
+
+
 @loom_scenarios
 def test_pods_have_enough_time_to_stop(values: Path) -> None:
     """docs/operating.md: 40 s after SIGTERM, which comes after the sleep in which proxies forget the pod."""

@@ -18,11 +18,11 @@ from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
 from loom_conformance.harness import Execution, Harness, event, mint
-from loom_event_store.postgres.epochs import finish_restore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, migrate
 from loom_servicekit.database.postgres import open_pool
 from tools.drills.failover.course import retry_while_unavailable
+from tools.drills.failover.manual import finish_restore
 from tools.drills.failover.servers import Servers, running_servers
 
 Change = Literal["restore", "promotion", "upgrade"]
@@ -100,7 +100,12 @@ async def _prepare(change: Change, servers: Servers, everyone: list[Installation
         pair = await servers.cut_off_standby()
         return lambda: servers.promote(pair)
     dumps = {one.database: await servers.dump(one.database) for one in everyone}
-    return lambda: _each(everyone, lambda one: servers.restore(one.database, dumps[one.database]))
+
+    async def restore(one: Installation) -> None:
+        await servers.restore(one.database, OWNER, dumps[one.database])
+        await _set_apart(servers, one.way, one.database)
+
+    return lambda: _each(everyone, restore)
 
 
 async def _each(installations: list[Installation], act: Callable[[Installation], Awaitable[None]]) -> None:
@@ -111,14 +116,19 @@ async def _each(installations: list[Installation], act: Callable[[Installation],
 async def _install(servers: Servers, way: Way, stack: AsyncExitStack) -> Installation:
     database = way.name.lower()
     await servers.primary.execute(f"CREATE DATABASE {database} OWNER {OWNER}")
+    await _set_apart(servers, way, database)
+    store = PostgresEventStore(await open_pool(servers.url(database, APPLICATION), size=2))
+    stack.push_async_callback(store.close)
+    return Installation(servers, way, database, store)
+
+
+async def _set_apart(servers: Servers, way: Way, database: str) -> None:
+    """Migrate a new database, and give it what is special about this way."""
     if way is Way.HIDDEN:
         await servers.primary.execute(_HIDE_TIMELINE, database)
     await migrate(servers.url(database, OWNER), SCHEMAS)
     if way is Way.CONTROL:
         await servers.primary.execute(_E5541CA, database)
-    store = PostgresEventStore(await open_pool(servers.url(database, APPLICATION), size=2))
-    stack.push_async_callback(store.close)
-    return Installation(servers, way, database, store)
 
 
 class Installation:
@@ -151,7 +161,7 @@ class Installation:
     async def recover(self, change: Change, *, restarts: bool = True) -> None:
         """Do what the manual asks for after the change. Then let every earlier owner write, and go on with new ones."""
         if change == "restore":
-            await finish_restore(self._owner_url, "a drill")
+            await finish_restore(self._owner_url)
         if not restarts:
             return
         responses = [await self._append(credential) for credential in self._granted]

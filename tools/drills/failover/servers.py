@@ -20,6 +20,7 @@ from tests.fixtures.postgres import (
     stop_postgres,
 )
 from tools.drills.failover.address import Address, address_of
+from tools.drills.failover.manual import restore_dump
 from tools.drills.failover.standby import Pair, streaming_standby
 
 
@@ -63,11 +64,10 @@ class Servers:
         """Return a dump of the database."""
         return await _run(locate("pg_dump"), "--format=custom", self.primary.database_url(database))
 
-    async def restore(self, database: str, dump: bytes) -> None:
-        """Replace the content of the database by a dump."""
-        url = self.primary.database_url(database)
-        await _run(locate("pg_restore"), "--clean", "--if-exists", "--single-transaction", "-d", url, stdin=dump)
-        self._switch(self.primary)
+    async def restore(self, database: str, owner: str, dump: bytes) -> None:
+        """Replace the database by a dump, with the commands of the manual. The restore isn't finished yet."""
+        self._switch(self.primary)  # the services stop
+        await restore_dump(self.primary, database, owner, dump)
 
     def _switch(self, primary: Postgres) -> None:
         self.primary = primary

@@ -200,6 +200,11 @@ DB_CONNECTIONS = Gauge(
     fed_by=_DATABASES,
     labels={"schema": _SCHEMAS, "state": frozenset({"used", "idle"})},
 )
+DB_SNAPSHOT_AGE = Gauge(
+    "loom_db_oldest_snapshot_transactions",
+    "Transactions that have written since the oldest open snapshot in Postgres; claims get slower as this grows",
+    fed_by=_STORE,
+)
 DB_WAIT = Histogram(
     "loom_db_wait_seconds", "Time that calls waited for a connection to Postgres", fed_by=_DATABASES, buckets=_FAST_S
 )

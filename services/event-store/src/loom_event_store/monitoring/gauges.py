@@ -36,6 +36,7 @@ GAUGES = (
     metrics.OUTBOX_OLDEST,
     metrics.FENCE_CANARY_OK,
     metrics.AUDIT_FINDINGS,
+    metrics.DB_SNAPSHOT_AGE,
 )
 
 
@@ -49,6 +50,9 @@ class MeasuredStore(EventStore, Protocol):
 
     async def count_never_read(self, within_ms: int) -> int:
         """Count the unread messages of the executions that have ended within this time."""
+
+    async def read_snapshot_age(self) -> int | None:
+        """Return the transactions that have written since the oldest open snapshot. None if snapshots cost nothing."""
 
     async def does_fence_hold(self) -> bool | None:
         """Race two writers for one row and return whether exactly one won. None if the database has only one writer."""
@@ -93,6 +97,8 @@ class Gauges:
         holds = await self._store.does_fence_hold()
         if holds is not None:
             metrics.FENCE_CANARY_OK.set(int(holds))
+        if (age := await self._store.read_snapshot_age()) is not None:
+            metrics.DB_SNAPSHOT_AGE.set(age)
         for pace in self._slow:
             await pace.read_if_due()
 

@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 import logging
+from functools import partial
 from typing import Any
 
 from loom_event_store.postgres.statements import Statements
-from loom_servicekit.database.postgres import Database, open_pool
+from loom_servicekit.database.postgres import Connection, Database, open_pool
 
 log = logging.getLogger(__name__)
+
+COMMAND_S = 3600.0  # for a statement of `loom restore finish`
 
 
 async def adopt_server(database: Database) -> None:
     """Raise the epoch if it was set on another server, as after `pg_upgrade`. Raises CannotWrite on a standby."""
-    if epoch := await database.run(lambda connection: Statements(connection).number("adopt_server")):
+    if epoch := await database.run(partial(_ask_patiently, "adopt_server", {})):
         log.warning("the database server has changed: the epoch is now %d, and earlier owners can't write", epoch)
 
 
@@ -32,8 +35,15 @@ async def is_history_hidden(url: str) -> bool:
 
 
 async def _ask_once(url: str, statement: str, **parameters: Any) -> int:
-    database = await open_pool(url, size=1)
+    database = await open_pool(url, size=1, call_s=COMMAND_S)
     try:
-        return await database.run(lambda connection: Statements(connection).number(statement, **parameters))
+        return await database.run(partial(_ask_patiently, statement, parameters))
     finally:
         await database.close()
+
+
+async def _ask_patiently(statement: str, parameters: dict[str, Any], connection: Connection) -> int:
+    """Run a statement without the server's `statement_timeout`. A raise reads all heads, so each try would fail."""
+    async with connection.transaction():
+        await connection.execute("SET LOCAL statement_timeout = 0")
+        return await Statements(connection).number(statement, **parameters)

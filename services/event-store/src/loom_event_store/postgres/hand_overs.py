@@ -13,13 +13,13 @@ from loom.kernel import calls as c
 from loom.kernel.rules.polls import LOGS_BYTES, LOGS_EVENTS, add_logs
 from loom.kernel.rules.tails import TAIL_EVENTS
 from loom.kernel.store.digests import grant_hash
+from loom.stores.connections import is_lost
 from loom_event_store.polls.waiting_claims import WaitingClaim, WaitingClaims
 from loom_event_store.postgres.calls import FunctionCall
 from loom_event_store.postgres.claims import claimed_from
 from loom_event_store.postgres.statements import Parameters, Statements
 from loom_event_store.storage import rows
 from loom_event_store.storage.rows import Row
-from loom_servicekit.database.postgres import is_lost
 
 _Calls = Sequence[FunctionCall[Any]]
 

@@ -42,6 +42,7 @@ from loom_event_store.storage.failures import trouble_row
 from loom_event_store.storage.gauges import GaugeValues, count_from, gauge_values_from
 from loom_event_store.storage.stats import Stats
 from loom_event_store.storage.store import SqlEventStore
+from loom_servicekit.database.inspection import read_oldest_snapshot
 from loom_servicekit.database.postgres import Connection, Database, PostgresTables, open_pool
 from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.settings import Pooler
@@ -231,6 +232,10 @@ class PostgresEventStore(SqlEventStore):
             return await at.number("never_read", since=await at.number("instant") - within_ms)
 
         return await self._ask(ask)
+
+    async def read_snapshot_age(self) -> int | None:
+        oldest = await self._database.run(read_oldest_snapshot)
+        return 0 if oldest is None else oldest.age
 
     async def does_fence_hold(self) -> bool | None:
         return await does_fence_hold(self._database)

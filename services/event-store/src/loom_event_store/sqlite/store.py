@@ -187,6 +187,9 @@ class SqliteEventStore(SqlEventStore):
 
         return await self._read(work)
 
+    async def read_snapshot_age(self) -> int | None:
+        return None  # a file keeps no dead rows
+
     async def does_fence_hold(self) -> bool | None:
         return None  # a file has one writer at a time
 

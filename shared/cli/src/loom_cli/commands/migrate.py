@@ -72,7 +72,13 @@ async def _migrate(args: Namespace, session: Session) -> int:
     from loom_event_store.postgres.epochs import is_history_hidden
 
     try:
-        applied = await migrate(args.database, SCHEMAS, application=args.application, wait_s=args.wait / 1000)
+        applied = await migrate(
+            args.database,
+            SCHEMAS,
+            application=args.application,
+            wait_s=args.wait / 1000,
+            report=lambda line: session.output.note(f"loom: {line}"),
+        )
     except MigrationFault as fault:
         session.output.note(f"loom: {fault}")
         return fault.exit_code
@@ -91,9 +97,12 @@ This also updates Loom's functions, permissions and the settings of the services
 database, and not through a connection pooler. You can run several migrations at the same time. The services never
 migrate, but check that it was done.
 
+An upgrade prints its progress on stderr. The server's `statement_timeout` doesn't apply. After an interruption, the
+next run keeps the migrations and indexes that were finished.
+
 The command has exit codes of its own:
 
-- 1: the owner lacks a right, or a statement failed and its migration was rolled back
+- 1: the owner lacks a right, a table lacks a key, or a statement failed and its migration was rolled back
 - 7: the database can't be reached, or refuses the connection
 - 8: another migration is still running, or a table was locked for too long
 - 10: an applied migration differs from the one in this version

@@ -44,10 +44,10 @@ async def _sql(args: Namespace, session: Session) -> Exit:
 
 async def _relay(args: Namespace, session: Session) -> Exit:
     _check_database(args)
-    from loom_servicekit.database.connecting import make_lone_pool
+    from loom_servicekit.database.postgres import make_pool
 
     start_logging(None)
-    async with make_lone_pool(args.database) as pool, session.connect(args.url) as server:
+    async with make_pool(args.database, pooler="transaction", size=1) as pool, session.connect(args.url) as server:
         session.output.note(f"loom: relaying the outbox of the namespace {args.namespace}")
         relaying = asyncio.create_task(Relay(pool, server.store, args.namespace).run())
         asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, relaying.cancel)
@@ -58,10 +58,11 @@ async def _relay(args: Namespace, session: Session) -> Exit:
 
 async def _list(args: Namespace, session: Session) -> Exit:
     _check_database(args)
-    from loom_servicekit.database.connecting import FAULTS, make_lone_pool
+    from loom_servicekit.database.connecting import FAULTS
+    from loom_servicekit.database.postgres import make_pool
 
     try:
-        async with make_lone_pool(args.database) as pool:
+        async with make_pool(args.database, pooler="transaction", size=1) as pool:
             ((waiting, rejected),) = await pool.fetch(_COUNT, args.namespace)
             rows = await pool.fetch(_REJECTED, args.namespace, LISTED_MAX)
     except FAULTS as error:

@@ -14,6 +14,7 @@ VALUES ({}, {}, {}, {}, {}, {})"""
 _NUMBERED = _INSERT.format(*(f"${number}" for number, _ in enumerate(Row._fields, 1)))
 _NAMED = _INSERT.format(*(f":{name}" for name in Row._fields))
 _FORMATTED = _INSERT.format(*("%s" for _ in Row._fields))
+_IDLE = 0  # libpq's status of a connection without a transaction
 
 
 class AsyncConnection(Protocol):
@@ -23,7 +24,11 @@ class AsyncConnection(Protocol):
     def execute(self) -> Callable[..., Awaitable[Any]]: ...
 
 
-def insert_row(connection: Any, row: Row) -> Awaitable[object] | None:
+Objection = Callable[[str], None]
+"""Gets the remedy before an insert that would commit at once. If it raises, nothing is inserted."""
+
+
+def insert_row(connection: Any, row: Row, objection: Objection) -> Awaitable[object] | None:
     """Insert the row, or return what to await for that. Raises TypeError if `connection` can't have a transaction."""
     kind = connection.__class__  # the proxy of a pool may name the class behind it
     if any(base.__name__.endswith(("Pool", "Engine")) for base in kind.__mro__):
@@ -33,34 +38,82 @@ def insert_row(connection: Any, row: Row) -> Awaitable[object] | None:
         )
     for base in kind.__mro__:
         if insert := _BY_PACKAGE.get(base.__module__.partition(".")[0]):
-            inserting = insert(connection, row)
+            inserting = insert(connection, row, objection)
             return inserting if inspect.isawaitable(inserting) else None
     raise TypeError(
-        f"the outbox can't write through a {kind.__name__}: pass a connection of asyncpg, psycopg or Django, or a "
-        "session or connection of SQLAlchemy, as the first argument"
+        f"the outbox can't write through a {kind.__name__}: pass a connection of asyncpg, psycopg, psycopg2 or "
+        "Django, or a session or connection of SQLAlchemy, as the first argument"
     )
 
 
-def _through_asyncpg(connection: Any, row: Row) -> object:
-    return connection.execute(_NUMBERED, *row)
+async def _through_asyncpg(connection: Any, row: Row, objection: Objection) -> None:
+    if not _has_begun(connection):
+        objection("make the call inside `async with connection.transaction()`, on the same connection")
+    await connection.execute(_NUMBERED, *row)
 
 
-def _through_psycopg(connection: Any, row: Row) -> object:
+def _through_psycopg(connection: Any, row: Row, objection: Objection) -> object:
+    """Insert through a connection or its cursor."""
+    if _commits_at_once(connection.connection):
+        objection("make the call inside `connection.transaction()`, or turn autocommit off")
     return connection.execute(_FORMATTED, row)
 
 
-def _through_sqlalchemy(session: Any, row: Row) -> object:
-    return session.execute(import_module("sqlalchemy").text(_NAMED), row._asdict())
+def _through_psycopg2(given: Any, row: Row, objection: Objection) -> None:
+    """Insert through a connection, or through that of a cursor."""
+    connection = getattr(given, "connection", given)
+    if connection.async_:
+        raise TypeError("the outbox can't wait for an async connection of psycopg2: pass one of psycopg or asyncpg")
+    with connection.cursor() as cursor:
+        if _commits_at_once(connection):
+            cursor.execute("SELECT")  # `with connection` only begins its transaction with the first statement
+        if _commits_at_once(connection):
+            objection("make the call inside `with connection`, or turn autocommit off")
+        cursor.execute(_FORMATTED, row)
 
 
-def _through_cursor(connection: Any, row: Row) -> None:
+def _through_django(connection: Any, row: Row, objection: Objection) -> None:
+    if connection.get_autocommit() and not _has_begun(connection.connection):
+        objection(
+            f"this connection is django.db.connections[{connection.alias!r}], "
+            "so pass that of the alias in your `transaction.atomic(using=...)`"
+        )
     with connection.cursor() as cursor:
         cursor.execute(_FORMATTED, row)
 
 
-_BY_PACKAGE: dict[str, Callable[[Any, Row], object]] = {
+def _through_sqlalchemy(given: Any, row: Row, objection: Objection) -> object:
+    """Insert through a session or a connection. Each begins a transaction by itself, except with AUTOCOMMIT."""
+    session = given() if callable(given) else given  # a scoped session returns the current one
+    if hasattr(session, "run_sync"):
+        return session.run_sync(_through_sqlalchemy, row, objection)
+    insert = import_module("sqlalchemy").text(_NAMED)
+    connection = session.connection(bind_arguments={"clause": insert}) if hasattr(session, "get_bind") else session
+    pooled = connection.connection
+    if _has_autocommit(pooled.dbapi_connection) and not _has_begun(pooled.driver_connection):
+        objection("use a connection without the isolation level AUTOCOMMIT, on which even `begin()` begins nothing")
+    return session.execute(insert, row._asdict())
+
+
+def _commits_at_once(connection: Any) -> bool:
+    return _has_autocommit(connection) and not _has_begun(connection)
+
+
+def _has_autocommit(connection: Any) -> bool:
+    return getattr(connection, "autocommit", False) is True
+
+
+def _has_begun(connection: Any) -> bool:
+    """Return whether the server has an open transaction for a connection of asyncpg, psycopg or psycopg2."""
+    if hasattr(connection, "is_in_transaction"):
+        return bool(connection.is_in_transaction())
+    return hasattr(connection, "info") and connection.info.transaction_status != _IDLE
+
+
+_BY_PACKAGE: dict[str, Callable[[Any, Row, Objection], object]] = {
     "asyncpg": _through_asyncpg,
-    "django": _through_cursor,
+    "django": _through_django,
     "psycopg": _through_psycopg,
+    "psycopg2": _through_psycopg2,
     "sqlalchemy": _through_sqlalchemy,
 }

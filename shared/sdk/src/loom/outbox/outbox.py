@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Awaitable, Callable, Coroutine
+from functools import partial
 from typing import Any, ParamSpec, TypeVar, cast, overload
 
 from loom.client.executions import Client
@@ -10,23 +12,26 @@ from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.values import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
+from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.large_values import Reference
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import check_wellformed
 from loom.outbox.drivers import AsyncConnection, insert_row
 from loom.outbox.relay import Pool, Relay
-from loom.outbox.table import Entry
+from loom.outbox.table import Entry, declare_table
 
 P = ParamSpec("P")
 A = TypeVar("A")
+
+logger = logging.getLogger(__name__)
 
 
 class Outbox:
     """Starts a workflow or sends a message exactly if your own Postgres transaction commits.
 
     ```python
-    outbox = loom.Outbox(client)
+    outbox = loom.Outbox(client, strict=True)
 
     async with connection.transaction():
         await connection.execute("INSERT INTO orders VALUES (17)")
@@ -36,12 +41,24 @@ class Outbox:
     The call is a row in the table that `loom outbox sql` creates, until a relay delivers it. `client` has the server,
     the namespace and the codec. It defaults to `Client()`.
 
-    A `connection` is one of asyncpg, psycopg or Django, or a session or connection of SQLAlchemy. Await the call if the
-    connection is async, and otherwise don't.
+    A `connection` is one of asyncpg, psycopg, psycopg2 or Django, or a session or connection of SQLAlchemy. Await the
+    call if the connection is async, and otherwise don't.
+
+    If the connection is outside a transaction, no rollback can undo the call. With `strict`, the call then raises
+    Invalid and writes nothing. Without it, the outbox logs a warning.
     """
 
-    def __init__(self, client: Client | None = None) -> None:
+    def __init__(self, client: Client | None = None, *, strict: bool = False) -> None:
         self._client = client or Client()
+        self._strict = strict
+
+    @staticmethod
+    def declare_table(metadata: object) -> None:
+        """Add the outbox's table to a `MetaData` of SQLAlchemy: `loom.Outbox.declare_table(Base.metadata)`.
+
+        Alembic and `create_all` then create the table. Without this, Alembic proposes to drop it, with its calls.
+        """
+        declare_table(metadata)
 
     @overload
     def start(  # type: ignore[overload-overlap]  # the connection decides whether there is something to await
@@ -129,8 +146,18 @@ class Outbox:
         outgoing = Outgoing(namespace, Converter(has_codec=codec is not None), Values(large.keep, namespace, codec))
         call = _finish(build(outgoing))
         check_wellformed(call, Limits())
-        inserting = insert_row(connection, Entry(call, tuple(large.kept)).encode())
+        inserting = insert_row(connection, Entry(call, tuple(large.kept)).encode(), partial(self._object, call))
         return call.execution_id if inserting is None else _return_after(inserting, call.execution_id)
+
+    def _object(self, call: c.Start | c.Send, remedy: str) -> None:
+        """Refuse a call outside a transaction, or warn of it."""
+        problem = (
+            f"the outbox's {c.name_of(type(call))} for {call.execution_id} is outside a transaction, "
+            f"so no rollback can undo it: {remedy}"
+        )
+        if self._strict:
+            raise Invalid(problem)
+        logger.warning("%s; Outbox(strict=True) refuses such calls", problem)
 
 
 class _LargeValues:

@@ -20,16 +20,20 @@ from loom.ids import Namespace
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.pages import PAGE_BYTES
 from loom.outbox.table import Entry, Row
+from loom.stores.connections import READ_ONLY, run_on
 from loom.stores.event_store import EventStore
 
 POLL_S = 0.1
 BACKOFF_CAP_MS = 5_000
 ROUND_ROWS = 100
 ROUND_S = 20  # for the calls of one round; must stay below the timeout in _TAKE_LOCK
+STATEMENTS_S = 10  # for the rest of a round; a server that has vanished doesn't close its connections
 FULL_INBOX_S = 5  # until the relay tries the calls for a receiver again
 
 # One relay of a namespace works at a time. If it freezes, Postgres ends its session, and another one goes on.
+# The DELETE fails on a standby, where the relay would miss rows, or deliver the same ones again and again.
 _TAKE_LOCK = """
+WITH probe AS (DELETE FROM loom_outbox WHERE false)
 SELECT pg_try_advisory_xact_lock(hashtextextended('loom_outbox/' || $1, 0)),
        set_config('idle_in_transaction_session_timeout', '30s', true)
 """
@@ -48,6 +52,11 @@ SELECT id, (
 """
 _DELETE = "DELETE FROM loom_outbox WHERE id = ANY ($1::bigint[])"
 _REJECT = "UPDATE loom_outbox SET error = $2 WHERE id = $1"
+
+_REMEDIES: dict[str | None, str] = {
+    "42P01": "create it with the statements that `loom outbox sql` prints",
+    READ_ONLY: "the relay connects again, so point its URL at the primary",
+}
 
 logger = logging.getLogger(__name__)
 
@@ -100,18 +109,26 @@ class Relay:
 
     async def deliver_some(self) -> bool:
         """Deliver the oldest rows, and return whether there were any. Raises an error that has stopped all of them."""
-        async with self._pool.acquire() as connection, connection.transaction(isolation="read_committed"):
-            if not await connection.fetchval(_TAKE_LOCK, self._namespace):
-                return False
-            found = await connection.fetch(_READ_NEXT, self._namespace, self._list_full(), ROUND_ROWS, PAGE_BYTES)
-            if not found:
-                return False
-            done = await self._deliver(_Waiting(id, start, Row(*columns)) for id, start, *columns in found)
-            await connection.execute(_DELETE, done.delivered)
-            await connection.executemany(_REJECT, done.rejected.items())
+        async with self._pool.acquire() as connection:
+            done = await run_on(connection, self._run_round(connection), ROUND_S + STATEMENTS_S)
+        if done is None:
+            return False
         if done.failure and not (done.delivered or done.rejected):
             raise done.failure
         return True
+
+    async def _run_round(self, connection: Any) -> _Round | None:
+        """Return None if there are no rows, or if another relay has them."""
+        async with connection.transaction(isolation="read_committed"):
+            if not await connection.fetchval(_TAKE_LOCK, self._namespace):
+                return None
+            found = await connection.fetch(_READ_NEXT, self._namespace, self._list_full(), ROUND_ROWS, PAGE_BYTES)
+            if not found:
+                return None
+            done = await self._deliver(_Waiting(id, start, Row(*columns)) for id, start, *columns in found)
+            await connection.execute(_DELETE, done.delivered)
+            await connection.executemany(_REJECT, done.rejected.items())
+            return done
 
     def _list_full(self) -> list[str]:
         now = asyncio.get_running_loop().time()
@@ -162,7 +179,7 @@ def _is_rejection(error: Exception) -> bool:
 
 
 def explain_failure(error: Exception) -> str:
-    """Return the error's text, with the remedy if the table is missing."""
-    if getattr(error, "sqlstate", None) == "42P01":
-        return f"{error}: create it with the statements that `loom outbox sql` prints"
+    """Return the error's text, with its remedy if there is one."""
+    if remedy := _REMEDIES.get(getattr(error, "sqlstate", None)):
+        return f"{error}: {remedy}"
     return f"{type(error).__name__}: {error}"

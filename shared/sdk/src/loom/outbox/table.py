@@ -5,7 +5,8 @@ from __future__ import annotations
 import hashlib
 from base64 import b64decode, b64encode
 from dataclasses import dataclass, fields
-from typing import NamedTuple
+from importlib import import_module
+from typing import Any, NamedTuple
 
 from loom import tracing
 from loom.errors import Invalid
@@ -34,6 +35,24 @@ CREATE INDEX IF NOT EXISTS loom_outbox_rejected ON loom_outbox (execution_id, cr
 
 _KINDS: dict[str, type[c.Start | c.Send]] = {"start": c.Start, "send": c.Send}
 _BRIEF = Encoders(lambda cls: {field.name: (field.default,) for field in fields(cls)})  # for older relays
+
+
+def declare_table(metadata: Any) -> None:
+    """Add the table of CREATE to a `MetaData` of SQLAlchemy, unless it is there. A test compares the two."""
+    sql = import_module("sqlalchemy")
+    if "loom_outbox" in metadata.tables:
+        return
+    sql.Table(
+        "loom_outbox",
+        metadata,
+        sql.Column("id", sql.BigInteger, sql.Identity(always=True), primary_key=True),
+        *(sql.Column(name, sql.Text, nullable=name == "traceparent") for name in Row._fields),
+        sql.Column("created_at", sql.DateTime(timezone=True), nullable=False, server_default=sql.text("now()")),
+        sql.Column("error", sql.Text),
+        sql.Index("loom_outbox_waiting", "namespace", "id", postgresql_where=sql.text("error IS NULL")),
+        sql.Index("loom_outbox_rejected", "execution_id", "created_at", postgresql_where=sql.text("error IS NOT NULL")),
+        schema=sql.BLANK_SCHEMA,  # the statements of the outbox and its relay name none
+    )
 
 
 class Row(NamedTuple):

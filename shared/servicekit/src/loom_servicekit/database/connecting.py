@@ -71,11 +71,6 @@ async def connect(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record
     return connection
 
 
-def make_lone_pool(url: str) -> asyncpg.Pool[asyncpg.Record]:
-    """Return a pool of one connection, which it opens again if it is lost. It works through a pooler."""
-    return asyncpg.create_pool(min_size=0, max_size=1, connect=lambda *_, **__: connect(url, statement_cache_size=0))
-
-
 @cache  # once in each process
 def _warn_of_binding() -> None:
     log.warning("%s: %s", NO_BINDING, VERIFY)
@@ -89,7 +84,10 @@ def _explain(error: Exception, target: Target) -> str:
     if isinstance(error, OSError):
         return _explain_failure(error)
     if isinstance(error, asyncpg.TargetServerAttributeNotMatched):
-        return "no host of the URL has the role that target_session_attrs asks for: wait for the failover, or add hosts"
+        return (
+            "no host of the URL accepts writes, or has the role that target_session_attrs asks for: "
+            "wait for the failover, or add hosts"
+        )
     if isinstance(error, ValueError | OverflowError):
         return "the driver rejected the database's URL: check its hosts, ports and parameters, and any PG* variables"
     return f"the database can't be reached ({type(error).__name__}): check that the URL's host and port are its own"

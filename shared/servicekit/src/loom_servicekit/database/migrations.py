@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import hashlib
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cache, partial
@@ -14,7 +14,9 @@ from typing import TYPE_CHECKING, ClassVar
 
 from loom.errors import StoreUnavailable
 from loom_servicekit.database.bridges import LEADS_TO, Bridge, read_bridge
+from loom_servicekit.database.progress import Progress
 from loom_servicekit.database.roles import RoleRefused, prepare_role
+from loom_servicekit.database.table_keys import Key, list_keys
 from loom_servicekit.database.tables import read_scripts, read_statements
 
 if TYPE_CHECKING:
@@ -26,6 +28,8 @@ POLL_S = 0.1
 REPEAT_S = 1.0  # between migrations that add columns, if services are running
 LOCK_TIMEOUT = "5s"
 APPLICATION = "loom_app"
+KEYS_NAMED = 3
+RESTORE_AGAIN = "stop the services, and restore a backup into an empty database, as docs/failover.md describes"
 SQL = read_statements(__package__, "loom")
 
 _PREBUILT = re.compile(r"^CREATE INDEX IF NOT EXISTS (\w+) ON ([^;]+);", re.MULTILINE)
@@ -62,7 +66,7 @@ class DatabaseUnreachable(MigrationFault):
 
 
 class MigrationFailed(MigrationFault):
-    """The owner lacks a right, or a statement failed and its migration was rolled back."""
+    """The owner lacks a right, a table lacks a key, or a statement failed and its migration was rolled back."""
 
     exit_code = 1
 
@@ -112,6 +116,11 @@ class Migration:
     def adds_columns(self) -> bool:
         return "ADD COLUMN" in self.text
 
+    @property
+    def prebuilt_indexes(self) -> dict[str, str]:
+        """The definitions of the indexes that are built first, by name. No earlier migration may use such a name."""
+        return dict(_PREBUILT.findall(self.text))
+
 
 @cache
 def migrations_of(schema: Schema) -> tuple[Migration, ...]:
@@ -147,6 +156,37 @@ def why_different(schema: Schema, record: Record) -> str | None:
     return f"{schema.name}/{changed[0].name} was applied with a different text: migrations must never change"
 
 
+async def read_lost_keys(
+    connection: Connection | PoolConnectionProxy, schemas: Sequence[Schema], record: Record
+) -> dict[str, str]:
+    """Return a sentence for each schema that lacks keys which its applied migrations have made.
+
+    A schema with different or newer migrations is left out, because its keys aren't known.
+    """
+    rows = await connection.fetch(SQL["read_keys"].text, [schema.name for schema in schemas])
+    found = {(row["schema"], Key(row["name"], tuple(row["columns"]))) for row in rows}
+    sentences = {}
+    for schema in schemas:
+        applied = max(record.get(schema.name, ()), default=0)
+        if applied > len(migrations_of(schema)) or why_different(schema, record):
+            continue
+        if lost := sorted(key for key in keys_of(schema, applied) if (schema.name, key) not in found):
+            sentences[schema.name] = _describe_loss(schema, lost)
+    return sentences
+
+
+@cache
+def keys_of(schema: Schema, applied: int) -> frozenset[Key]:
+    """Return the keys that the schema has after this many migrations."""
+    return list_keys(migration.text for migration in migrations_of(schema)[:applied])
+
+
+def _describe_loss(schema: Schema, lost: Sequence[Key]) -> str:
+    named = ", ".join(map(str, lost[:KEYS_NAMED]))
+    more = f" and {len(lost) - KEYS_NAMED} more" if lost[KEYS_NAMED:] else ""
+    return f"{schema.name} lacks the unique key of {named}{more}, so rows may exist twice"
+
+
 def _locate_bridge(schema: Schema, record: Record) -> Bridge | None:
     """Return the bridge that the schema needs, if any."""
     bridge = read_bridge(schema.package)
@@ -154,12 +194,18 @@ def _locate_bridge(schema: Schema, record: Record) -> Bridge | None:
 
 
 async def migrate(
-    url: str, schemas: Sequence[Schema], *, application: str | None = APPLICATION, wait_s: float = WAIT_S
+    url: str,
+    schemas: Sequence[Schema],
+    *,
+    application: str | None = APPLICATION,
+    wait_s: float = WAIT_S,
+    report: Callable[[str], None] = lambda _: None,
 ) -> tuple[str, ...]:
     """Migrate the database to this version and return the names of the migrations that were applied.
 
     `url` must be that of the database's owner and bypass any pooler. `application` is the role of the services, which
-    is created if need be. With None they use the owner's role, as on a developer's machine.
+    is created if need be. With None they use the owner's role, as on a developer's machine. `report` gets lines
+    about the progress of an upgrade.
 
     Several processes may migrate at the same time. An upgrade doesn't change which features are on; a new database
     gets all of them. Raises a MigrationFault.
@@ -173,8 +219,10 @@ async def migrate(
     except StoreUnavailable as error:
         raise DatabaseUnreachable(error.detail) from None
     try:
+        await connection.execute(SQL["lift_time_limits"].text)
         await _take_lock(connection, wait_s)
-        return await _migrate(connection, schemas, application)
+        progress = Progress(url=url, pid=connection.get_server_pid(), report=report)
+        return await _migrate(connection, schemas, application, progress)
     except asyncpg.LockNotAvailableError as error:
         raise LockNotTaken(f"a table was locked for more than {LOCK_TIMEOUT}: {error}") from error
     except (asyncpg.PostgresConnectionError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
@@ -199,11 +247,14 @@ async def _take_lock(connection: Connection, wait_s: float) -> None:
     if not await poll(partial(connection.fetchval, SQL["take_lock"].text), every_s=POLL_S, within_s=wait_s):
         raise LockNotTaken(
             f"another `loom migrate` held the lock for {wait_s:g} s: try again; "
+            "if one was killed, the server may still be building its index; "
             "if an earlier one ran through a pooler, close the pooler's connections, which keep the lock"
         )
 
 
-async def _migrate(connection: Connection, schemas: Sequence[Schema], application: str | None) -> tuple[str, ...]:
+async def _migrate(
+    connection: Connection, schemas: Sequence[Schema], application: str | None, progress: Progress
+) -> tuple[str, ...]:
     await connection.execute("SELECT set_config('lock_timeout', $1, false)", LOCK_TIMEOUT)
     await connection.execute("SELECT set_config('loom.application', coalesce($1, current_user), false)", application)
     await connection.execute(SQL["record"].text)
@@ -213,7 +264,7 @@ async def _migrate(connection: Connection, schemas: Sequence[Schema], applicatio
     # Neither release can use a database that is half way, so this upgrade is a single transaction.
     async with connection.transaction() if bridges else nullcontext():
         crossed = [await _cross(connection, schema, bridge) for schema, bridge in bridges.items()]
-        return *crossed, *await _apply_missing(connection, schemas, new)
+        return *crossed, *await _apply_missing(connection, schemas, new, progress)
 
 
 async def _is_new(connection: Connection, schema: Schema) -> bool:
@@ -227,7 +278,9 @@ async def _cross(connection: Connection, schema: Schema, bridge: Bridge) -> str:
     return f"{schema.name}/bridge from release {bridge.release}"
 
 
-async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new: Sequence[Schema]) -> tuple[str, ...]:
+async def _apply_missing(
+    connection: Connection, schemas: Sequence[Schema], new: Sequence[Schema], progress: Progress
+) -> tuple[str, ...]:
     """Apply each migration in its own transaction, except that the last of each schema shares one with the functions.
 
     A service is ready as soon as that migration is recorded, so the functions must not come later.
@@ -235,24 +288,33 @@ async def _apply_missing(connection: Connection, schemas: Sequence[Schema], new:
     record = await read_record(connection)
     for schema in schemas:
         _check(schema, record)
+    if lost := await read_lost_keys(connection, schemas, record):
+        raise MigrationFailed(f"{'; '.join(lost.values())}: {RESTORE_AGAIN}")
     await prepare_role(connection, [schema.name for schema in schemas])
     missing = {
         schema: [each for each in migrations_of(schema) if each.number not in record.get(schema.name, {})]
         for schema in schemas
     }
+
+    async def apply(schema: Schema, migration: Migration) -> None:
+        async with progress.show(f"applying {schema.name}/{migration.name}", at_once=schema.name in record):
+            await _apply(connection, schema, migration, migration.text)
+
     for schema, migrations in missing.items():
         if migrations:
             await _make_calls_repeat(connection, schema)
         for migration in migrations:
-            await _build_indexes(connection, schema, migration)
+            for name, definition in await _list_unbuilt(connection, schema, migration):
+                async with progress.show(f"building the index {schema.name}.{name}", at_once=schema.name in record):
+                    await _build_index(connection, schema, name, definition)
             if migration is not migrations[-1]:
-                await _apply(connection, schema, migration, migration.text)
+                await apply(schema, migration)
                 if schema not in new and migration.adds_columns:
                     await _let_calls_repeat(connection)
     async with connection.transaction():
         for schema, migrations in missing.items():
             for migration in migrations[-1:]:
-                await _apply(connection, schema, migration, migration.text)
+                await apply(schema, migration)
         await _finish(connection, schemas, new)
     return tuple(f"{schema.name}/{each.name}" for schema, migrations in missing.items() for each in migrations)
 
@@ -269,15 +331,26 @@ async def _let_calls_repeat(connection: Connection) -> None:
         await asyncio.sleep(REPEAT_S)
 
 
-async def _build_indexes(connection: Connection, schema: Schema, migration: Migration) -> None:
-    """Build the indexes that the migration creates `IF NOT EXISTS` concurrently, so that calls go on meanwhile.
+async def _list_unbuilt(connection: Connection, schema: Schema, migration: Migration) -> list[tuple[str, str]]:
+    """Return the name and definition of each index to build before the migration: those with `IF NOT EXISTS`.
 
-    An interrupted build leaves an invalid index, so each is dropped first. In a transaction, the migration builds them.
+    A valid one is from an earlier attempt, and stays. In a transaction, the migration builds them all itself.
     """
-    if not connection.is_in_transaction():
-        for name, definition in _PREBUILT.findall(migration.text):
-            await connection.execute(f"DROP INDEX CONCURRENTLY IF EXISTS {schema.name}.{name}")
-            await connection.execute(f"CREATE INDEX CONCURRENTLY {name} ON {schema.name}.{definition}")
+    if connection.is_in_transaction():
+        return []
+    return [
+        (name, definition)
+        for name, definition in migration.prebuilt_indexes.items()
+        if not await connection.fetchval(SQL["is_index_valid"].text, f"{schema.name}.{name}")
+    ]
+
+
+async def _build_index(connection: Connection, schema: Schema, name: str, definition: str) -> None:
+    """Build the index while calls go on. The server finishes it even if this process is killed, as at a deadline."""
+    await connection.execute(f"DROP INDEX CONCURRENTLY IF EXISTS {schema.name}.{name}")  # a failed build leaves one
+    await connection.execute("SET client_connection_check_interval = 0")
+    await connection.execute(f"CREATE INDEX CONCURRENTLY {name} ON {schema.name}.{definition}")
+    await connection.execute("RESET client_connection_check_interval")
 
 
 def _check(schema: Schema, record: Record) -> None:

@@ -7,9 +7,10 @@ between.
 from __future__ import annotations
 
 import asyncio
+import re
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from functools import partial
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
@@ -18,6 +19,7 @@ import asyncpg
 
 from loom import metrics
 from loom.errors import Busy, LoomError, StoreUnavailable
+from loom.stores.connections import READ_ONLY, NoResponse, abort, is_lost, run_on
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database.connecting import FAULTS, NO_RESPONSE, connect
 from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_statements
@@ -61,11 +63,9 @@ MEANINGS: dict[str, tuple[type[LoomError], str]] = {
 }
 """The error for each SQLSTATE, including Loom's own (LM). Calls that fail with any of them may be retried."""
 
-_HOLD = read_statements(__package__, "loom")["hold"].text
-_LOST = ("08", "25006", "53", "55000", "57P01", "57P02", "57P03", "57P05")
-_READ_ONLY = "25006"
+_SQL = read_statements(__package__, "loom")
 _ONLY_READS = {
-    _READ_ONLY: "the database is read-only: point its URL at the primary",
+    READ_ONLY: "the database is read-only: point its URL at the primary",
     "53100": "the database's disk is full: free some space",
 }
 _NO_SUCH_PLAN = (
@@ -90,16 +90,7 @@ async def open_pool(
     Raises StoreUnavailable if the database can't be reached or its role isn't configured by `loom migrate`. With `wait`
     no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up.
     """
-    pool = asyncpg.create_pool(
-        url,
-        min_size=0,  # the driver would log a traceback for each connection that it cannot keep
-        max_size=size,
-        connect=cast(Any, connect),  # the stubs ask for every parameter of the driver
-        init=_check_role,
-        connection_class=_Connection,
-        max_inactive_connection_lifetime=0,
-        statement_cache_size=0 if pooler == "transaction" else 512,
-    )
+    pool = make_pool(url, pooler=pooler, size=size, init=_check_role)
     try:
         await pool
         if not wait:
@@ -111,6 +102,22 @@ async def open_pool(
         await _close_now(pool)
         raise
     return Database(pool, call_s)
+
+
+def make_pool(
+    url: str, *, pooler: Pooler, size: int, init: Callable[[Any], Awaitable[None]] | None = None
+) -> asyncpg.Pool[asyncpg.Record]:
+    """Return a pool of the driver, which connects when it is used. `init` gets each new connection."""
+    return asyncpg.create_pool(
+        url,
+        min_size=0,  # the driver would log a traceback for each connection that it cannot keep
+        max_size=size,
+        connect=cast(Any, connect),  # the stubs ask for every parameter of the driver
+        init=cast(Any, init),
+        connection_class=_Connection,
+        max_inactive_connection_lifetime=0,
+        statement_cache_size=0 if pooler == "transaction" else 512,
+    )
 
 
 async def _close_now(pool: asyncpg.Pool[asyncpg.Record]) -> None:
@@ -140,7 +147,8 @@ async def hold_database(url: str, *, wait_s: float = HOLD_S) -> AsyncIterator[No
     """
     connection = await connect(url)
     try:
-        if not await poll(partial(connection.fetchval, _HOLD), every_s=0.05, within_s=wait_s):
+        await connection.execute(_SQL["lift_time_limits"].text)  # the lock would end with an idle session
+        if not await poll(partial(connection.fetchval, _SQL["hold"].text), every_s=0.05, within_s=wait_s):
             raise DatabaseHeld("another process serves this database")
         yield
     finally:
@@ -213,12 +221,17 @@ class Database:
         """
         connection = await self._acquire(deadline)
         try:
-            made = await self._run_in_time(connection, work, deadline)
+            made = await run_on(connection, self._run_prepared(connection, work), deadline - time.monotonic(), FAULTS)
             if not result.cancelled() and len(self._calls) <= self._pool.get_max_size():
                 result.set_result(made)
             return made
+        except NoResponse:
+            raise OutcomeUnknown(
+                f"no response from the database within {self._call_s:g} s; the call may or may not have taken effect"
+            ) from None
         except FAULTS as error:
-            await self._discard_if_lost(connection, error)
+            if getattr(error, "sqlstate", None) == READ_ONLY:  # the other connections go to the same standby (H28)
+                await self._pool.expire_connections()
             raise _translate(error, began=True) from error
         finally:
             await self._release(connection)
@@ -228,7 +241,7 @@ class Database:
         try:
             await self._pool.release(connection, timeout=self._call_s)
         except FAULTS:
-            _abort(connection)
+            abort(connection)
 
     async def _acquire(self, deadline: float) -> Connection:
         began_at = time.perf_counter()
@@ -244,27 +257,6 @@ class Database:
         except FAULTS as error:
             raise _translate(error, began=False) from error
 
-    async def _run_in_time(self, connection: Connection, work: Work[_T], deadline: float) -> _T:
-        """Abort the connection at the deadline. Work that doesn't notice this is cancelled a second later."""
-        loop, grace = asyncio.get_running_loop(), asyncio.timeout(None)
-
-        def abort() -> None:
-            _abort(connection)
-            grace.reschedule(loop.time() + 1)
-
-        timer = loop.call_later(deadline - time.monotonic(), abort)
-        try:
-            async with grace:
-                return await self._run_prepared(connection, work)
-        except Exception:
-            if grace.when() is None:
-                raise
-            raise OutcomeUnknown(
-                f"no response from the database within {self._call_s:g} s; the call may or may not have taken effect"
-            ) from None
-        finally:
-            timer.cancel()
-
     async def _run_prepared(self, connection: Connection, work: Work[_T]) -> _T:
         """Do the work, and repeat it if a prepared statement is outdated or belongs to another connection."""
         try:
@@ -272,13 +264,6 @@ class Database:
         except _NO_SUCH_PLAN:
             await connection.reload_schema_state()
             return await work(connection)
-
-    async def _discard_if_lost(self, connection: Connection, error: Exception) -> None:
-        """Abort a lost connection. If it became read-only, its primary was demoted, so replace all others too (H28)."""
-        if is_lost(error):
-            _abort(connection)
-        if getattr(error, "sqlstate", None) == _READ_ONLY:
-            await self._pool.expire_connections()
 
 
 class PostgresTables:
@@ -308,17 +293,6 @@ class PostgresTables:
         return [dict(row) for row in await connection.fetch(statement.text, *statement.bind(parameters))]
 
 
-def _abort(connection: Connection) -> None:
-    with suppress(asyncpg.InterfaceError):  # closed meanwhile
-        connection.terminate()
-
-
-def is_lost(error: Exception) -> bool:
-    """Return whether the connection can't be used any more."""
-    state = getattr(error, "sqlstate", None)
-    return state is None or state.startswith(_LOST)
-
-
 def _forget_row(error: Exception) -> None:
     """Remove the error's detail. It quotes the row, so every traceback in a log would contain payloads."""
     if isinstance(error, asyncpg.PostgresError):
@@ -330,10 +304,20 @@ def _translate(error: Exception, *, began: bool) -> LoomError:
     state = getattr(error, "sqlstate", None) or ""
     if state in MEANINGS:
         kind, detail = MEANINGS[state]
-        return kind(detail)
+        return kind(f"{detail} ({_describe_cause(error)})")
     if state in _ONLY_READS:
-        return CannotWrite(_ONLY_READS[state])
+        return CannotWrite(f"{_ONLY_READS[state]} ({_describe_cause(error)})")
     if is_lost(error):
         kind = OutcomeUnknown if began else StoreUnavailable
-        return kind(f"the database is unavailable ({state or type(error).__name__})")
+        return kind(f"the database is unavailable ({_describe_cause(error)})")
     raise error
+
+
+def _describe_cause(error: Exception) -> str:
+    """Return the server's message. That of a pooler (class 08) is cut where it may quote a part of the URL."""
+    state, message = getattr(error, "sqlstate", None), getattr(error, "message", None)
+    if state is None or message is None:
+        return state or type(error).__name__
+    if state.startswith(("08", "53300")):
+        message = re.split('[":]', message)[0].strip()
+    return f"Postgres reports {state}: {message}"

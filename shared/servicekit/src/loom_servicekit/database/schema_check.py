@@ -9,8 +9,16 @@ from contextlib import asynccontextmanager
 from loom import metrics
 from loom.errors import LoomError
 from loom_servicekit.background.loops import Loop
-from loom_servicekit.database.migrations import Schema, migrations_of, read_record, why_different
-from loom_servicekit.database.postgres import Database, open_pool
+from loom_servicekit.database.migrations import (
+    RESTORE_AGAIN,
+    Record,
+    Schema,
+    migrations_of,
+    read_lost_keys,
+    read_record,
+    why_different,
+)
+from loom_servicekit.database.postgres import Connection, Database, open_pool
 from loom_servicekit.service import Service
 from loom_servicekit.settings import Pooler
 
@@ -36,7 +44,7 @@ async def migrated_database(
 class SchemaCheck:
     """A background that is unready until the database has the checksums of all migrations of this version.
 
-    The database may have newer migrations, too.
+    The database may have newer migrations, too. It is also unready while a table lacks one of its keys.
     """
 
     def __init__(self, database: Database, schemas: Sequence[Schema], *, every_ms: int = EVERY_MS) -> None:
@@ -65,7 +73,7 @@ class SchemaCheck:
 
     async def _check(self) -> int | None:
         try:
-            record = await self._database.run(read_record)
+            record, lost = await self._database.run(self._read)
         except LoomError as error:
             if self._problem not in (None, UNCHECKED, str(error)):  # the loop only logs its first failure
                 log.warning("the database still can't be used: %s", error)
@@ -81,8 +89,15 @@ class SchemaCheck:
             for state, count in self._database.count_connections().items():
                 metrics.DB_CONNECTIONS.set(count, schema=name, state=state)
         different = "; ".join(reason for schema in self._schemas if (reason := why_different(schema, record)))
-        problem = different or (f"run `loom migrate`: {', '.join(behind)}" if behind else None)
+        damaged = f"{'; '.join(lost.values())}: {RESTORE_AGAIN}" if lost else None
+        if damaged and damaged != self._problem:
+            log.error("%s", damaged)
+        problem = different or damaged or (f"run `loom migrate`: {', '.join(behind)}" if behind else None)
         if self._problem and not problem:
             await self._database.renew()  # older connections don't have the role's new settings
         self._problem = problem
         return None
+
+    async def _read(self, connection: Connection) -> tuple[Record, dict[str, str]]:
+        record = await read_record(connection)
+        return record, await read_lost_keys(connection, self._schemas, record)

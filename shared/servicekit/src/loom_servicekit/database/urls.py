@@ -70,6 +70,8 @@ def parse_url(url: str) -> Target:
     given = {name: value for name, _, value in pairs if value and name not in WITHOUT_EFFECT}
     connect_s = _read_timeout(given.pop("connect_timeout", "0"))
     wants_binding = given.pop("channel_binding", None) == "require"
+    if "," in found["place"].partition("/")[0] and not os.environ.get("PGTARGETSESSIONATTRS"):
+        given.setdefault("target_session_attrs", "read-write")  # or each new connection may go to a demoted primary
     query = "&".join(f"{name}={value}" for name, value in _translate_security(given, wants_binding).items())
     login = (found["login"] or "").replace("[", "%5B").replace("]", "%5D")  # or the driver takes them for IPv6
     names = () if given.keys() & {"password", "sslpassword"} else tuple(given)  # an & may have split a password

@@ -93,7 +93,8 @@ is `ok`, `warning`, `wrong` or `not checked`.
   leases, retention times under a minute in `LOOM_KEEP_*`, whether each workflow with runnable executions has a worker,
   and whether the audit has open findings.
 - With --db-url: the URL, the server's version, `fsync` and `full_page_writes`, retention policies, the migrations, the
-  connection pooler, and the rights, isolation level and other settings of the services' role.
+  keys of the tables, the oldest open snapshot, the connection pooler, and the rights, isolation level and other
+  settings of the services' role.
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
 - With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether they can be read and have usable keys.

@@ -55,3 +55,26 @@ SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() A
 SELECT string_agg(format('ALTER FUNCTION %s COST %s', function.oid::regprocedure, procost), '; ')
   FROM pg_proc AS function JOIN pg_namespace ON pg_namespace.oid = pronamespace
  WHERE nspname = :schema AND prokind = 'f' AND pg_has_role(proowner, 'USAGE');
+
+-- name: lift_time_limits
+-- For this session, whatever the server, database or role has. Only Postgres 17 and later have transaction_timeout.
+SET statement_timeout = 0;
+SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('idle_session_timeout', 'transaction_timeout');
+
+-- name: is_index_valid
+-- No row if the index doesn't exist.
+SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(:name);
+
+-- name: read_phase
+SELECT phase || coalesce(', ' || 100 * blocks_done / nullif(blocks_total, 0) || '%',
+                         ', ' || 100 * tuples_done / nullif(tuples_total, 0) || '%', '')
+  FROM pg_stat_progress_create_index WHERE pid = :pid;
+
+-- name: read_keys
+-- The unique indexes that are in force. This needs no right to their tables, and waits for no lock.
+SELECT nspname AS schema, relname AS name, ARRAY(
+           SELECT attname FROM unnest(indkey) WITH ORDINALITY AS used (number, place)
+             JOIN pg_attribute ON (attrelid, attnum) = (indrelid, number) WHERE place <= indnkeyatts ORDER BY place
+       ) AS columns
+  FROM pg_index JOIN pg_class ON pg_class.oid = indrelid JOIN pg_namespace ON pg_namespace.oid = relnamespace
+ WHERE indisunique AND indisvalid AND nspname = ANY (CAST(:schemas AS text[]));

@@ -1,22 +1,24 @@
-"""Checks of the database: its URL and version, the services' role, the connection pooler and the migrations."""
+"""Checks of the database: its URL and version, the services' role, the pooler, open snapshots and the schemas."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from loom.errors import StoreUnavailable
 from loom_cli.commands.doctor.checks.findings import Finding, ok, skip, warn, wrong
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_cli.commands.migrate import SCHEMAS
 from loom_servicekit.database.connecting import NO_BINDING, VERIFY
-from loom_servicekit.database.inspection import DURABILITY, Inspection, inspect_database
-from loom_servicekit.database.migrations import Record, migrations_of, why_different
+from loom_servicekit.database.inspection import DURABILITY, Inspection, OpenSnapshot, inspect_database
+from loom_servicekit.database.migrations import RESTORE_AGAIN, Record, migrations_of, why_different
 from loom_servicekit.database.roles import ROLE_SETTINGS
 from loom_servicekit.database.sqlite import NEWER, why_too_old
 from loom_servicekit.database.urls import parse_url
 from loom_servicekit.settings import Pooler
 
 OLDEST_POSTGRES = 15
+OLD_SNAPSHOT_TRANSACTIONS = 10_000
+OLD_SNAPSHOT_S = 300
 
 
 async def check_database(settings: DoctorSettings) -> list[Finding]:
@@ -25,7 +27,7 @@ async def check_database(settings: DoctorSettings) -> list[Finding]:
         skipped = skip("database", "no URL is set", "set LOOM_DB_URL or --db-url to the URL the services use")
         return [skipped, *_check_sqlite()]
     try:
-        inspection = await inspect_database(settings.db_url)
+        inspection = await inspect_database(settings.db_url, SCHEMAS)
     except StoreUnavailable as error:
         found, _, fix = error.detail.partition(": ")
         return [wrong("database", found, fix)]
@@ -35,7 +37,8 @@ async def check_database(settings: DoctorSettings) -> list[Finding]:
         _check_durability(inspection),
         *_check_role(inspection),
         _check_pooler(inspection, settings.db_pooler),
-        *_check_schemas(inspection.record),
+        _check_snapshot(inspection.oldest_snapshot),
+        *_check_schemas(inspection.record, inspection.lost_keys),
     ]
 
 
@@ -78,7 +81,19 @@ def _check_pooler(inspection: Inspection, pooler: Pooler) -> Finding:
     )
 
 
-def _check_schemas(record: Record | None) -> Iterator[Finding]:
+def _check_snapshot(oldest: OpenSnapshot | None) -> Finding:
+    """Only warn, because it may be a backup's."""
+    if oldest is None:
+        return ok("oldest snapshot", "none is open")
+    since = "" if oldest.open_s is None else f" and {oldest.open_s:.0f} s"
+    found = f"{oldest.age:,} transactions{since} old, held by {oldest.holder}"
+    if oldest.age <= OLD_SNAPSHOT_TRANSACTIONS and (oldest.open_s or 0) <= OLD_SNAPSHOT_S:
+        return ok("oldest snapshot", found)
+    fix = "let it finish or end it, because claims get slower while it is open: see docs/postgres.md#long-snapshots"
+    return warn("oldest snapshot", found, fix)
+
+
+def _check_schemas(record: Record | None, lost_keys: Mapping[str, str]) -> Iterator[Finding]:
     if record is None:
         yield wrong("rights", "this role may not read Loom's tables", "run `loom migrate --application ROLE` for it")
         return
@@ -87,6 +102,8 @@ def _check_schemas(record: Record | None) -> Iterator[Finding]:
         found = max(record.get(schema.name, ()), default=0)
         if reason := why_different(schema, record):
             yield wrong(check, reason, "see docs/upgrading.md")
+        elif schema.name in lost_keys:
+            yield wrong(check, lost_keys[schema.name], RESTORE_AGAIN)
         elif found == needed:
             yield ok(check, f"at migration {found}")
         elif found < needed:
