@@ -11,6 +11,8 @@ import pytest
 import loom
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.reruns import cuts, rules
+from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.undos import Undos
@@ -305,6 +307,101 @@ def test_a_log_keeps_room_for_its_undos():
     assert booked == [*(f"charge {card}" for card in cards), *(f"refund {card}" for card in reversed(cards))]
 
 
+@loom.step
+async def mail() -> None:
+    book("mail")
+
+
+@loom.workflow
+async def mailing(ctx: loom.Context) -> None:
+    await mail()
+    await pay("a")
+    await ship()
+
+
+@pytest.mark.parametrize("options", [{}, {"start_at": "ship"}, {"code": DryReplay(mailing)}, {"new_id": "fork"}])
+def test_a_rerun_repeats_undone_steps_with_new_keys(options):
+    down.add("ship")
+
+    async def scenario(env, execution):
+        await env.until("w", "failed")
+        down.clear()
+        preview = (await env.client.rerun("w", dry_run=True, **options)).preview
+        assert [each.name for each in preview.again if each.is_undone] == ["charge"]
+        assert (preview.twice, preview.after_failure, preview.asks) == ((), (), ())
+        await env.client.rerun("w", **options)
+        return await to_its_end(env, id=options.get("new_id", "w"))
+
+    assert play(scenario, mailing) == ("completed", ["mail", "charge a", "refund a", "charge a", "ship"])
+
+
+@pytest.mark.parametrize("options", [{}, {"start_at": "ship"}])
+def test_a_rerun_asks_about_a_step_between_an_undone_one_and_the_failure(options):
+    down.add("ship")
+
+    @loom.workflow
+    async def confirming(ctx: loom.Context):
+        await pay("a")
+        await mail()
+        await ship()
+
+    async def scenario(env, execution):
+        await env.until("w", "failed")
+        down.clear()
+        await env.client.rerun("w", **options)
+        assert (await to_its_end(env))[0] == "blocked"
+        await env.client.resume("w", keep=["mail"])
+        return await to_its_end(env)
+
+    assert play(scenario, confirming) == ("completed", ["charge a", "mail", "refund a", "charge a", "ship"])
+
+
+def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response():
+    """If the operator keeps the step, its undo keeps its key."""
+    down.add("ship")
+
+    @loom.step(retry=None)
+    async def refund_unheard(card: str) -> None:
+        book(f"refund {card}")
+        if "heard" not in down:
+            raise TimeoutError
+
+    @loom.workflow
+    async def unheard(ctx: loom.Context):
+        await charge.options(undo=refund_unheard)("a")
+        await ship()
+
+    async def scenario(env, execution):
+        await env.until("w", "blocked")
+        down.add("heard")
+        await env.client.rerun("w")
+        assert (await to_its_end(env))[0] == "blocked"
+        await env.client.resume("w", keep=["charge"])
+        return await to_its_end(env)
+
+    assert play(scenario, unheard) == ("failed", ["charge a", "refund a"])
+
+
+def test_a_fork_that_fails_only_undoes_its_own_steps():
+    async def scenario(env, execution):
+        await execution.result()
+        down.add("ship")
+        await env.client.rerun("w", new_id="fork", start_at="0/charge/1")
+        return await to_its_end(env, id="fork")
+
+    assert play(scenario, order) == ("failed", ["charge a", "charge b", "ship", "charge b", "refund b"])
+
+
+def test_a_fork_does_not_undo_a_step_that_it_keeps():
+    async def scenario(env, execution):
+        await execution.result()
+        down.add("ship")
+        await env.client.rerun("w", new_id="fork", start_at="0/charge/0", keep=["charge"])
+        return await to_its_end(env, id="fork")
+
+    assert play(scenario, order) == ("failed", ["charge a", "charge b", "ship", "charge a", "refund a"])
+
+
 def test_a_crash_at_any_write_changes_no_entry():
     down.add("ship")
 
@@ -354,6 +451,24 @@ MUTANTS = {
         lambda: test_a_cancel_gives_a_waiting_step_no_attempt({"rate": loom.Rate("cards", 1, per=HOUR)}),
     ),
     "the log fills up": (Undos, "locate_lack", lambda *_: None, test_a_log_keeps_room_for_its_undos),
+    "a fork undoes its original": (
+        Undos,
+        "note_rerun",
+        lambda *_, **__: None,
+        test_a_fork_does_not_undo_a_step_that_it_keeps,
+    ),
+    "the cut stays at the failure": (
+        cuts,
+        "locate_first_undone",
+        lambda *_: None,
+        test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response,
+    ),
+    "undone steps are asked about": (
+        rules,
+        "list_undone",
+        lambda _: set(),
+        lambda: test_a_rerun_repeats_undone_steps_with_new_keys({}),
+    ),
     "an undo may fail": (
         RunningAttempt,
         "blocks",

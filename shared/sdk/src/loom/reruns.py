@@ -20,6 +20,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import find_replaced
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
+from loom.kernel.reruns.undos import list_undone
 from loom.worker.driving import defaults
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
@@ -74,7 +75,7 @@ class _Search:
     def __init__(self, instance: WorkflowInstance, log: list[Entry], planned: Planned, values: Values) -> None:
         self._instance, self._log, self._planned, self._values = instance, log, planned, values
         self._results = find_replaced(log, planned.call.results)
-        self._withheld = {planned.result.start_at, *self._results}  # get no end
+        self._withheld = {planned.result.start_at, *self._results, *list_undone(log)}  # get no end
         self._later: dict[tuple[str, str], deque[Entry]] = defaultdict(deque)  # by command, or by kind and child
         self._ready: list[tuple[int, deque[Entry], Command | None]] = []  # a heap, by the first of the entries
         self._asked: set[str] = set()  # keys of the approvals that are kept

@@ -26,6 +26,7 @@ class PastEffect:
     `message`, `reply` or `approval`. `status`: `completed`, `failed`, `cancelled` or `unfinished`.
     `keeps_key`: it runs again with its old idempotency key, unless its arguments have changed. `is_rerun`: it is a
     child that goes on from its own log. `name`: the name for `keep_names` and `repeat_names`. `label`: a step's label.
+    `is_undone`: its undo has run, so it runs again with a new key.
     """
 
     id: str
@@ -33,6 +34,7 @@ class PastEffect:
     status: Literal["completed", "failed", "cancelled", "unfinished"]
     keeps_key: bool = False
     is_rerun: bool = False
+    is_undone: bool = False
     name: str = ""
     label: str | None = None
 

@@ -14,6 +14,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.causes import locate_cause
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry
+from loom.kernel.reruns.undos import locate_first_undone
 
 NAMES_SHOWN = 10
 
@@ -22,12 +23,13 @@ NAMES_SHOWN = 10
 class Cut:
     """`start_at`: the command or child that was asked for or has failed. The cut may lie before its events.
 
-    `turn`: the event from which on the new run may differ.
+    `turn`: the event from which on the new run may differ. `is_for_undo`: an undone step has moved the cut back.
     """
 
     seq: int
     start_at: str | None = None
     turn: int = 0
+    is_for_undo: bool = False
 
 
 def guards(call: Rerun) -> bool:
@@ -57,6 +59,8 @@ def choose_cut(
             raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
     changed = (entry.seq for entry in log if entry.is_end and entry.command in replaced)
     turn = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
+    if (undone := locate_first_undone(log, replaced)) and undone.seq < turn:
+        return Cut(_move_back(log, undone.seq, lost), undone.command, undone.seq, is_for_undo=True)
     return Cut(_move_back(log, turn, lost), wanted.start_at, turn)
 
 

@@ -18,6 +18,7 @@ from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import KEYED, Entry
 from loom.kernel.reruns.relatives import Relatives
 from loom.kernel.reruns.shelving import Shelving
+from loom.kernel.reruns.undos import UNDOES, list_undone
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.shelves import Item
 
@@ -70,6 +71,9 @@ def sort_effects(
         if entry in copied:
             groups["kept"].append(replace(effect, status="completed") if entry.command in replaced else effect)
             continue
+        if effect.is_undone:
+            groups["again"].append(effect)
+            continue
         effect = replace(effect, keeps_key=keeps_keys and entry.command in shelving.keys)
         is_meant = entry in reopened or entry in shelving.independent or (effect.type == "child" and effect.id in anew)
         groups["again" if is_meant else "behind"].append(effect)
@@ -107,18 +111,23 @@ def list_after_failure(
         children = {effect.begun.form["key"]: _status_of(effect.end) for effect in effects.all if effect.begun}
     independent = effects.list_independent(log[failure - 1])
     later = {effect.begun or effect.start for effect in effects.all if effect not in independent}
-    return tuple(effect for entry, effect in _list_effects(log, children) if entry in later)
+    return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
 
 
 def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator[tuple[Entry, PastEffect]]:
-    """Yield each effect with the entry that begins it."""
+    """Yield each effect with the entry that begins it. An undo that has ended only shows in its step."""
+    undone = list_undone(log)
     ends = {entry.command: entry for entry in log if entry.is_end}
     closed = {entry.form["key"]: entry.form["status"] for entry in log if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
     for entry in log:
         form = entry.form
         if entry.kind == K.STEP_STARTED and entry.type in KEYED:
             status, label = _status_of(ends.get(entry.command)), form.get("label")
-            yield entry, PastEffect(id=form["command"], type=form["type"], status=status, name=entry.name, label=label)
+            effect = PastEffect(id=form["command"], type=form["type"], status=status, name=entry.name, label=label)
+            if entry.command not in undone:
+                yield entry, effect
+            elif UNDOES not in form:
+                yield entry, replace(effect, is_undone=True)
         elif entry.kind == K.CHILD_STARTED and not entry.is_repeat:
             status = children.get(form["key"], "cancelled")
             yield entry, PastEffect(id=form["key"], type="child", status=status, name=form["workflow"])

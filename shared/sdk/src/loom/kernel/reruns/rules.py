@@ -33,6 +33,7 @@ from loom.kernel.reruns.previews import (
 )
 from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
 from loom.kernel.reruns.shelving import Shelver, Shelving
+from loom.kernel.reruns.undos import list_undone
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancelled_payload, close_log
 from loom.kernel.rules.fence import require_live
@@ -163,16 +164,15 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
     selection = copies.select(log, cut.seq, call.keep, results)
     begun = {entry.child for entry in selection.list_kind(K.CHILD_STARTED)}
     children = {key: child for key, child in relatives.children.items() if key in begun or key not in started}
-    undone: set[str] = set()
     shelver = Shelver(
-        call=call,
+        call=replace(call, guarded=True) if cut.is_for_undo else call,  # the operator hasn't named what lies between
         old=old,
         log=log,
         effects=effects,
         cut=cut,
         selection=selection,
         children=relatives.children,
-        undone=undone,
+        undone=list_undone(log),
     )
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelver.sort())
     _check_selection(plan, set(results))
@@ -203,6 +203,8 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
         raise Invalid(f"`keep` has the outcome of the child {min(stray)}, but not its start")
     if stray := plan.lost & (plan.children.keys() - consumed):
         raise UnchangedMismatch(f"the child {min(stray)} won't complete, so it can't be kept: preview the rerun again")
+    if stray := (list_undone(plan.log) - replaced) & plan.selection.number(K.STEP_COMPLETED, "command").keys():
+        raise Invalid(f"the step {min(stray)} was undone, so it can't be kept: upgrade Loom, or rerun without --code")
     missing = replaced - plan.selection.number(K.STEP_COMPLETED, "command").keys()
     if missing and (plan.call.keep or not plan.call.dry_run):  # a dry replay needs a preview to find `keep`
         raise Invalid(f"the step {min(missing)} {UNREACHED}")

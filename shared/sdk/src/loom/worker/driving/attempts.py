@@ -150,7 +150,7 @@ class Attempts:
             name=request.step.name,
             execution_id=own.execution_id,
             attempt=command.attempts + 1,
-            idempotency_key=command.key or f"{own.execution_id}@{int(own.incarnation)}/{command.started_seq}",
+            idempotency_key=command.make_key(own.execution_id, own.incarnation),
             fence=own.token,
             checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side),
             _reporter=Reporter(command.id, self._side.report),

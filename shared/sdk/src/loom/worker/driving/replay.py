@@ -14,7 +14,8 @@ from loom.kernel.model import questions
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.store import map_progress, rates
+from loom.kernel.reruns.undos import UNDOES
+from loom.kernel.store import map_progress, rates, shelves
 from loom.worker.context import ChildHandle, Context
 from loom.worker.driving import child_waits, defaults
 from loom.worker.driving.blocked_steps import BlockedSteps
@@ -304,8 +305,7 @@ class WorkflowInstance:
     def _begin_rerun(self, event: Event, payload: Any) -> None:
         """Go on as the new run. Only commands that are open here take over their old deadlines."""
         self.context.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
-        if payload["fork"]:
-            self.undos.forget()
+        self.undos.note_rerun(is_fork=payload["fork"])
         if "outdated" in payload:
             self.context.ask_anew(payload["outdated"])
         if event.seq <= self._copied:  # of an earlier rerun
@@ -316,8 +316,8 @@ class WorkflowInstance:
                 command.wake_at = Instant(wake_at)
 
     def _mark_started(self, event: Event, payload: Any) -> None:
-        if "undoes" in payload and payload["command"] not in self.commands.by_id:
-            self._add_undo(payload["undoes"], payload["command"], event)
+        if UNDOES in payload and payload["command"] not in self.commands.by_id:
+            self._add_undo(payload[UNDOES], payload["command"], event)
         command = self._locate(payload["command"], payload["type"], event)
         _compare_arguments(command, payload, event)
         if command.has_undo:
@@ -367,7 +367,7 @@ class WorkflowInstance:
             self.open_requests.pop(command.request.event.message_id or "", None)
         self.context.advance_time(Instant(payload["at"]))
         if command.has_undo and not self.loop.is_detached:
-            self._register_undo(command, event, payload.get("result"))
+            self._register_undo(command, event, payload)
         if event.kind == EventKind.STEP_FAILED:
             cls = ChildFailed if isinstance(command.request, ChildRequest) else StepFailed
             is_bug = payload.get("bug", False)
@@ -392,16 +392,17 @@ class WorkflowInstance:
         else:
             self._fulfil(command, None)
 
-    def _register_undo(self, step: Command, event: Event, form: Any) -> None:
+    def _register_undo(self, step: Command, event: Event, payload: Any) -> None:
         """Give the undo its own copy of the result. One that doesn't fit its type must be undone all the same."""
         if event.kind == EventKind.STEP_FAILED:
             return self.undos.note_failure(step)
         assert isinstance(step.request, RunStep)
-        name = _name_in(step.id)
+        name, form, own = _name_in(step.id), payload.get("result"), self.context.execution
         receiver = _Receiver(step.id, f"the result of step {name}", step.request.result_type, StepFailed, name)
         if isinstance(result := self._decode(form, event, receiver), StepFailed):
             result = self._decode(form, event, receiver._replace(annotation=Any))
-        self.undos.note_result(step, result)
+        key = step.make_key(own.execution_id, own.incarnation)
+        self.undos.note_result(step, result, key, is_kept=shelves.MEMBER in payload)
 
     def _decode(self, form: Any, event: Event, receiver: _Receiver) -> Any:
         """Return the value in an event, or the error for the workflow function if the value doesn't fit."""

@@ -1,13 +1,13 @@
 """The undos of a workflow function's steps, according to its event log.
 
 They run one at a time after the function has failed or was cancelled. No task awaits them, so a second cancel can't
-interrupt them. Their arguments aren't compared in a replay, so a deploy can mend an undo that has blocked.
+interrupt them. Their arguments aren't compared in a replay, so a deploy can mend an undo that has blocked. An undo's
+idempotency key derives from that of its step, so it stays the same if a rerun keeps the step.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -33,10 +33,11 @@ class Undos:
         self._commands = commands
         self._now = now
         self._has_cleanups = has_cleanups
-        self._due: dict[str, RunStep] = {}  # the undos by the ids of their steps, in the order of the results
+        self._due: dict[str, tuple[RunStep, str]] = {}  # undos and their keys by step, in the order of the results
         self._unended: dict[Command, bool] = {}  # the others, and whether an attempt at them may have been lost
         self._current: Command | None = None
         self._count = 0
+        self._is_fork = False
 
     def __bool__(self) -> bool:
         return bool(self._due or self._unended)
@@ -55,8 +56,11 @@ class Undos:
         """Note that a step has ended without a result, so that there is nothing to undo."""
         self._unended.pop(step, None)
 
-    def note_result(self, step: Command, result: Any) -> None:
-        """Register the undo of a step, whether or not the function still awaits it."""
+    def note_result(self, step: Command, result: Any, key: str, *, is_kept: bool) -> None:
+        """Register the undo of a step, whether or not the function still awaits it. `key`: that of the step."""
+        self._unended.pop(step, None)
+        if is_kept and self._is_fork:
+            return
         request = step.request
         assert isinstance(request, RunStep)
         assert request.step.undo is not None
@@ -64,15 +68,8 @@ class Undos:
         args, kwargs = bind_undo(undo.plain, request.step.plain, request.copy_arguments(), result)
         arguments = Snapshot(args, kwargs, shared=request.context)
         result_type = self._commands.converter.read_result_type(undo.plain)
-        self._unended.pop(step, None)
-        self._due[step.id] = replace(
-            request,
-            step=undo,
-            arguments=arguments,
-            result_type=result_type,
-            undoes=step.id,
-            is_cleanup=self._has_cleanups,
-        )
+        call = RunStep(undo, arguments, request.context, result_type, request.variables, self._has_cleanups, step.id)
+        self._due[step.id] = call, f"{key}/undo"
 
     def locate_lack(self, events_left: int) -> LogFull | None:
         """Return an error unless the new commands and all undos fit into this many events."""
@@ -81,9 +78,11 @@ class Undos:
             return None
         return LogFull(f"the event log would have no room for {count:,} undos: cancel the execution to run them")
 
-    def forget(self) -> None:
-        """Drop the undos so far. A fork must not undo the steps of its original."""
-        self._due.clear()
+    def note_rerun(self, *, is_fork: bool) -> None:
+        """Note an EXECUTION_RERUN. A fork must not undo the steps of its original, whether it copies or keeps them."""
+        self._is_fork = is_fork
+        if is_fork:
+            self._due.clear()
 
     def begin(self) -> None:
         """Close the commands that the ended function has left open. Its tasks don't run again."""
@@ -105,7 +104,7 @@ class Undos:
             self._commands.new.append(lost)
             self._current = lost
         elif self._due:
-            step, undo = next(reversed(self._due.items()))
+            step, (undo, _) = next(reversed(self._due.items()))
             self.add(step, f"{FIRST_BRANCH}/undo {undo.step.name}/{self._count}")
         return self.is_waiting
 
@@ -113,7 +112,8 @@ class Undos:
         """Add the undo of this step as the command `id`. Return False if the step has none."""
         if step not in self._due:
             return False
-        self._current = Command(id, FIRST_BRANCH, self._due.pop(step), "", self._commands.loop.create_future())
+        undo, key = self._due.pop(step)
+        self._current = Command(id, FIRST_BRANCH, undo, "", self._commands.loop.create_future(), key=key)
         self._commands.add(self._current)
         self._count += 1
         return True

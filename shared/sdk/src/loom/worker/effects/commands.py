@@ -421,6 +421,10 @@ class Command:
         """Its type and id, for error messages."""
         return f"{self.request.TYPE} {self.id}"
 
+    def make_key(self, execution_id: str, incarnation: int) -> str:
+        """Return the idempotency key of a step that has started in this run."""
+        return self.key or f"{execution_id}@{int(incarnation)}/{self.started_seq}"
+
     def name_argument(self, key: str) -> str:
         """Return the name of an argument in the fingerprint, for error messages."""
         return self.request.name_argument(key) if isinstance(self.request, RunStep) else key

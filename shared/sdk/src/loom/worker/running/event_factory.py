@@ -11,6 +11,7 @@ from loom.errors import StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import blocked_steps, map_progress, shelves
 from loom.worker.driving import defaults
 from loom.worker.effects.bugs import is_bug
@@ -23,7 +24,7 @@ def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
     step = command.request if isinstance(command.request, RunStep) else None
     label, undoes = (_read_label(step, has_codec), step.undoes) if step else (None, None)
     kept = command.kept.id if command.kept and command.kept.child is None else None
-    texts = {"label": label, "key": command.key, "undoes": undoes, shelves.MEMBER: kept}
+    texts = {"label": label, "key": command.key, UNDOES: undoes, shelves.MEMBER: kept}
     given = {name: text for name, text in texts.items() if text}
     return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **more)
 
