@@ -150,6 +150,7 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
         "moment_v1",
         "payloads",
         "reads_v1",
+        "request_permits_v1",
         "write_transcript_v1",
         "write_value_v1",
     ]

@@ -146,12 +146,13 @@ class Course:
         yield Verdict(not taken and are_used, "afterwards every slot is free", found)
 
     async def keep_rate(self) -> AsyncIterator[Verdict]:
-        """Build a line at the rate, stop both event stores while turns come due, and let the line run out."""
+        """Build two lines at the rate, stop both event stores while turns come due, and let the lines run out."""
         ground, steps = self._ground, RATE * max(12, round(25 * self._size))
         await ground.connection.execute(RECORD_PERMITS)
         await ground.wait_for_ends()
         ground.start_workers(LONG_LEASE_MS)
-        await asyncio.gather(self._start(steps // 10, caller, 1), self._start(steps * 9 // 100, caller, 10))
+        urgent = caller.options(priority=1)
+        await asyncio.gather(self._start(steps // 10, urgent, 1), self._start(steps * 9 // 100, caller, 10))
         await ground.wait_for("SELECT count(*) > $1 FROM permits", 2 * RATE)
         for event_store in ground.event_stores:
             event_store.kill()
