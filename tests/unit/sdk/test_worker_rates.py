@@ -357,6 +357,32 @@ async def test_the_cleanup_after_a_cancel_goes_before_the_highest_priority(env):
 
 
 @virtually
+async def test_an_undo_after_a_failure_goes_before_the_highest_priority(env):
+    trip = make_trip(rate := loom.Rate("api", 1, per=60), began := [])
+
+    @loom.step(rate=rate)
+    async def refund(*_) -> None:
+        began.append((now(), "refund"))
+
+    @loom.step
+    async def charge() -> None:
+        await asyncio.sleep(1)
+
+    @loom.workflow
+    async def failing(ctx: loom.Context) -> None:
+        await charge.options(undo=refund)()
+        raise ValueError("no seat")
+
+    env.work(trip, failing)
+    await env.client.start(failing.options(priority=-100))
+
+    for execution in [await env.client.start(trip.options(priority=100), "high") for _ in range(3)]:
+        await execution.result()
+
+    assert [what for _, what in began] == ["high", "refund", "high", "high"]
+
+
+@virtually
 async def test_the_turn_of_a_cancelled_higher_step_goes_to_a_lower_one(env):
     job = make_job(HOURLY, times := [])
     env.work(job)
