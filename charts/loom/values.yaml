@@ -31,6 +31,29 @@ auth:
     # Audience of the identity provider's tokens (`aud`).
     audience: ""
 
+# Webhooks by name, such as `payments: {provider: stripe, workflow: settle, secret: {existingSecret: stripe}}`. Each
+# opens `/v1/webhooks/NAME` for signed starts, as docs/webhooks.md describes, and takes the values of `webhookDefaults`.
+# @schema {propertyNames: {pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,149}$"}}
+webhooks: {}
+
+# Defaults for every webhook. You can override them in the webhook's own section of `webhooks`.
+webhookDefaults:
+  # How the sender signs: `standard` for Standard Webhooks, `github` or `stripe`.
+  # @schema {enum: [standard, github, stripe]}
+  provider: standard
+  # Workflow to start, or `name@version`. Required.
+  workflow: ""
+  # Loom namespace of the executions.
+  namespace: default
+  # Queue of the executions.
+  queue: default
+  # Secret with the signing secrets, one in each line. Required. Restart the event store after a change.
+  secret:
+    # Name of the Secret.
+    existingSecret: ""
+    # Key in the Secret.
+    key: secret
+
 # Prefix of all object names. Defaults to the release's name, followed by `-loom` unless it contains `loom`.
 # @schema {maxLength: 45}
 fullnameOverride: ""

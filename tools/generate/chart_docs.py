@@ -22,7 +22,7 @@ TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", list: 
 # Variables with a value of their own in the chart, or with a place that its pods rely on.
 CHART_SETS = re.compile(
     "LOOM_(HOST|PORT|METRICS_(HOST|PORT)|DEV|ACCESS_(KEYS|JWKS|ISSUER|AUDIENCE)"
-    "|DATA|ARCHIVE|S3_.*|REDRIVERS|DB_.*|.*_URL|TRACING_RATIO)"
+    "|DATA|ARCHIVE|S3_.*|REDRIVERS|DB_.*|.*_URL|TRACING_RATIO|WEBHOOKS)"
     "|LOOM_KAFKA_(BOOTSTRAP|SECURITY|MECHANISM|USERNAME|PASSWORD|CA_FILE|CERT_FILE|KEY_FILE|TOPIC_PREFIX)"
 )
 
@@ -77,6 +77,8 @@ def schema_of(values: Sequence[Value]) -> dict[str, Any]:
         shared = properties["defaults"]["properties"] | properties["workerDefaults"]["properties"]
         del shared["preStopSeconds"]  # no requests are sent to a worker
         properties["workers"]["additionalProperties"] = _section(()) | {"properties": shared}
+    if "webhooks" in properties:
+        properties["webhooks"]["additionalProperties"] = properties["webhookDefaults"]
     properties |= {"global": {"type": "object"}, "enabled": {"type": "boolean"}}
     return schema | {"patternProperties": {"^x-": {}}}
 

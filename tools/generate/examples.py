@@ -32,6 +32,7 @@ from loom_conformance.waits import message
 from loom_servicekit.api import document
 from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.webhooks import WEBHOOKS
 from tools.drills.fuzz.drafts import Draft, draft
 
 FILE = Path(document.__file__).with_name("examples.json")
@@ -83,7 +84,7 @@ class Shop(Harness):
 async def open_shop() -> AsyncIterator[tuple[Shop, httpx.AsyncClient]]:
     """Open all services with empty stores. Their sweeps don't run."""
     with tempfile.TemporaryDirectory() as folder, chdir(folder):
-        async with open_cluster(Path(folder), {"LOOM_ARCHIVE": "archive"}, SERVICES) as services:
+        async with open_cluster(Path(folder), {"LOOM_ARCHIVE": "archive", "LOOM_WEBHOOKS": WEBHOOKS}, SERVICES) as services:
             app = create_app(services)
             store = HttpEventStore(URL, transport=OverHttpx(httpx.ASGITransport(app)))
             async with store, httpx.AsyncClient(base_url=URL, transport=httpx.ASGITransport(app)) as http:
@@ -116,6 +117,8 @@ async def _send(http: httpx.AsyncClient, method: str, template: str, operation: 
     path = template.format_map(request.path_parameters)
     response = await http.request(method, path, params=request.query, headers=request.headers, **content)
     response.raise_for_status()
+    if isinstance(body, bytes):
+        body = json.loads(body) if "application/json" in operation["requestBody"]["content"] else body.decode()
     given = {
         **{name: unquote(text) for name, text in request.path_parameters.items()},
         **request.query,
@@ -127,7 +130,7 @@ async def _send(http: httpx.AsyncClient, method: str, template: str, operation: 
             for each in operation.get("parameters", ())
             if each["name"] in given
         },
-        **({} if body is None else {"body": body.decode() if isinstance(body, bytes) else body}),
+        **({} if body is None else {"body": body}),
         "status": response.status_code,
         "response": response.json() if "json" in response.headers["content-type"] else response.text,
     }

@@ -14,6 +14,14 @@ worker-{{ $name }}: {{ mergeOverwrite (deepCopy $.Values.defaults) (deepCopy $sh
 {{- end }}
 {{- end }}
 
+{{/* Every webhook by its name: its own values over `webhookDefaults`. */}}
+{{- define "loom.webhooks" -}}
+{{- range $name, $own := .Values.webhooks }}
+{{- $shared := required "webhookDefaults is missing: upgrade with --reset-then-reuse-values, not --reuse-values" $.Values.webhookDefaults }}
+{{ quote $name }}: {{ mergeOverwrite (deepCopy $shared) $own | toJson }}
+{{- end }}
+{{- end }}
+
 {{/* Environment of a role: a component, a `worker`, `migrate`, `topics` or `test`. Secrets are passed as paths of files. */}}
 {{- define "loom.environment" -}}
 {{- $name := include "loom.name" .root }}
@@ -55,6 +63,17 @@ LOOM_EVENT_STORE_URL: http://{{ $name }}-event-store:7300
 LOOM_RETENTION_URL: http://{{ $name }}-retention:7303
 {{- with .tracing.url }}
 LOOM_TRACE_URL: {{ . | quote }}
+{{- end }}
+{{- with include "loom.webhooks" $.root | fromYaml }}
+LOOM_WEBHOOKS: |
+  {{- range $webhook, $_ := . }}
+  [{{ quote $webhook }}]
+  provider = {{ toJson .provider }}
+  workflow = {{ required (printf "webhooks.%s.workflow is required: the workflow that its deliveries start" $webhook) .workflow | toJson }}
+  namespace = {{ toJson .namespace }}
+  queue = {{ toJson .queue }}
+  secret_file = "/etc/loom/secrets/webhook-{{ $webhook }}"
+  {{- end }}
 {{- end }}
 {{- end }}
 {{- if eq $.role "supervisor" }}
@@ -138,6 +157,11 @@ LOOM_KAFKA_KEY_FILE: /etc/loom/secrets/kafka-client.key
 {{- end }}
 {{- if has $.role (list "event-store" "timers" "retention") }}
 {{- include "loom.secret" (list "db-url" "database.url" .database.url) }}
+{{- end }}
+{{- if eq $.role "event-store" }}
+{{- range $name, $_ := include "loom.webhooks" $.root | fromYaml }}
+{{- include "loom.secret" (list (printf "webhook-%s" $name) (printf "webhooks.%s.secret" $name) .secret) }}
+{{- end }}
 {{- end }}
 {{- if and (eq $.role "retention") ((.archive.s3).credentials).existingSecret }}
 {{- with .archive.s3.credentials }}

@@ -13,6 +13,7 @@ from loom_timers.routes import PATHS as TIMERS
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.paths import ROOT
 from tests.fixtures.serving import serve_app
+from tests.fixtures.webhooks import WEBHOOKS
 from tools.drills.fuzz.calls import MAKERS
 from tools.drills.fuzz.course import draw_allowed, draw_forbidden
 from tools.drills.fuzz.exceptions import INEXPRESSIBLE_RULES
@@ -34,7 +35,7 @@ def test_random_requests_get_documented_responses(tmp_path: Path) -> None:
     """
     findings = Findings()
 
-    with loom_dev(tmp_path, LOOM_ARCHIVE="archive") as (_, announced):
+    with loom_dev(tmp_path, LOOM_ARCHIVE="archive", LOOM_WEBHOOKS=WEBHOOKS) as (_, announced):
         url = announced["url"]
         draw_allowed(url, document_of(url), findings, examples=EXAMPLES, number=1)
 

@@ -24,12 +24,15 @@ from loom.wire.scopes import Scope, parse_scope
 from loom_event_store.clients.routes import OPERATIONS
 from loom_event_store.console.actions.routes import ALL as ACTIONS
 from loom_event_store.console.buttons import ACTIONS as ACTIONS_AT
+from loom_event_store.webhooks.route import TEMPLATE as WEBHOOK
+from loom_event_store.webhooks.signatures import PROVIDERS
 from loom_servicekit.access.gate import ANYWHERE, COOKIE, SCOPES
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.replicas import ROLES, Replica
+from tests.fixtures.webhooks import WEBHOOKS, list_forgeries, sign
 from tools.drills.access.examples import FOREIGN, OWN, calls_of, example
 from tools.drills.access.identity import AUDIENCE, ISSUER, WRONG, jwks
 
@@ -191,6 +194,20 @@ def cells_of(route: Route, strangers: Strangers) -> Iterator[Cell]:
             yield Cell(route, f"another namespace's {place}", strangers.own, 404 if in_namespace else 403, request)
 
 
+def cells_of_webhooks(route: Route, key: str, *, are_signed: bool) -> Iterator[Cell]:
+    """Yield deliveries without a valid signature, also with a `key` for everything.
+
+    Signatures can't be turned off, so the negative control sends the same bodies with valid ones: `are_signed`.
+    """
+    body = b'{"id": "1"}'
+    for provider in PROVIDERS:
+        forgeries = [(who, "", headers) for who, headers in list_forgeries(provider, body).items()]
+        for who, sent_key, headers in (*forgeries, ("a key without a signature", key, {})):
+            url = route.url + route.template.format(webhook=provider)
+            request = httpx.Request("POST", url, headers=sign(provider, body) if are_signed else headers, content=body)
+            yield Cell(route, f"{provider}: {who}", sent_key, 401, request)
+
+
 def _requests_of(route: Route) -> Iterator[tuple[str, httpx.Request]]:
     if route.path is None:
         address = re.sub(r"\{\w+\}", "a", route.template.replace("{namespace}", OWN))
@@ -252,12 +269,15 @@ def ask_everywhere(folder: Folder, *, dev: bool = False) -> Findings:
     """Try every route of four running services without access. `dev`: their access control is off."""
     keys = Keys(folder)
     strangers, tester = Strangers.among(keys), keys.make(Allowance(ALL))
-    with running_services(folder, **({"LOOM_DEV": "1"} if dev else access_of(folder, keys))) as urls:
+    access = {"LOOM_DEV": "1"} if dev else access_of(folder, keys)
+    with running_services(folder, LOOM_WEBHOOKS=WEBHOOKS, **access) as urls:
         asyncio.run(start_in_both(urls["event-store"], tester))
         asyncio.run(await_first_sweep(urls["retention"], tester))
         routes = [route for url in urls.values() for route in routes_of(url)]
         routes += routes_of_buttons(urls["event-store"])
         cells = [cell for route in routes for cell in cells_of(route, strangers)]
+        (webhook,) = (route for route in routes if route.template == WEBHOOK)
+        cells += cells_of_webhooks(webhook, tester, are_signed=dev)
         before = contents_of(folder)
         holes = holes_in(cells)
         holes += [f"a refused request changed {line[:200]}" for line in before ^ contents_of(folder)]

@@ -21,6 +21,7 @@ from loom_servicekit.access.keys import new_key
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import running_postgres
 from tests.fixtures.serving import serve_app
+from tests.fixtures.webhooks import WEBHOOKS
 from tools.drills.fuzz.course import draw_allowed, draw_forbidden
 from tools.drills.fuzz.findings import Findings
 from tools.drills.fuzz.flawed import flawed_app
@@ -36,10 +37,8 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder, running_postgres() as postgres:
         database = postgres.database_url("postgres")
         for access in ({}, _access(Path(folder))):
-            with loom_dev(Path(folder), "--port", "0", "--postgres", database, LOOM_ARCHIVE="archive", **access) as (
-                _,
-                announced,
-            ):
+            settings = {"LOOM_ARCHIVE": "archive", "LOOM_WEBHOOKS": WEBHOOKS, **access}
+            with loom_dev(Path(folder), "--port", "0", "--postgres", database, **settings) as (_, announced):
                 _run(announced["url"], findings, options)
     for line in findings.lines:
         print(line)

@@ -16,6 +16,8 @@ from loom.wire.codec import body_of, headers_of, url_of
 from loom.wire.paths import Path
 from loom.wire.results import ENDS
 from loom_conformance.harness import Harness
+from loom_event_store.webhooks.route import TEMPLATE as WEBHOOK
+from tests.fixtures.webhooks import sign
 from tools.drills.fuzz.calls import MAKERS
 from tools.drills.fuzz.clients import CLIENT_MAKERS
 
@@ -49,6 +51,9 @@ async def draft(operation: str, harness: Harness) -> Draft:
         return Draft({}, {}, {}, {"calls": [{"method": "GET", "path": "/v1/namespaces"}]})
     if operation == f"POST {ENDS.template}":
         return Draft({"namespace": "shop"}, {}, {}, {"items": [{"execution_id": "a"}]})
+    if operation == f"POST {WEBHOOK}":
+        body = json.dumps({"action": "opened", "issue": {"title": "The tea is cold"}}).encode()
+        return Draft({"webhook": "github"}, {}, sign("github", body), body)
     if operation in CLIENT_MAKERS:
         names, body = await CLIENT_MAKERS[operation](harness)
         return Draft(names, {}, {}, body)

@@ -21,7 +21,7 @@ from tools.generate.reference.sources import list_own_bases, read_own_members
 from tools.generate.sections import format_table
 
 SECTIONS = {
-    "access": "DEV|ACCESS_.*",
+    "access": "DEV|ACCESS_.*|WEBHOOKS",
     "databases": "DB_.*|DATA",
     "observing": "LOG|METRICS_.*|TRACING_.*|TRACE_URL",
     "retention": "KEEP_.*|RETENTION_EVERY_MS|ARCHIVE|S3_.*",

@@ -3,6 +3,7 @@
 `app.py` connects the parts, and `store.py` opens the database. Each folder only imports those below it:
 
 - `console/` has the web console, and `monitoring/` the backgrounds that measure the store.
+- `webhooks/` has the route for signed starts.
 - `clients/` has the short routes for applications and browsers.
 - `api/` has the routes of the protocol.
 - `postgres/` and `sqlite/` are the two event stores.

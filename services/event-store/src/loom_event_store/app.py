@@ -21,6 +21,7 @@ from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
 from loom_event_store.settings import EventStoreSettings
+from loom_event_store.webhooks import route as webhooks
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.replicas.heartbeats import Heartbeats
@@ -62,6 +63,7 @@ def build_service(
         name="event-store",
         routes=(
             *clients.add_routes(backend, routes(store, settings.limits, polls, on_write)),
+            webhooks.make_route(backend, settings.webhooks),
             *(proxy.routes if forwards else ()),
         ),
         routers=(console.router(store, settings.trace_url), actions.router(backend)),
@@ -78,4 +80,5 @@ def build_service(
         pages=PAGES,
         body_bytes=settings.body_bytes,
         bodies_bytes=settings.bodies_bytes,
+        signed_prefixes=(webhooks.PREFIX,) if settings.webhooks else (),
     )

@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import Annotated
+
+from pydantic import PlainValidator
 
 from loom.kernel.model.store_limits import Limits
+from loom_event_store.webhooks.settings import Webhook, read_webhooks
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.http.bodies import BODIES_BYTES
 from loom_servicekit.process.settings import DatabaseServiceSettings
@@ -24,6 +29,8 @@ class EventStoreSettings(DatabaseServiceSettings):
     """Address of Jaeger in your browser, for the console's links to traces. For another viewer, the address of a trace
     with `{trace_id}` in it.
     """
+    webhooks: Annotated[Sequence[Webhook], PlainValidator(read_webhooks)] = field(default=(), repr=False)
+    """The [webhooks](webhooks.md) that may start workflows without a key, as TOML."""
     kafka: KafkaSettings = field(default_factory=KafkaSettings)
     bodies_bytes: int = BODIES_BYTES
     """Memory for the bodies of all requests in progress."""

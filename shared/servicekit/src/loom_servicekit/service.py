@@ -35,7 +35,7 @@ class Service:
 
     `routes`: its API. `schemas`: the OpenAPI components that they refer to. `routers`: its pages. `pages`: their names
     by address, for the header of every page. `body_bytes`: the maximum size of a request body. `bodies_bytes`: that of
-    all bodies at a time.
+    all bodies at a time. `signed_prefixes`: those of paths whose callers sign the body instead of sending a key.
     """
 
     name: str
@@ -46,6 +46,7 @@ class Service:
     pages: Mapping[str, str] = field(default_factory=dict)
     body_bytes: int = 1 << 20
     bodies_bytes: int = BODIES_BYTES
+    signed_prefixes: tuple[str, ...] = ()
 
 
 class Lifecycle:

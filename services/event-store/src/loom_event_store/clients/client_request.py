@@ -21,6 +21,8 @@ from loom_servicekit.http.headers import JSON, read_single_header
 
 T = TypeVar("T")
 
+_SEND_JSON = """send JSON, such as '["Ada"]' or '{"name": "Ada"}', in quotes that your shell leaves alone"""
+
 
 class ClientRequest:
     """A request whose parameters are valid, otherwise the constructor raises Invalid. `http` has all the rest."""
@@ -60,7 +62,7 @@ class ClientRequest:
         except UnicodeDecodeError as error:
             raise Invalid(f"the body is not UTF-8: byte {error.start}") from None
         if text:
-            _check_json(text, self._limits)
+            check_json(text, self._limits)
         return RawJson(text or NULL)
 
     def forget_body(self) -> None:
@@ -99,13 +101,13 @@ def _parse(parameter: Parameter[T], text: str | None) -> T | None:
         raise Invalid(f"{parameter.name}: {error}", member=parameter.name) from None
 
 
-def _check_json(text: str, limits: Limits) -> None:
+def check_json(text: str, limits: Limits, remedy: str = _SEND_JSON) -> None:
+    """Raise Invalid or TooLarge unless the text of a body is one JSON value."""
     if text.count("[") + text.count("{") > limits.depth_carried and depth_of(text) > limits.depth_carried:
         raise TooLarge(f"the body nests deeper than {limits.depth_carried}: flatten it")
     try:
         json.loads(text, parse_int=_skip, parse_float=_skip, object_pairs_hook=_skip, parse_constant=_refuse_constant)
     except json.JSONDecodeError as error:
-        remedy = """send JSON, such as '["Ada"]' or '{"name": "Ada"}', in quotes that your shell leaves alone"""
         raise Invalid(f"the body is not JSON at character {error.pos}: {remedy}") from None
 
 

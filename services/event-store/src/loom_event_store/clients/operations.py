@@ -71,7 +71,7 @@ class Operation:
     def _describe(self, parameters: Sequence[Parameter[Any]]) -> dict[str, Any]:
         problems = {status: problem for status, problem in responses_of({}).items() if status != "200"}
         own = {
-            str(status): _describe_content(*response, self.media_type) for status, response in self.responses.items()
+            str(status): describe_content(*response, self.media_type) for status, response in self.responses.items()
         }
         described = {
             "tags": [TAG],
@@ -82,7 +82,7 @@ class Operation:
             "responses": {**problems, **own},
         }
         if self.body is not None:
-            described["requestBody"] = _describe_content(self.body["description"], self.body)
+            described["requestBody"] = describe_content(self.body["description"], self.body)
         return described
 
 
@@ -108,5 +108,6 @@ def describe_text(description: str) -> Schema:
     return {"type": "string", "description": description}
 
 
-def _describe_content(description: str, schema: Schema | None, media_type: str = "application/json") -> dict[str, Any]:
+def describe_content(description: str, schema: Schema | None, media_type: str = "application/json") -> dict[str, Any]:
+    """Return a body or a response as OpenAPI has it."""
     return {"description": description} | ({} if schema is None else {"content": {media_type: {"schema": schema}}})

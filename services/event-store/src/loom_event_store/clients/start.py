@@ -28,9 +28,9 @@ from loom_event_store.clients.waits import Wait
 
 FIRST_POLL_MS = 1_000  # each further one takes twice as long; a blocked execution is noticed when one ends
 
-_WORKFLOW_KEY = TextForm(rule="must be a workflow's name, or name@version", pattern=r"[^\x00@]+(@[^\x00]+)?")
+WORKFLOW_KEY = TextForm(rule="must be a workflow's name, or name@version", pattern=r"[^\x00@]+(@[^\x00]+)?")
 
-NAME = text("name", "The workflow's name, or `name@version`. By default it gets the newest.", _WORKFLOW_KEY, "path")
+NAME = text("name", "The workflow's name, or `name@version`. By default it gets the newest.", WORKFLOW_KEY, "path")
 ID = text("id", "The execution's id. By default it derives from the Idempotency-Key, or is random.", NEW_ID)
 QUEUE = text("queue", "The queue of the workers, by default `default`.", text_form(c.Start, "queue"))
 DELAY = duration("delay", "How long to wait before the workflow begins, such as `10m`.")

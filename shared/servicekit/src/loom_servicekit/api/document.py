@@ -20,6 +20,7 @@ INTRODUCTION = (
 )
 TAGS = {
     "clients": "Start workflows, get their results, and talk to them. Most applications need only these routes.",
+    "webhooks": "Starts that a provider such as GitHub or Stripe has signed. They need no key.",
     "event store": "Every call of the event store, for workers, engines of your own, operators and Loom's services.",
     "retention": "How long ended executions are kept, and their archives.",
     "timers": "The rows of the timers service. Loom's services call these routes.",

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from loom.errors import Invalid, LoomError, RequestTimeout, TooLarge, Unauthenticated
+from loom.errors import Busy, Invalid, LoomError, RequestTimeout, TooLarge, Unauthenticated
 from loom_servicekit.http.headers import Headers, read_header
 from loom_servicekit.http.memory_budget import MemoryBudget
 from loom_servicekit.http.problems import problem_response
@@ -65,6 +65,9 @@ class BodyLimit:
 
     Requests without a valid key get no room, or they would take it from others. Their bodies may have STRANGER_BYTES,
     enough to log in. `knows` checks the key; without it, every request counts as valid.
+
+    Below `signed_prefixes`, only the whole body shows who has sent it. These requests share another `bodies_bytes`, and
+    hold room for the bytes that have arrived, so that announcing a body costs others nothing.
     """
 
     def __init__(
@@ -74,6 +77,7 @@ class BodyLimit:
         bodies_bytes: int = BODIES_BYTES,
         *,
         knows: Knows | None = None,
+        signed_prefixes: tuple[str, ...] = (),
         patience_s: float = PATIENCE_S,
         arrival_s: float = ARRIVAL_S,
     ) -> None:
@@ -82,6 +86,8 @@ class BodyLimit:
         self._small = MemoryBudget(bodies_bytes // SMALL_PART)
         self._waiting = MemoryBudget(bodies_bytes // WAITING_PART)
         self._large = MemoryBudget(bodies_bytes - bodies_bytes // SMALL_PART - bodies_bytes // WAITING_PART)
+        self._signed = MemoryBudget(max(bodies_bytes, body_bytes))
+        self._signed_prefixes = signed_prefixes
         self._knows = knows
         self._patience_s = patience_s
         self._arrival_s = arrival_s
@@ -92,14 +98,14 @@ class BodyLimit:
         body = scope[_COUNTED] = _Body(receive, self._waiting, self._large)
         try:
             size = self._read_length(scope["headers"])
-            if size and self._knows is not None and not await self._knows(scope):
-                size = _admit_stranger(size)
-            room = self._small if size <= SMALL_BYTES else self._large
-            if not room.take_if_free(size):
-                await room.take(size, patience_s=self._patience_s)
-            body.room, body.size = room, size
+            if scope["path"].startswith(self._signed_prefixes):
+                body.room = self._signed
+            else:
+                await self._reserve(scope, body, size)
             scope[BODY] = await self._read(body)
             if scope[BODY] is not None:
+                if len(scope[BODY]) < size:
+                    _settle_short(scope, body)
                 await self._app(scope, _replay(scope, receive), send)
         except LoomError as error:  # raised above: the application turns its own errors into responses
             body.free()
@@ -110,6 +116,14 @@ class BodyLimit:
                 self._large.free(body.response_size)
             scope.pop(BODY, None)  # the server keeps the scope while the connection is idle
             del scope[_COUNTED]
+
+    async def _reserve(self, scope: Scope, body: _Body, size: int) -> None:
+        if size and self._knows is not None and not await self._knows(scope):
+            size = _admit_stranger(size)
+        room = self._small if size <= SMALL_BYTES else self._large
+        if not room.take_if_free(size):
+            await room.take(size, patience_s=self._patience_s)
+        body.room, body.size = room, size
 
     def _read_length(self, headers: Headers) -> int:
         """Return the length of the body, or the maximum if the headers don't contain it.
@@ -135,6 +149,8 @@ class BodyLimit:
                     data += message.get("body", b"")
                     body.more = message.get("more_body", False)
                     self._check(len(data))
+                    if body.room is self._signed:
+                        body.grow(len(data))
             return bytes(data)
         except TimeoutError:
             raise RequestTimeout(f"only {len(data)} bytes of the body arrived within {self._arrival_s:g} s") from None
@@ -157,6 +173,16 @@ class _Body:
     size: int = 0
     more: bool = True
 
+    def grow(self, size: int) -> None:
+        if self.room is not None and not self.room.take_if_free(size - self.size):
+            raise Busy(f"requests of {self.room.held_bytes} bytes are under way: try again")
+        self.size = size
+
+    def shrink(self, size: int) -> None:
+        if self.room is not None and size < self.size:
+            self.room.free(self.size - size)
+            self.size = size
+
     def set_aside(self) -> bool:
         if self.room is not None and self.room is not self.waiting_room and self.waiting_room.take_if_free(self.size):
             self.free()
@@ -167,6 +193,15 @@ class _Body:
         if self.room is not None:
             self.room.free(self.size)
             self.room = None
+
+
+def _settle_short(scope: Scope, body: _Body) -> None:
+    """Handle a body that is shorter than its headers allow. Raises Invalid if the server's parser has skipped it."""
+    headers = scope["headers"]
+    if not scope[BODY] and read_header(headers, b"upgrade") is not None and scope["method"] != "GET":
+        raise Invalid("a request with the header Upgrade can't have a body: set your client to HTTP/1.1")
+    if read_header(headers, b"transfer-encoding") is not None:  # a relay may send even the GET of a long stream so
+        body.shrink(len(scope[BODY]))
 
 
 def _admit_stranger(size: int) -> int:

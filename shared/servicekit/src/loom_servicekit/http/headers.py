@@ -22,10 +22,14 @@ def read_header(headers: Headers, name: bytes) -> bytes | None:
     return None
 
 
+def list_headers(headers: Headers, name: bytes) -> list[bytes]:
+    """Return the values of all headers with this name."""
+    return [value for each, value in headers if each == name]
+
+
 def read_single_header(headers: Headers, name: str) -> str | None:
     """Return the value of a header, or None if it is missing. Raises Invalid if the request has it several times."""
-    key = name.lower().encode()
-    values = [value for each, value in headers if each == key]
+    values = list_headers(headers, name.lower().encode())
     if len(values) > 1:
         raise Invalid(f"the request has {len(values)} {name} headers: send one")
     return values[0].decode("latin-1") if values else None

@@ -65,6 +65,7 @@ def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate |
         body_bytes=max((service.body_bytes for service in services), default=1 << 20),
         bodies_bytes=max((service.bodies_bytes for service in services), default=BODIES_BYTES),
         knows=None if gate is None else gate.identify,
+        signed_prefixes=tuple(prefix for service in services for prefix in service.signed_prefixes),
     )
     app.add_middleware(RequestTelemetry)
     return app

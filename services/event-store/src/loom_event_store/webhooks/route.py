@@ -1,0 +1,104 @@
+"""The route for signed starts."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+
+from starlette.responses import Response
+
+from loom import metrics
+from loom.client.values import Values
+from loom.errors import AlreadyExists, Deleted, Invalid, KeyReused, NotFound, Unauthenticated
+from loom.ids import ExecutionId
+from loom.kernel import calls as c
+from loom.kernel.model.raw_json import RawJson
+from loom_event_store.clients.backend import Backend
+from loom_event_store.clients.operations import describe_content, respond
+from loom_event_store.clients.parameters import text
+from loom_event_store.webhooks.bodies import read_argument
+from loom_event_store.webhooks.settings import NAME, Webhook
+from loom_event_store.webhooks.signatures import Signed, check_time
+from loom_servicekit.access.gate import Need
+from loom_servicekit.api.routes import Request, Route
+from loom_servicekit.api.schemas import responses_of
+
+PREFIX = "/v1/webhooks/"
+TEMPLATE = PREFIX + "{webhook}"
+DIGEST_CHARS = 32  # of an id, so that no two deliveries share one
+
+
+def make_route(backend: Backend, webhooks: Sequence[Webhook]) -> Route:
+    """Return the route. It checks signatures even without access control, and a key doesn't replace one."""
+    by_name = {webhook.name: webhook for webhook in webhooks}
+
+    async def act(call: None, request: Request) -> Response:
+        if (webhook := by_name.get(request.names["webhook"])) is None:
+            raise NotFound("no webhook has this name: correct the URL, or add the name to LOOM_WEBHOOKS")
+        return await _receive(backend, webhook, request)
+
+    return Route(method="POST", template=TEMPLATE, need=Need(None), act=act, operation=_OPERATION)
+
+
+async def _receive(backend: Backend, webhook: Webhook, request: Request) -> Response:
+    """The argument isn't checked. An execution that blocks on it can be resumed, but a refused delivery may be lost."""
+    signed = _admit(webhook, request)
+    if request.query:
+        raise Invalid("a webhook takes no query, because nobody signs it: remove it from the URL")
+    argument = read_argument(request.body, webhook.provider.form_field, backend.limits)
+    if (digest := webhook.provider.identify(signed, request.body, argument)) is None:
+        return respond({"id": None}, 200)
+    execution_id = ExecutionId(f"{webhook.name}-{digest[:DIGEST_CHARS]}")
+    await _start_once(backend, webhook, execution_id, argument)
+    return respond({"id": execution_id}, 202)
+
+
+def _admit(webhook: Webhook, request: Request) -> Signed:
+    try:
+        signed = webhook.provider.verify(webhook.keys, request.headers, request.body)
+        check_time(signed, time.time())
+    except Unauthenticated as error:
+        metrics.ACCESS_DENIED.add(code=error.code)
+        raise
+    return signed
+
+
+async def _start_once(backend: Backend, webhook: Webhook, execution_id: ExecutionId, argument: RawJson) -> None:
+    """If the id is taken, the delivery has come before. Its body, the settings or the execution may have changed."""
+    workflow, _, version = webhook.workflow.partition("@")
+    call = c.Start(
+        namespace=webhook.namespace,
+        execution_id=execution_id,
+        batch_id=execution_id,
+        workflow=workflow,
+        code_version=version or None,
+        queue=webhook.queue,
+        input=await Values(backend.ask, webhook.namespace).write(RawJson(f"[{argument}]")),
+    )
+    with suppress(KeyReused, AlreadyExists, Deleted):
+        await backend.ask(call)
+
+
+def _describe_response(description: str, kind: str, about_id: str) -> dict[str, object]:
+    id = {"type": kind, "description": about_id}
+    return describe_content(description, {"type": "object", "required": ["id"], "properties": {"id": id}})
+
+
+_OPERATION = {
+    "tags": ["webhooks"],
+    "operationId": "receive_webhook",
+    "summary": "Start a workflow with a signed delivery",
+    "description": (
+        "Start the workflow that the setting `LOOM_WEBHOOKS` has for this name, once for each delivery.\n\n"
+        "The request needs no key, but the headers of its provider: `webhook-id`, `webhook-timestamp` and "
+        "`webhook-signature` for Standard Webhooks, `X-Hub-Signature-256` for GitHub, or `Stripe-Signature`."
+    ),
+    "parameters": [text("webhook", "The webhook's name in the settings.", NAME, "path").describe()],
+    "requestBody": describe_content("The workflow's only argument, as JSON or as a form.", {}),
+    "responses": {
+        **responses_of({}),
+        "200": _describe_response("GitHub's ping, which starts nothing", "null", "Always null."),
+        "202": _describe_response("The delivery has an execution", "string", "The id of the execution."),
+    },
+}
