@@ -84,7 +84,9 @@ class Shop(Harness):
 async def open_shop() -> AsyncIterator[tuple[Shop, httpx.AsyncClient]]:
     """Open all services with empty stores. Their sweeps don't run."""
     with tempfile.TemporaryDirectory() as folder, chdir(folder):
-        async with open_cluster(Path(folder), {"LOOM_ARCHIVE": "archive", "LOOM_WEBHOOKS": WEBHOOKS}, SERVICES) as services:
+        async with open_cluster(
+            Path(folder), {"LOOM_ARCHIVE": "archive", "LOOM_WEBHOOKS": WEBHOOKS}, SERVICES
+        ) as services:
             app = create_app(services)
             store = HttpEventStore(URL, transport=OverHttpx(httpx.ASGITransport(app)))
             async with store, httpx.AsyncClient(base_url=URL, transport=httpx.ASGITransport(app)) as http:

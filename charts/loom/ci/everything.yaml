@@ -69,6 +69,10 @@ workers:
     serviceAccountName: reports
     volumes: [{name: fonts, configMap: {name: fonts}}]
     volumeMounts: [{name: fonts, mountPath: /fonts}]
+webhookDefaults: {provider: stripe, workflow: settle, secret: {existingSecret: signing}}
+webhooks:
+  issues: {provider: github, workflow: triage, secret: {key: github}}
+  payments: {}
 auth:
   existingSecret: loom-keys
   tokens: {jwks: "https://id.example/keys", issuer: "https://id.example", audience: loom}

@@ -2,6 +2,9 @@
 
 import asyncio
 import io
+from dataclasses import dataclass
+
+from pydantic.json_schema import SkipJsonSchema
 
 import loom
 from loom.errors import NO_ROUTE, NotFound
@@ -180,3 +183,100 @@ async def test_cancelling_and_listing_need_no_members():
     assert [item["id"] for item in first["items"] + second["items"]] == ["b", "a"]
     assert list(first["items"][0]) == ["id", "workflow", "status", "created_at", "ended_at"]
     assert result["failure"]["message"] == "by request: zu spät"
+
+
+@dataclass
+class Event:
+    repository: str | None = None
+
+
+@loom.workflow
+async def triage(ctx, event: Event, data: bytes = b"") -> list:
+    """Return what has arrived."""
+    return [event.repository, data.hex()]
+
+
+async def test_a_member_that_only_looks_misspelt_gets_a_warning():
+    """The caller may be right, so the execution starts. The warning comes with a result and a schedule, too."""
+    body = [{"repositories": []}, {"base64": "/w=="}]
+    async with open_door(triage) as http:
+        await await_schemas(http, 1)
+
+        at_once = await http.post("/workflows/triage", json=body)
+        waited = await http.post("/workflows/triage?wait=30s", json=body)
+        scheduled = await http.put("/schedules/s", json={"workflow": "triage", "every": "1d", "input": body})
+
+    assert (at_once.status_code, waited.json()["result"], scheduled.status_code) == (202, [None, "ff"], 200)
+    for response in (at_once, waited, scheduled):
+        assert response.json()["warning"].endswith("'repositories' (did you mean repository?)")
+
+
+async def test_a_key_counts_within_its_id():
+    """With another id it starts another execution. With the same one, another body is refused."""
+    async with open_door() as http:
+        http.headers["Idempotency-Key"] = "k"
+        requests = [("a", [1]), ("a", [1]), ("b", [2]), ("a", [2])]
+        responses = [await http.post(f"/workflows/greet?id={id}", json=body) for id, body in requests]
+
+    assert [each.json().get("id") or each.json()["code"] for each in responses] == ["a", "a", "b", "key-reused"]
+
+
+async def test_a_typed_decision_may_be_meant_as_text():
+    """It stays a number where that fits. If nothing fits, the error is about what was typed."""
+
+    @loom.workflow
+    async def confirm(ctx) -> list:
+        types = {"code": str, "count": int | str, "note": list[str] | SkipJsonSchema[None], "sure": bool}
+        return await asyncio.gather(*(ctx.approval(name, type=type) for name, type in types.items()))
+
+    async with open_door(confirm) as http:
+
+        async def are_open():
+            return len((await http.get("/approvals")).json()["items"]) == 4
+
+        await http.post("/workflows/confirm?id=a")
+        await until(are_open)
+
+        *_, refusal = await loom_command(http, "decide", "a", "sure", "17")
+        for words in (("code", "482913"), ("count", "17"), ("note", "null"), ("sure", "true")):
+            assert await loom_command(http, "decide", "a", *words) == (0, f"{words[0]} of a is decided\n", "")
+        result = (await http.get("/executions/a/result?wait=30s")).json()["result"]
+
+    assert result == ["482913", 17, None, True]
+    assert "must be true or false" in refusal
+
+
+async def test_why_names_a_coded_message_that_stalls_a_worker_without_a_codec():
+    """The protocol's route stores a payload as it is, because the SDK sends coded ones there."""
+
+    @loom.workflow
+    async def listen(ctx):
+        return await ctx.receive("paid")
+
+    async with open_door(listen) as http:
+
+        async def is_named():
+            why = (await http.get("/executions/a/why")).json()["sentence"]
+            return 'the message "paid" with the id m-1 is marked as loom.coded' in why
+
+        await http.post("/workflows/listen?id=a")
+        call = '{"chain":"*","message_id":"m-1","name":"paid","payload":{"loom.coded":"AAAA"}}'
+        await http.post("/executions/a/messages", content=call, headers={"Content-Type": "application/json"})
+
+        await until(is_named)
+        head = (await http.get("/executions/a")).json()
+
+    assert (head["status"], head["quarantined_at"]) == ("running", None)  # at the first failure
+
+
+async def test_a_body_that_the_server_skips_is_not_taken_for_an_empty_one():
+    """Java's client and `curl --http2` ask for an upgrade. The start would have lost its arguments."""
+    async with open_door() as http:
+        headers = "Host: localhost\r\nConnection: Upgrade\r\nUpgrade: h2c\r\nContent-Length: 3"
+        reader, writer = await asyncio.open_connection(http.base_url.host, http.base_url.port)
+        writer.write(f"POST /v1/namespaces/default/workflows/greet HTTP/1.1\r\n{headers}\r\n\r\n[1]".encode())
+        response = await reader.readuntil(b"}")
+        writer.close()
+
+        assert b"set your client to HTTP/1.1" in response
+        assert (await http.get("/executions:short")).json()["items"] == []

@@ -198,6 +198,39 @@ async def test_a_stream_resumes_after_each_message_with_exactly_the_rest(served,
         assert await read_updates(served.http, id, {"Last-Event-ID": update.id}, only=only) == updates[count:]
 
 
+async def test_headers_count_as_relays_pass_them_on(served):
+    """A relay may fill in a missing id, repeat a header, or offer an upgrade."""
+    id = (await make_chain(served.harness, 3))[-1].ref.execution_id
+    one, *rest = await read_updates(served.http, id, only="emit")
+    twice, upgrade = [("Last-Event-ID", one.id)] * 2, {"Connection": "Upgrade", "Upgrade": "h2c"}
+
+    for nothing in ("", "null", "undefined", "None"):
+        assert await read_updates(served.http, id, {"Last-Event-ID": nothing}, only="emit", after=one.id) == rest
+        assert await read_updates(served.http, id, only="emit", after=nothing) == [one, *rest]
+    for headers in (twice, {"Last-Event-ID": f"{one.id}, {one.id}"}, {"Last-Event-ID": one.id, **upgrade}):
+        assert await read_updates(served.http, id, headers, only="emit") == rest
+    two_ids = await served.http.get(f"/executions/{id}/updates", headers={"Last-Event-ID": f"{one.id},{rest[0].id}"})
+    assert two_ids.status_code == 400
+
+    accepted = [("Accept", "*/*"), ("Accept", "Text/Event-Stream"), ("Last-Event-ID", "null")]
+    async with served.http.stream("GET", f"/executions/{id}/events", headers=accepted) as events:
+        assert events.headers["Content-Type"].startswith("text/event-stream")
+        assert "no-transform" in events.headers["Cache-Control"]
+
+
+async def test_a_stream_that_was_requested_in_chunks_holds_no_memory_for_bodies(served):
+    """Its body might have been the largest one, so every other large request was `busy` while the stream lasted."""
+    path = f"/executions/{(await served.harness.start()).ref.execution_id}/updates"
+
+    async def send_nothing():
+        yield b""
+
+    async with served.http.stream("GET", path, content=send_nothing()) as stream:
+        large = await served.http.post("/workflows/greet", json=["x" * 100_000])
+
+    assert (stream.status_code, large.status_code) == (200, 202)
+
+
 async def test_the_header_wins_over_the_query_because_a_browser_repeats_its_address(served):
     id = (await make_chain(served.harness, 3))[-1].ref.execution_id
     one, two, three = await read_updates(served.http, id, only="emit")

@@ -30,6 +30,7 @@ OTHERS = {
     "components.timers.settings": {"LOOM_SWEEP_MS": 7},
     "components.retention.settings": {"LOOM_KEEP_FAILED": 7},
     "jobs.tolerations": [{"operator": "Exists"}],
+    "webhooks": {"other": {"workflow": "other", "secret": {"existingSecret": "other"}}},
     "workers": {"other": {"image": "other", "target": "other"}},
     "workerDefaults.envFrom": [{"secretRef": {"name": "other"}}],
     "workerDefaults.volumes": [{"name": "other", "emptyDir": {}}],

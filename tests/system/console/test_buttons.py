@@ -498,6 +498,20 @@ async def test_arguments_as_json_are_checked_like_those_of_the_rest_route(desk):
     assert read_all(desk.harness) == []
 
 
+async def test_a_member_that_looks_misspelt_stops_the_form_once(desk):
+    """It may be right."""
+    order = {"type": "object", "properties": {"cents": {}}}
+    workflow = describe(desk.harness, {"type": "object", "properties": {"order": order}})
+    sheet = await (await ask(desk.ada, "start", workflow=workflow)).follow("write the arguments as JSON")
+    typed = {"input": '{"order": {"cent": 1}}'}
+
+    warned = await sheet.press(typed=typed)
+    assert ("did you mean cents?" in warned.text, read_all(desk.harness)) == (True, [])
+
+    await warned.press(typed={**typed, "id": "a"})
+    assert read_log(desk.harness, "a")[0].payload.parse()["input"] == {"order": {"cent": 1}}
+
+
 @pytest.mark.parametrize("body", [b"", b"\xff", b"seen=%ff", b"seen=[]", b"seen={}", b"a=1&" * 2_000])
 async def test_a_body_that_is_no_form_of_the_console_changes_nothing(desk, body):
     """It gets an error, not a fault."""

@@ -15,7 +15,7 @@ from pydantic import AliasChoices, BaseModel, BeforeValidator, ConfigDict, Field
 
 import loom
 from loom.client.payloads.converter import Converter, split_input
-from loom.kernel.store.argument_check import FAULTS_MAX, format_parameters, list_faults
+from loom.kernel.store.argument_check import FAULTS_MAX, check_arguments, format_parameters
 from loom.worker.schemas import describe_workflow
 
 
@@ -94,7 +94,7 @@ async def lenient(
 
 def faults_of(workflow, form, **options):
     """Return the faults that the check finds in an input."""
-    return list_faults(describe_workflow(workflow).input_schema.parse(), *split_input(form), **options)
+    return check_arguments(describe_workflow(workflow).input_schema.parse(), *split_input(form), **options).faults
 
 
 def test_a_description_has_the_docstring_and_valid_schemas_without_defaults():
@@ -109,13 +109,14 @@ def test_a_description_has_the_docstring_and_valid_schemas_without_defaults():
     jsonschema.validate(result.json.parse(), described.result_schema.parse())
 
 
-def test_a_misspelt_member_is_a_fault_if_a_default_would_replace_it():
+def test_a_misspelt_member_gets_a_warning_if_a_default_would_replace_it():
     """Other unknown members pass, as those of a webhook must."""
     lines = [{"SKU": "a", "cuont": 2}, {"sku": "a", "colour": 2}, {"SKU": "a", "count": 2, "counts": []}]
+    warning = "cart.parent.lines[0] has the unknown member 'cuont' (did you mean count?)"
 
-    assert faults_of(order, [{"lines": lines}]) == [
-        "cart.lines[0] has the unknown member 'cuont' (did you mean count?)"
-    ]
+    schema = describe_workflow(order).input_schema.parse()
+
+    assert check_arguments(schema, [{"lines": [], "parent": {"lines": lines}}], {}) == ([], [warning])
 
 
 def test_a_schema_that_is_too_large_keeps_the_names():
@@ -190,7 +191,7 @@ def test_a_schema_with_endless_unions_is_checked_in_bounded_time():
         "$defs": {"a": {"anyOf": [{"type": "array", "items": loop}] * 9}},
     }
 
-    assert list_faults(schema, [json.loads("[" * 10 + "1" + "]" * 10)], {}) == []
+    assert check_arguments(schema, [json.loads("[" * 10 + "1" + "]" * 10)], {}).faults == []
 
 
 WORDS = ["a", "type", "object", "array", "properties", "required", "items", "anyOf", "$ref", "#/$defs/a", "$defs"]
@@ -204,5 +205,5 @@ JSON = st.recursive(
 @given(JSON, JSON)
 def test_any_json_may_be_a_schema(schema, form):
     """Workers in other languages publish what they like."""
-    assert len(list_faults(schema, *split_input(form))) <= FAULTS_MAX
+    assert len(check_arguments(schema, *split_input(form)).faults) <= FAULTS_MAX
     assert isinstance(format_parameters(schema), str)

@@ -17,6 +17,7 @@ from loom.wire.paths import PATHS, Path
 from loom.wire.scopes import Scope
 from loom_event_store.api.results import ends_route
 from loom_event_store.api.streams import open_stream, wants_stream
+from loom_event_store.api.withholding import withhold
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.wakeups import OnWrite
 from loom_servicekit.access.gate import Need
@@ -63,7 +64,7 @@ def _choose_act(path: Path, store: EventStore, polls: LongPolls, on_write: OnWri
         if path.call in ANSWERING:
             metrics.APPEND.series_of(ANSWERING[path.call])(time.perf_counter() - began_at)
         on_write(call, answer)
-        return answer
+        return withhold(call, answer, request.caller)
 
     return hold if path.long_poll else read if issubclass(path.call, c.Query) else write
 

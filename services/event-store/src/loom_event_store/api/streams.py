@@ -16,7 +16,7 @@ from loom.kernel.model.heads import ENDED, Status
 from loom.kernel.model.raw_json import encode
 from loom_event_store.polls.long_polls import LongPolls
 from loom_servicekit.api.routes import Request
-from loom_servicekit.http.headers import STREAM_HEADERS, read_header
+from loom_servicekit.http.headers import STREAM_HEADERS, Headers, list_headers
 
 MEDIA_TYPE = "text/event-stream"
 HEARTBEAT_MS = 10_000  # so that both ends and proxies can tell a quiet connection from a dead one
@@ -25,12 +25,26 @@ STREAM_S = 300.0  # then the browser connects again, and its access is checked a
 ONE_LINE = str.maketrans({"\n": " ", "\r": " ", "\x85": r"\u0085", "\u2028": r"\u2028", "\u2029": r"\u2029"})
 """Keeps the value of JSON. CR and LF only occur between its parts. The others only occur in strings, and end a line for
 clients that use Python's `splitlines`."""
+NO_IDS = ("", "null", "undefined", "None")
 _ID = re.compile(r"(\d{1,18})\.(\d{1,18})")
 
 
 def wants_stream(call: object, request: Request) -> bool:
     """Return whether the request is for a log as a stream."""
-    return isinstance(call, c.ReadEvents) and MEDIA_TYPE.encode() in (read_header(request.headers, b"accept") or b"")
+    accepted = list_headers(request.headers, b"accept") if isinstance(call, c.ReadEvents) else ()
+    return any(MEDIA_TYPE.encode() in each.lower() for each in accepted)
+
+
+def read_last_id(headers: Headers) -> str | None:
+    """Return the header Last-Event-ID, or None. Raises Invalid if it has several ids.
+
+    A relay may repeat the header, and may pass on a missing one as an empty text or as its language's word for nothing.
+    """
+    given = b",".join(list_headers(headers, b"last-event-id")).decode("latin-1")
+    ids = {each.strip() for each in given.split(",")} - set(NO_IDS)
+    if len(ids) > 1:
+        raise Invalid("the header Last-Event-ID has several ids: send that of the last message")
+    return next(iter(ids), None)
 
 
 def continue_from(call: c.ReadEvents, last_id: str | None) -> c.ReadEvents:
@@ -43,8 +57,7 @@ def continue_from(call: c.ReadEvents, last_id: str | None) -> c.ReadEvents:
 
 async def open_stream(call: c.ReadEvents, request: Request, polls: LongPolls) -> StreamingResponse:
     """Return the stream. Raises the errors of the call."""
-    last_id = read_header(request.headers, b"last-event-id") or b""
-    call = replace(continue_from(call, last_id.decode("latin-1")), wait_ms=HEARTBEAT_MS)
+    call = replace(continue_from(call, read_last_id(request.headers)), wait_ms=HEARTBEAT_MS)
     if call.after_report is None:
         call = replace(call, after_report=0)
     first = await polls.ask(replace(call, wait_ms=0), request.receive)

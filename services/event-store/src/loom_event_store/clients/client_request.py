@@ -14,6 +14,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.wire.codec import split_query
 from loom.wire.scanner import depth_of
 from loom.wire.scopes import Scope
+from loom_event_store.api.streams import read_last_id
 from loom_event_store.clients.parameters import EXECUTION_ID, NAMESPACE, Parameter
 from loom_servicekit.access.gate import admit_scope
 from loom_servicekit.api.routes import Request
@@ -89,6 +90,8 @@ def _read_query(query: bytes, known: Sequence[str]) -> dict[str, str]:
 
 
 def _locate_text(parameter: Parameter[Any], request: Request, query: dict[str, str]) -> str | None:
+    if parameter.name == "Last-Event-ID":
+        return read_last_id(request.headers)
     if parameter.place == "header":
         return read_single_header(request.headers, parameter.name)
     return (query if parameter.place == "query" else request.names).get(parameter.name)

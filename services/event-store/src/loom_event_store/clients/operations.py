@@ -70,9 +70,7 @@ class Operation:
 
     def _describe(self, parameters: Sequence[Parameter[Any]]) -> dict[str, Any]:
         problems = {status: problem for status, problem in responses_of({}).items() if status != "200"}
-        own = {
-            str(status): describe_content(*response, self.media_type) for status, response in self.responses.items()
-        }
+        own = {str(status): describe_content(*response, self.media_type) for status, response in self.responses.items()}
         described = {
             "tags": [TAG],
             "operationId": self.act.__name__,

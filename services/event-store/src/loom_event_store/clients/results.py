@@ -43,15 +43,17 @@ def check_chain(log: c.Log, chain: int | None, execution_id: ExecutionId) -> Non
 
 
 async def respond_with_state(
-    backend: Backend, request: ClientRequest, execution_id: ExecutionId, log: c.Log
+    backend: Backend, request: ClientRequest, execution_id: ExecutionId, log: c.Log, **more: str
 ) -> Response:
     """Respond with the end in the log, or else with what the execution waits for. Raises Deleted."""
     if log.end is not None:
-        return respond(await describe_end(backend, request, execution_id, log.end), 200)
+        return respond(await describe_end(backend, request, execution_id, log.end) | more, 200)
     why = await backend.ask(c.ReadWhy(namespace=request.namespace, execution_id=execution_id))
     if require_not_deleted(why.head).ended:  # just now; a 202 never has the status of an end
-        return respond_unfinished(request, execution_id, status=Status.RUNNING)
-    return respond_unfinished(request, execution_id, status=why.head.display_status, why=why.sentence, next=why.next)
+        return respond_unfinished(request, execution_id, status=Status.RUNNING, **more)
+    return respond_unfinished(
+        request, execution_id, status=why.head.display_status, why=why.sentence, next=why.next, **more
+    )
 
 
 def respond_unfinished(request: ClientRequest, execution_id: ExecutionId, **members: Any) -> Response:
@@ -88,6 +90,7 @@ def _show_failure(status: Status, payload: RawJson) -> dict[str, object]:
 
 
 ID = describe_text("The id of the execution.")
+_WARNING = describe_text("Only for a start: why it may never run, or which members of its arguments look misspelt.")
 
 SCHEMAS = {
     "Result": {
@@ -99,6 +102,7 @@ SCHEMAS = {
             "status": describe_text("`completed`, `failed` or `cancelled`. `continued` for the id of an earlier run."),
             "result": {"description": "What the workflow has returned, if it has completed."},
             "failure": {**refer_to("ResultFailure"), "description": "The cause, if it has failed or was cancelled."},
+            "warning": _WARNING,
             "coded": {
                 "type": "boolean",
                 "description": "True if the result or the failure's details went through the workers' codec. They are "
@@ -124,7 +128,7 @@ SCHEMAS = {
             "id": ID,
             "status": describe_text("`pending`, `runnable`, `running`, `parked` or `blocked`."),
             "why": describe_text("What the execution is waiting for, in words. A start only has it with `wait`."),
-            "warning": describe_text("A reason why the execution may never run. Only a start without `wait` has it."),
+            "warning": _WARNING,
             "next": describe_text("How the execution continues, or what you have to do. It comes with `why`."),
         },
     },

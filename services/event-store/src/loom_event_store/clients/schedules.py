@@ -102,7 +102,7 @@ _RESPONSE = {
     "status": describe_text("`active` or `paused`."),
     "when": describe_text("Its times in words."),
     "upcoming": {"type": "array", "items": {"type": "string"}, "description": "When the next five start, in ISO 8601."},
-    "warning": describe_text("Why its executions may never run."),
+    "warning": describe_text("Why its executions may never run, or which members of the input look misspelt."),
 }
 
 PUT = Operation(

@@ -41,7 +41,7 @@ PRIORITY = number("priority", "Workers get a higher priority first. The default 
 CHECK = flag(
     "check", "With `false`, start it although the name or the arguments don't fit what workers have published."
 )
-KEY = idempotency_key("Any text. If you repeat the request with it, you get the same execution.")
+KEY = idempotency_key("Any text. If you repeat the request with it and the same `id`, you get the same execution.")
 
 
 async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
@@ -50,12 +50,12 @@ async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
     if wait_ms is not None:
         request.require(Scope.READ)
     started, warning = await _start(backend, request)
+    more = {"warning": warning} if warning else {}
     if wait_ms is not None:
         request.forget_body()
         with suppress(Contended):  # an error would make the client start a second execution
-            return await _await_result(backend, request, started, Wait(backend, request, wait_ms))
-    members = {"status": started.status} | ({"warning": warning} if warning else {})
-    return results.respond_unfinished(request, started.execution.execution_id, **members)
+            return await _await_result(backend, request, started, Wait(backend, request, wait_ms), **more)
+    return results.respond_unfinished(request, started.execution.execution_id, status=started.status, **more)
 
 
 async def _start(backend: Backend, request: ClientRequest) -> tuple[c.Started, str | None]:
@@ -83,7 +83,9 @@ def _read_start(request: ClientRequest) -> c.Start:
     )
 
 
-async def _await_result(backend: Backend, request: ClientRequest, started: c.Started, wait: Wait) -> Response:
+async def _await_result(
+    backend: Backend, request: ClientRequest, started: c.Started, wait: Wait, **more: str
+) -> Response:
     """Wait until the execution has ended, the time is over, or the execution is blocked and needs an operator."""
     execution_id, poll_ms = started.execution.execution_id, FIRST_POLL_MS
     call = c.ReadEvents(namespace=request.namespace, execution_id=execution_id, from_seq=c.END)
@@ -91,7 +93,7 @@ async def _await_result(backend: Backend, request: ClientRequest, started: c.Sta
         log = await wait.poll(call, poll_ms)
         results.check_chain(log, started.chain, execution_id)
         if is_enough(log) or not wait.left_ms or await _is_blocked(backend, request, execution_id, log):
-            return await results.respond_with_state(backend, request, execution_id, log)
+            return await results.respond_with_state(backend, request, execution_id, log, **more)
         poll_ms *= 2
 
 

@@ -12,14 +12,14 @@ from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
 from loom.ids import ExecutionId, Namespace, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.explain.queries import POLL_SEEN_MS
-from loom.kernel.store.argument_check import format_parameters, list_faults
+from loom.kernel.store.argument_check import check_arguments, format_parameters
 
 PAGES_MAX = 10  # of workflows, among which the nearest name is looked for
 
 
 @dataclass(frozen=True, slots=True)
 class Doubt:
-    """A reason why a start will probably never run. Without a `refusal`, its worker may just not have started yet."""
+    """A reason why a start will probably never run, or not as meant. Without a `refusal`, the start may be right."""
 
     text: str
     refusal: type[LoomError] | None = None
@@ -30,7 +30,7 @@ async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) ->
     everything = c.ListWorkflows(namespace=start.namespace)
     own = replace(everything, workflow=start.workflow, code_version=start.code_version, queue=start.queue, limit=1)
     if known := (await ask(own)).items:
-        return _check_arguments(known[0], start, is_typed=is_typed)
+        return _doubt_arguments(known[0], start, is_typed=is_typed)
     neighbours = [item async for item in _list_polled(ask, replace(everything, queue=start.queue))]
     elsewhere = [item async for item in _list_polled(ask, replace(own, queue=None, limit=everything.limit))]
     if not neighbours and not elsewhere:
@@ -47,15 +47,16 @@ async def doubt_schedule(
     return await locate_doubt(ask, like, is_typed=is_typed)
 
 
-def _check_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) -> Doubt | None:
+def _doubt_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) -> Doubt | None:
     """Return the doubt if the input doesn't fit the workflow's schema."""
     if known.input_schema is None:
         return None
     schema, form = known.input_schema.parse(), start.input.parse()
-    faults = list_faults(schema, *split_input(form), is_typed=is_typed)
+    faults, warnings = check_arguments(schema, *split_input(form), is_typed=is_typed)
     if not faults:
-        return None
-    if not list_faults(schema, [form], {}) and list_faults(schema, [""], {}):
+        return Doubt(f"the worker drops members that it doesn't know: {'; '.join(warnings)}") if warnings else None
+    faults += warnings
+    if not check_arguments(schema, [form], {}).faults and check_arguments(schema, [""], {}).faults:
         faults.append("to pass all this as one argument, put it into a list")
     return Doubt(
         f"the arguments don't fit {known.workflow}({format_parameters(schema)}): {'; '.join(faults)}", UnfitArguments

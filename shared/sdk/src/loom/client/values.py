@@ -218,7 +218,12 @@ class Values:
         if event.kind == EventKind.EXECUTION_KEPT:  # its values are read when the run takes them
             return event
         paths = _VALUES.get(event.kind) or (_DETAILS.get(event.kind, ()),)
-        payload = await self._read_at(event.payload, paths, may_dangle=event.kind in _FROM_OUTSIDE)
+        try:
+            payload = await self._read_at(event.payload, paths, may_dangle=event.kind in _FROM_OUTSIDE)
+        except ValueError as error:
+            if self._codec is None and event.kind == EventKind.MESSAGE_CONSUMED:
+                raise _explain_coded_message(event) from error
+            raise
         types = None if event.types is None else await self.read(event.types)
         return (
             event if payload is event.payload and types is event.types else replace(event, payload=payload, types=types)
@@ -285,6 +290,14 @@ class Values:
         if self._on_coded is not None:
             self._on_coded(data)
         return self._codec.decode(data)
+
+
+def _explain_coded_message(event: Event) -> ValueError:
+    form = event.payload.parse()
+    return ValueError(
+        f'the message "{form.get("name")}" with the id {form.get("message_id")} is marked as {CODED}, '
+        "so it went through a codec: pass its sender's `codec` to this worker or client"
+    )
 
 
 def _mark_coded(data: bytes) -> RawJson:

@@ -6,12 +6,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from pydantic import PydanticUserError
-from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
+from pydantic.json_schema import JsonSchemaValue
 
 from loom.client.payloads.annotations import locate_adapter
 from loom.client.payloads.plain import encode_plain
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.decision_check import ALIASES, CLASS, shorten_class
+from loom.worker.schema_gaps import WithHiddenChoices
 
 
 def make_schema(annotation: Any) -> RawJson:
@@ -25,7 +26,7 @@ def make_schema(annotation: Any) -> RawJson:
     raise TypeError(f"a decision can't be a {annotation}, which has no JSON Schema: use a dataclass or a model")
 
 
-class _Generator(GenerateJsonSchema):
+class _Generator(WithHiddenChoices):
     """Adds the keywords of `decision_check`, and closes objects unless their class allows extra members."""
 
     def model_schema(self, schema: Any) -> JsonSchemaValue:

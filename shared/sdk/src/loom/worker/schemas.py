@@ -8,15 +8,16 @@ from inspect import Parameter
 from typing import Any
 
 from pydantic import TypeAdapter
-from pydantic.json_schema import GenerateJsonSchema, JsonSchemaMode, JsonSchemaValue
+from pydantic.json_schema import JsonSchemaMode, JsonSchemaValue
 
 from loom.client.payloads.annotations import locate_adapter, read_annotation, read_signature
 from loom.kernel import calls as c
 from loom.kernel.model.pages import size_of
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.store.argument_check import OTHER_NAME, POSITIONAL, POSITIONAL_ONLY, REST, UNCHECKED
+from loom.kernel.store.argument_check import OTHER_NAME, OTHER_TYPE, POSITIONAL, POSITIONAL_ONLY, REST, UNCHECKED
 from loom.kernel.store.validation import text_form
 from loom.worker.registry import Workflow
+from loom.worker.schema_gaps import WithHiddenChoices, may_accept_more
 
 
 def describe_workflow(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
@@ -78,8 +79,13 @@ def _encode(schema: dict[str, Any]) -> RawJson | None:
     return text if size_of(text) <= c.SCHEMA_BYTES else None
 
 
-class _Generator(GenerateJsonSchema):
+class _Generator(WithHiddenChoices):
     """Marks the places where a worker accepts more than the schema says. Leaves out defaults, which may be secrets."""
+
+    @property
+    def mode(self) -> JsonSchemaMode:
+        """Ignore `json_schema_mode_override`, which doesn't change what a model accepts or writes."""
+        return self._mode
 
     def emit_warning(self, kind: Any, detail: str) -> None:
         pass
@@ -90,17 +96,19 @@ class _Generator(GenerateJsonSchema):
     def default_schema(self, schema: Any) -> JsonSchemaValue:
         return self.generate_inner(schema["schema"])
 
-    def function_before_schema(self, schema: Any) -> JsonSchemaValue:
-        return self._mark(super().function_before_schema(schema))
+    def generate_inner(self, schema: Any) -> JsonSchemaValue:
+        generated = super().generate_inner(schema)
+        if self.mode != "validation" or not may_accept_more(schema, generated):
+            return generated
+        if "ref" in schema and "$ref" in generated:  # other places refer to it, too
+            self.resolve_ref_schema(generated)[UNCHECKED] = True
+        return self._mark(generated)
 
-    def function_wrap_schema(self, schema: Any) -> JsonSchemaValue:
-        return self._mark(super().function_wrap_schema(schema))
+    def bytes_schema(self, schema: Any) -> JsonSchemaValue:
+        return self._add_type(super().bytes_schema(schema), "object")
 
-    def function_plain_schema(self, schema: Any) -> JsonSchemaValue:
-        return self._mark(super().function_plain_schema(schema))
-
-    def generator_schema(self, schema: Any) -> JsonSchemaValue:
-        return self._mark(super().generator_schema(schema))
+    def decimal_schema(self, schema: Any) -> JsonSchemaValue:
+        return self._add_type(super().decimal_schema(schema), "array")
 
     def model_schema(self, schema: Any) -> JsonSchemaValue:
         outer = self.by_alias
@@ -120,6 +128,9 @@ class _Generator(GenerateJsonSchema):
     def _mark(self, generated: JsonSchemaValue) -> JsonSchemaValue:
         return {**generated, UNCHECKED: True} if self.mode == "validation" else generated
 
+    def _add_type(self, generated: JsonSchemaValue, kind: str) -> JsonSchemaValue:
+        return {**generated, OTHER_TYPE: kind} if self.mode == "validation" else generated
+
     def _add_names(self, generated: JsonSchemaValue, fields: Mapping[str, Any]) -> JsonSchemaValue:
         """Add the names of fields that have an alias, because workers accept both."""
         members = generated.get("properties", {})
@@ -127,6 +138,8 @@ class _Generator(GenerateJsonSchema):
             match field.get("validation_alias"):
                 case str(alias) if alias != name and alias in members:
                     members[alias] = {**members[alias], OTHER_NAME: name}
+                case str(alias) if alias != name and name in members:
+                    members[name] = {**members[name], OTHER_NAME: alias}
                 case [*_]:  # several aliases, or a path
                     return self._mark(generated)
-        return generated
+        return self._mark(generated) if len(members) < len(fields) else generated  # some are hidden

@@ -103,9 +103,9 @@ class BodyLimit:
             else:
                 await self._reserve(scope, body, size)
             scope[BODY] = await self._read(body)
+            if size and scope[BODY] == b"":
+                _settle_missing_body(scope)
             if scope[BODY] is not None:
-                if len(scope[BODY]) < size:
-                    _settle_short(scope, body)
                 await self._app(scope, _replay(scope, receive), send)
         except LoomError as error:  # raised above: the application turns its own errors into responses
             body.free()
@@ -178,11 +178,6 @@ class _Body:
             raise Busy(f"requests of {self.room.held_bytes} bytes are under way: try again")
         self.size = size
 
-    def shrink(self, size: int) -> None:
-        if self.room is not None and size < self.size:
-            self.room.free(self.size - size)
-            self.size = size
-
     def set_aside(self) -> bool:
         if self.room is not None and self.room is not self.waiting_room and self.waiting_room.take_if_free(self.size):
             self.free()
@@ -195,13 +190,14 @@ class _Body:
             self.room = None
 
 
-def _settle_short(scope: Scope, body: _Body) -> None:
-    """Handle a body that is shorter than its headers allow. Raises Invalid if the server's parser has skipped it."""
-    headers = scope["headers"]
-    if not scope[BODY] and read_header(headers, b"upgrade") is not None and scope["method"] != "GET":
+def _settle_missing_body(scope: Scope) -> None:
+    """Free the room of a body that was announced and is empty. A relay may send even the GET of a stream in chunks.
+
+    Raises Invalid if the server's parser has skipped the body, as it does after the header Upgrade.
+    """
+    if scope["method"] != "GET" and read_header(scope["headers"], b"upgrade") is not None:
         raise Invalid("a request with the header Upgrade can't have a body: set your client to HTTP/1.1")
-    if read_header(headers, b"transfer-encoding") is not None:  # a relay may send even the GET of a long stream so
-        body.shrink(len(scope[BODY]))
+    drop_body(scope)
 
 
 def _admit_stranger(size: int) -> int:

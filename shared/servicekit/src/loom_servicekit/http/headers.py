@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from loom.errors import Invalid
 
 JSON = b"application/json"
-STREAM_HEADERS = {"Cache-Control": "no-store", "X-Accel-Buffering": "no"}
-"""They make proxies pass on each part of a response at once."""
+STREAM_HEADERS = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
+"""They make proxies pass on each part of a response at once, and not collect it for compression."""
 
 Headers = Sequence[tuple[bytes, bytes]]
 """Names in lower case with their values, as ASGI has them."""

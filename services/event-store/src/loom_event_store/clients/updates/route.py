@@ -10,7 +10,7 @@ from starlette.responses import Response
 from loom.errors import Contended
 from loom.kernel.store.validation import TextForm
 from loom.wire.scopes import Scope
-from loom_event_store.api.streams import MEDIA_TYPE, STREAM_S
+from loom_event_store.api.streams import MEDIA_TYPE, NO_IDS, STREAM_S
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to
@@ -22,7 +22,9 @@ from loom_servicekit.api.schemas import schema_of
 
 _MESSAGES = get_args(m.Message)
 _TYPES = [m.type_of(message) for message in _MESSAGES]
-_ID = TextForm(rule="must be the id of a message of this stream", pattern=f"{m.LAST_ID}|{m.CURSOR_ID}")
+_ID = TextForm(
+    rule="must be the id of a message of this stream", pattern="|".join((m.LAST_ID, m.CURSOR_ID, *NO_IDS)), shortest=0
+)
 _SOME_TYPES = TextForm(
     rule=f"must be some of {', '.join(_TYPES)}, with commas between them",
     pattern="({0})(,({0}))*".format("|".join(_TYPES)),
@@ -43,7 +45,7 @@ async def stream_updates(backend: Backend, request: ClientRequest) -> Response:
         return Response(status_code=204)
     only, wait_ms = request.get(ONLY), request.get(WAIT)
     options = Options(
-        after=None if last_id is None else m.parse_id(last_id),
+        after=None if last_id is None or last_id in NO_IDS else m.parse_id(last_id),
         all_runs=request.get(ALL_RUNS) is not False,
         wait_for_start=request.get(WAIT_FOR_START) is True,
         unwanted=() if only is None else set(_TYPES) - set(only.split(",")),

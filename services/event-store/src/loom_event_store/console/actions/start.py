@@ -10,7 +10,7 @@ from starlette.responses import Response
 from loom.client.outgoing import derive_id
 from loom.client.start_checks import locate_doubt
 from loom.client.values import Values
-from loom.errors import NotFound
+from loom.errors import Invalid, NotFound
 from loom.ids import ExecutionId, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL
@@ -23,6 +23,7 @@ from loom_event_store.console.forms.typed import locate_value, read_value
 from loom_event_store.console.links import listing_of
 
 ID = Field(name="id", label="Execution ID", kind="line", hint="By default the workflow's name with a random suffix.")
+WARNED = f"{SEEN}-warning"  # the form has come back once, so a doubt no longer stops it
 _JSON = Field(name="input", label="Arguments", kind="json", hint="A list, or an object that has them by name.")
 
 
@@ -31,11 +32,12 @@ async def _ask(form: Form) -> Question:
     arguments, key = _make_arguments(form, known), str(WorkflowKey(known.workflow, known.code_version))
     given = locate_value(arguments, form.data) or ("ARGUMENTS" if arguments.is_required else None)
     queue = known.queue != "default" and known.queue
+    pins = pin(known.code_version), bool(form.data) and pin("yes", WARNED)
     return Question(
         title=f"Start {known.workflow}",
         text=(known.description or "").partition("\n\n")[0],
         back=listing_of(form.namespace, workflow=known.workflow),
-        shown=(div(".subject")[span[key], span(".quiet")[f"on the queue {known.queue}"]], pin(known.code_version)),
+        shown=(div(".subject")[span[key], span(".quiet")[f"on the queue {known.queue}"]], pins),
         fields=(arguments, ID),
         note=(READABLE, " An empty optional field gets its default.", _offer_json(form, arguments)),
         choices=(Choice("Start it"),),
@@ -62,6 +64,8 @@ async def _act(form: Form) -> Response:
     )
     if (doubt := await locate_doubt(form.ask, call)) and doubt.refusal:
         raise doubt.refusal(doubt.text)
+    if doubt and WARNED not in form.data:
+        raise Invalid(f"{doubt.text}. If that is right, press the button again")
     await form.ask(replace(call, input=await Values(form.ask, form.namespace).write(call.input)))
     return form.go_to(form.address_of(call.execution_id))
 

@@ -15,6 +15,7 @@ from pydantic_core import PydanticCustomError
 from loom.client.payloads import former
 from loom.client.payloads.annotations import read_annotation, read_result_type, read_signature
 from loom.client.payloads.digits import Digits, resolve_digits
+from loom.client.payloads.encoded_bytes import note_bytes
 from loom.client.payloads.expected import Expected
 from loom.client.payloads.notes import NO_NOTE, Note, read_item_note
 from loom.client.payloads.packing import Packer
@@ -50,13 +51,15 @@ class Converter:
     """Converts values so that they arrive with their type and data. `has_codec`: secrets may travel.
 
     `warns`: log a warning if a model stays a dict for lack of an annotation. `subject` names a value in messages, such
-    as `the result of step price`.
+    as `the result of step price`. `reads_base64`: bytes in their JSON form need no note.
     """
 
-    def __init__(self, *, has_codec: bool, warns: bool = True) -> None:
+    def __init__(self, *, has_codec: bool, warns: bool = True, reads_base64: bool = True) -> None:
         self._has_codec = has_codec
         self._warns = warns
         self._has_digits = False
+        self._reads_base64 = reads_base64
+        self._has_base64 = False
 
     def pack(self, value: Any, subject: str, annotation: Any = UNKNOWN) -> Packed:
         """Return the value for a receiver with this annotation. Raises UnsupportedValue if it wouldn't arrive whole."""
@@ -84,6 +87,7 @@ class Converter:
 
     def parse(self, text: RawJson) -> Any:
         """Parse JSON that any program may have written, for `unpack` and `unpack_input`. Numbers keep their digits."""
+        self._has_base64 = self._has_base64 or (self._reads_base64 and '"base64"' in text)
         try:
             return json.loads(text, parse_float=self._read_number)
         except ValueError:  # an integer has too many digits
@@ -106,6 +110,8 @@ class Converter:
     def _unpack(self, form: Any, note: Note, annotation: Any, subject: str) -> Any:
         if self._has_digits:
             form = resolve_digits(form, Expected.of(annotation))
+        if self._has_base64 and (not note or "text" in note):
+            note = note_bytes(form, Expected.of(annotation)) or note
         try:
             return unpack(form, note, annotation, subject, warns=self._warns)
         except ValidationError as error:
@@ -172,7 +178,7 @@ class FormerConverter(Converter):
 
 def choose_converter(replay: int, *, has_codec: bool) -> Converter:
     """Return the converter for a log with these replay rules."""
-    return (Converter if replay > 3 else FormerConverter)(has_codec=has_codec)
+    return (Converter if replay > 3 else FormerConverter)(has_codec=has_codec, reads_base64=replay >= 7)
 
 
 def encode_note(note: Note) -> RawJson | None:

@@ -54,6 +54,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return format_unanswered(reason.count or 0, reason.detail)
         case "set-aside":
             return f"has set its last message aside: {reason.detail}"
+        case "worker-failed":
+            return f"has made no progress since this report: {reason.detail}"
         case "refused-decision":
             return f'asks again as "{reason.key}", because it has refused a decision: {reason.detail}'
         case "will-block":
@@ -233,6 +235,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
     beside += [(way[-1], each) for each in way[-1].reasons if each.code == "rate" and each is not reason]
+    beside += [(way[-1], each) for each in way[-1].reasons if each.code == "worker-failed"]
     more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
     return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"
 

@@ -236,6 +236,8 @@ def _why_quarantined(head: Head, diagnostics: Diagnostics) -> Reason:
 def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
     yield from diagnostics.maps
     yield from diagnostics.missed
+    if head.failure and head.status is Status.RUNNING and head.quarantined_at is None:  # a quarantine names it itself
+        yield Reason(code="worker-failed", detail=head.failure)
     for approval in diagnostics.approvals:
         if approval.problem:
             yield Reason(code="refused-decision", key=approval.key, detail=approval.problem)

@@ -1,7 +1,7 @@
 """The check of a workflow's arguments against the schema that its worker has published.
 
 It only finds what a worker is certain to refuse: a wrong number or name of arguments, a missing member, and an object
-or a list in the wrong place. It also finds a misspelt member, whose default a worker would silently use.
+or a list in the wrong place. A member that only looks misspelt may be right, so it gets a warning.
 Pydantic accepts `"17"` for a number, so types aren't checked. What is too large to check passes.
 """
 
@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from difflib import get_close_matches
 from itertools import islice
-from typing import Any
+from typing import Any, NamedTuple
 
 from loom.kernel.store.json_schema import Visit, Walker, read, read_names
 
@@ -18,6 +18,7 @@ POSITIONAL = "x-positional"  # the names of the arguments that a list has, in th
 POSITIONAL_ONLY = "x-positional-only"  # the names of those that an object can't have
 REST = "x-rest"  # the schema of further arguments in a list
 UNCHECKED = "x-unchecked"  # a validator may accept other values here
+OTHER_TYPE = "x-other-type"  # `object` or `array`, which a worker accepts for this single value, too
 OTHER_NAME = "x-other-name"  # of a member with an alias
 
 FAULTS_MAX = 10
@@ -27,16 +28,23 @@ _KINDS = {"object": "an object", "array": "a list"}
 _SINGLE = "a single value"
 
 
-def list_faults(schema: Any, args: list[Any], kwargs: dict[str, Any], *, is_typed: bool = False) -> list[str]:
-    """Return up to FAULTS_MAX faults of arguments by position, or else by name.
+class Verdict(NamedTuple):
+    """Up to FAULTS_MAX of each. A worker refuses `faults`, and drops the members in `warnings`."""
+
+    faults: list[str]
+    warnings: list[str]
+
+
+def check_arguments(schema: Any, args: list[Any], kwargs: dict[str, Any], *, is_typed: bool = False) -> Verdict:
+    """Check arguments by position, or else by name.
 
     `is_typed`: they are words of a command, which a parameter for a text gets as they were typed.
     """
     if not isinstance(schema, dict):
-        return []
+        return Verdict([], [])
     check = _Check(schema, is_typed)
     faults = check.by_name(schema, kwargs) if kwargs else check.by_position(schema, args)
-    return list(islice(faults, FAULTS_MAX))
+    return Verdict(list(islice(faults, FAULTS_MAX)), check.warnings[:FAULTS_MAX])
 
 
 def format_parameters(schema: Any) -> str:
@@ -58,6 +66,7 @@ class _Check(Walker):
     def __init__(self, root: dict[str, Any], is_typed: bool) -> None:
         super().__init__(root)
         self._is_typed = is_typed
+        self.warnings: list[str] = []
 
     def by_position(self, schema: dict[str, Any], args: list[Any]) -> Iterator[str]:
         names, parameters = read_names(schema, POSITIONAL), read(schema, "properties", dict)
@@ -95,6 +104,8 @@ class _Check(Walker):
         match schema:
             case {"prefixItems": _}:
                 return  # a named tuple may be an object, too
+            case _ if _KINDS.get(read(schema, OTHER_TYPE, str)) == _kind_of(at.value):
+                return
             case {"$ref": str(reference)}:
                 is_definition = reference.rpartition("/")[0] == "#/$defs"
                 yield from self.descend({"$ref": reference} if is_definition else {}, at)
@@ -108,13 +119,17 @@ class _Check(Walker):
                 yield from self.descend({"items": schema.get("items")}, at)
 
     def check_union(self, alternatives: list[Any], at: Visit) -> Iterator[str]:
-        """If no alternative fits, yield the faults of the first one that has the value's kind."""
-        found: list[list[str]] = []
+        """Take the verdict of the alternative that fits best, or else of the first one that has the value's kind."""
+        found: list[Verdict] = []
         for alternative in alternatives:
-            if not (faults := list(islice(self.check(alternative, at), FAULTS_MAX))):
+            earlier, self.warnings = self.warnings, []
+            found.append(Verdict(list(islice(self.check(alternative, at), FAULTS_MAX)), self.warnings))
+            self.warnings = earlier
+            if not any(found[-1]):
                 return
-            found.append(faults)
-        yield from min(found, key=lambda faults: faults[0].startswith(f"{at.path} should be"))
+        best = min(found, key=lambda each: [fault.startswith(f"{at.path} should be") for fault in each.faults[:1]])
+        self.warnings += best.warnings
+        yield from best.faults
 
     def check_item(self, schema: Any, item: Any, key: int | str, parent: dict[str, Any], at: Visit) -> Iterator[str]:
         """Name no key of a dict, because those are the user's data."""
@@ -126,8 +141,10 @@ class _Check(Walker):
         for name in read_names(schema, "required"):
             if name not in at.value and read(members.get(name), OTHER_NAME, str) not in at.value:
                 yield f"{at.path}.{name} is missing"
-        if members and not others:
+        if members and others is False:
             yield from self._find_misspelt(members, at)
+        elif members and not others:
+            self.warnings += self._find_misspelt(members, at)
         yield from self.descend({"properties": members} if members else {"additionalProperties": others}, at)
 
     def _find_misspelt(self, members: dict[str, Any], at: Visit) -> Iterator[str]:
