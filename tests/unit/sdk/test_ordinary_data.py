@@ -4,8 +4,10 @@
 import asyncio
 import logging
 import math
+from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
+from random import Random
 from typing import Annotated
 
 import pytest
@@ -183,6 +185,7 @@ TOLERATED = {
     "too few members to collect": (lambda ctx: ctx.gather(charge(), policy=2, on_error="collect"), ["card"]),
     "the same child twice": (gather_twice, ([0, 0], ["child"])),
     "no items, and no limit": (lambda ctx: ctx.map(charge, [], limit=0), []),
+    "no timeout": (lambda ctx: within(ctx, None, charge), None),
     "a label from data": (lambda ctx: charge.options(label="Ada\nLovelace\0" * 50)(), "card"),
 }
 
@@ -215,6 +218,9 @@ MISUSES = {
     "already has a child": lambda ctx: [ctx.start_child(child.options(key="k"), each) for each in (1, 2)],
     "count of the rate": lambda ctx: loom.Rate("mail", 0),
     "invalid retry policy": lambda ctx: loom.Retry(0),
+    "not None": lambda ctx: ctx.sleep(None),
+    "4300 digits": lambda ctx: charge(10**5000),
+    "at most 100 names": lambda ctx: ctx.approval("refund", by=map(str, range(101))),
     "NaN": lambda ctx: ctx.sleep(math.nan),
     "with a time zone": lambda ctx: ctx.sleep(ctx.now().replace(tzinfo=None)),
     "needs a datetime": lambda ctx: ctx.sleep(date(2030, 1, 1)),
@@ -238,6 +244,26 @@ async def test_an_unusable_argument_blocks_until_the_code_is_fixed(env, text):
 
     assert await env.client.result("w") is None
     assert charged == ["card"]
+
+
+@pytest.mark.parametrize("is_child", [False, True])
+@scene
+async def test_a_call_that_the_store_finds_malformed_blocks_until_the_code_catches_it(env, is_child):
+    caught = []
+
+    async def careless(ctx):
+        with suppress(*caught):
+            await (ctx.run_child(child.options(key="k" * 300)) if is_child else ctx.send("a@b", "paid", start=child))
+
+    assert await run(env, careless) == "blocked"
+    caught.append(WorkflowError)
+    await env.client.resume("w")
+
+    assert await env.client.result("w") is None
+
+
+def test_a_huge_factor_of_a_retry_reaches_the_cap():
+    assert loom.Retry(99, factor=1e10, cap=7, jitter=False).pause_ms(70, Random(0)) == 7000
 
 
 @scene
@@ -367,6 +393,12 @@ MUTANTS = {
         "is_misuse",
         lambda error: False,
         lambda _: test_an_unusable_argument_blocks_until_the_code_is_fixed(text="a tag must be"),
+    ),
+    "a malformed call fails": (
+        bugs,
+        "blame_arguments",
+        lambda error: error,
+        lambda _: test_a_call_that_the_store_finds_malformed_blocks_until_the_code_catches_it(is_child=False),
     ),
     "no constraint is noticed": (
         registry,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 from dataclasses import replace
+from typing import Any
 
 from loom.errors import AlreadyExists, KeyReused
 from loom.kernel import calls as c
@@ -152,7 +153,7 @@ async def a_sender_learns_whether_it_has_used_the_id_itself(harness: Harness) ->
     receiver, sender, other = [await harness.start_owned() for _ in range(3)]
     await receiver.send(message_id="m", payload=mark(b"one"), sender=sender.held_credential)
 
-    async def is_own(name: str = "mail", **members: object) -> bool:
+    async def is_own(name: str = "mail", **members: Any) -> bool:
         error = await check_refused(KeyReused, receiver.send(name, message_id="m", payload=mark(b"two"), **members))
         return bool(error.extensions.get("is_own"))
 

@@ -65,10 +65,12 @@ def ms_left(duration: Duration | None) -> int | None:
     """Return a delay or timeout in whole milliseconds, from 0 to WAIT_MAX_MS. Raises ValueError if it is no number."""
     if duration is None:
         return None
+    seconds = math.nan
     try:
+        seconds = _seconds_of(duration)
         return min(ms_of(duration), WAIT_MAX_MS)
     except (ValueError, OverflowError) as error:
-        if isinstance(duration, str) or math.isnan(seconds := _seconds_of(duration)):
+        if math.isnan(seconds):
             raise as_misuse(error) from None
         tolerate(error)
         return 0 if seconds < 0 else WAIT_MAX_MS

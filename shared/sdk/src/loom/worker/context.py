@@ -7,7 +7,7 @@ import uuid
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import AbstractAsyncContextManager
-from datetime import UTC, date, datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 from functools import partial
 from random import Random
 from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
@@ -15,7 +15,7 @@ from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
 from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import UNKNOWN
 from loom.client.workflow_ref import Close, Scope, WorkflowRef, as_ref
-from loom.clock import Duration, ms_left
+from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.model.events import Event, kind_of
@@ -138,8 +138,7 @@ class Context:
         The timer survives restarts. If the execution has nothing else to do, it uses no worker meanwhile. A time in the
         past or a negative duration ends at once, as all timeouts do. Raises TypeError for a time without a zone.
         """
-        sleep = Sleep.until(duration, self._now) if isinstance(duration, date) else Sleep(ms_left(duration))
-        return self._commands.ask("sleep", sleep)
+        return self._commands.ask("sleep", Sleep.of(duration, self._now))
 
     @overload
     def receive(
@@ -250,16 +249,18 @@ class Context:
         """
         return await self._approvals.ask(name, show, type, by, ms_left(timeout))
 
-    def timeout(self, duration: Duration) -> AbstractAsyncContextManager[None]:
+    def timeout(self, duration: Duration | None) -> AbstractAsyncContextManager[None]:
         """Limit the time for a block of code, like asyncio.timeout: `async with ctx.timeout(60):`.
 
-        `duration` is in seconds or a timedelta. Raises TimeoutError if the block takes longer.
+        `duration` is in seconds or a timedelta, or None for no limit. Raises TimeoutError if the block takes longer.
 
         The children of its `run_child` calls are cancelled first, unless they have a `key`, are shielded or abandoned.
         The timeout waits for their end, but not for one that is blocked or has no worker. If a child completes anyway,
         its call returns the result.
         """
-        return self._timeout(self._commands.ask("timeout", Sleep(ms_left(duration))))
+        return self._timeout(
+            self._commands.ask("timeout", Sleep(WAIT_MAX_MS if duration is None else ms_left(duration)))
+        )
 
     async def wait(
         self,

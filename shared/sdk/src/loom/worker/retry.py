@@ -101,7 +101,10 @@ class Retry:
         return round(min(1000 * (rng.uniform(0, ceiling_s) if self.jitter else ceiling_s), self._left_ms(failing_ms)))
 
     def _ceiling_s(self, attempt: int) -> float:
-        return min(self.cap, self.initial * self.factor ** min(attempt - 1, _DOUBLINGS_MAX))
+        try:
+            return min(self.cap, self.initial * self.factor ** min(attempt - 1, _DOUBLINGS_MAX))
+        except OverflowError:
+            return self.cap
 
 
 DEFAULT_RETRY = Retry()  # this very object means that nobody has chosen a policy

@@ -10,8 +10,8 @@ from pathlib import Path
 import pydantic
 
 from loom.client.failures import describe_exception
-from loom.errors import ChildFailed, LoopRunning, NotReplaySafe, StepFailed, TooLarge, UnsupportedValue
-from loom.misuse import is_misuse
+from loom.errors import ChildFailed, Invalid, LoopRunning, NotReplaySafe, StepFailed, TooLarge, UnsupportedValue
+from loom.misuse import as_misuse, is_misuse
 from loom.worker.effects.outcomes import ResultTooLarge
 
 MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to hold the place and some advice
@@ -37,6 +37,11 @@ def is_bug(error: BaseException) -> bool:
         return error.is_bug
     is_built_in = isinstance(error, _BUILT_IN) and type(error).__module__ == "builtins"
     return is_built_in or isinstance(error, _OF_LOOM) or is_misuse(error)
+
+
+def blame_arguments(error: BaseException) -> BaseException:
+    """Return a store's error, marked as a misuse if it has found the workflow's call malformed."""
+    return as_misuse(error) if type(error) is Invalid else error
 
 
 def locate_bug(error: object) -> BaseException | None:

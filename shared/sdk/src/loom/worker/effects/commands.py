@@ -18,7 +18,7 @@ from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import UNKNOWN, Converter, Packed
 from loom.client.payloads.former import digest_value
 from loom.client.workflow_ref import Close, Scope
-from loom.clock import WAIT_MAX_MS
+from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import KeyReused, UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
@@ -39,7 +39,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store import rates
 from loom.kernel.store.shelves import Item
 from loom.kernel.store.validation import text_form
-from loom.misuse import misuse, tolerate
+from loom.misuse import as_misuse, misuse, tolerate
 from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.fingerprints import Fingerprint
 from loom.worker.effects.maps import Maps
@@ -259,6 +259,13 @@ class Sleep:
     delay_ms: int
     event: str | None = None
     ends_at: Instant | None = None  # instead of the delay, because the workflow's time may be behind
+
+    @classmethod
+    def of(cls, duration: Duration | date | None, now: Instant) -> Sleep:
+        """Return the sleep for a duration, or until a time. Raises TypeError for None."""
+        if duration is None:
+            raise TypeError("ctx.sleep needs a duration or a time, not None")
+        return cls.until(duration, now) if isinstance(duration, date) else cls(ms_left(duration))
 
     @classmethod
     def until(cls, time: date, now: Instant) -> Sleep:
@@ -534,6 +541,8 @@ class Commands:
         except UnsupportedValue as error:
             error.path[:1] = [command.name_argument(str(key)) for key in error.path[:1]]
             raise error.about(f"the arguments of {command.label}") from None
+        except ValueError as error:  # an integer has thousands of digits
+            raise as_misuse(error) from None
         command.digest = command.fingerprint.digest
 
     def check_leaving(self) -> None:

@@ -63,13 +63,13 @@ class Room:
     def locate_overfull(self, left: int, *, is_new_only: bool) -> MapTooLarge | None:
         """Return the error for a map that needs more than `left` events. `is_new_only`: spare those that have begun."""
         changed, self._changed = self._changed, {}
-        errors = (_judge(*each, left) for each in changed.items() if not (is_new_only and each[1].first.is_logged))
+        errors = (_judge(*each, left) for each in changed.items() if not is_new_only or _is_new(*each))
         return next(filter(None, errors), None)
 
 
 def _judge(progress: Progress, use: _Use, left: int) -> MapTooLarge | None:
     """A resume overrules the estimate, unless nothing has begun and even the fewest events are too many."""
-    is_new, share = not use.first.is_logged, (progress.total - progress.begun) / progress.begun
+    is_new, share = _is_new(progress, use), (progress.total - progress.begun) / progress.begun
     least = round(use.events * (share + is_new))
     likely = least + round(use.parks * share * _PARK_EVENTS)
     is_certain = is_new and least > left
@@ -81,6 +81,10 @@ def _judge(progress: Progress, use: _Use, left: int) -> MapTooLarge | None:
         "change the code, so that each of several children maps a part"
         + ("" if is_certain else ". If you only resume the execution, the map goes on and may fail halfway")
     )
+
+
+def _is_new(progress: Progress, use: _Use) -> bool:
+    return not progress.done and not use.first.is_logged
 
 
 def _name(progress: Progress) -> str:

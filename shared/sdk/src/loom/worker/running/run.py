@@ -44,7 +44,7 @@ from loom.worker.driving.rates import Permits
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.driving.shelves import Question
 from loom.worker.driving.undos import LogFull
-from loom.worker.effects.bugs import explain_error, locate_bug, outline_error
+from loom.worker.effects.bugs import blame_arguments, explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (
     Announce,
     AttachChild,
@@ -225,7 +225,7 @@ class Run:
             except Question as question:
                 return await self._block_to_ask(question)
         except EventRejected as error:
-            return await self._fail(error.__cause__ or error)
+            return await self._fail(blame_arguments(error.__cause__ or error))
         except TooLarge as error:  # of a value, perhaps only for a proxy
             return await self._fail(error)
         except Shredded as error:

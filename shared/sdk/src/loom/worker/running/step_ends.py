@@ -58,7 +58,7 @@ class StepEnds:
 
     async def record_failure(self, command: Command, error: BaseException) -> None:
         """Record that a command which has no attempts has failed."""
-        await self._record_end(command, event_factory.step_failed(command, error, self._now()))
+        await self._record_end(command, event_factory.step_failed(command, bugs.blame_arguments(error), self._now()))
 
     def locate_bug(self, error: object) -> BaseException | None:
         """Return the bug that blocks the execution if the workflow function ends with `error`, or None."""
