@@ -4,7 +4,9 @@ import pytest
 
 from loom_conformance.harness import Harness, event
 from loom_conformance.reruns import FAILED, FAILURE, start_failed
+from loom_conformance.shelves import QUESTION
 from loom_conformance.subject import Subject
+from loom_conformance.waits import operator
 
 
 async def fail(shell, *ids):
@@ -117,3 +119,27 @@ async def test_plan_with_handled_children_is_noticed(shell, monkeypatch):
     monkeypatch.setattr("loom.kernel.reruns.rules.why_handled", lambda *_: None)
     with pytest.raises(AssertionError):
         await test_children_that_their_parent_has_dealt_with_are_left_out_of_many(shell)
+
+
+async def test_answers_reach_the_new_runs_from_a_plan_and_from_a_resume(shell, tmp_path):
+    """With answers, --blocked leaves the executions alone that ask nothing."""
+    (planned,) = await fail(shell, "a")
+    plan = str(tmp_path / "plan.json")
+    await shell("rerun", "a", "--keep", "refund", "--repeat", "mail", "--plan", plan)
+    await shell("rerun", "--apply", plan)
+    one, many, other = [await planned.harness.start_owned(execution_id=id) for id in ("one", "many", "other")]
+    for execution, wait in ((one, QUESTION), (many, QUESTION), (other, operator())):
+        await execution.park(wait)
+
+    await shell("resume", "one", "--keep", "refund")
+    await shell("resume", "--blocked", "--repeat", "refund")
+
+    runs = (await planned.read_execution((await planned.head()).ref), one, many)
+    answers = [(await run.log())[-1].payload.parse() for run in runs]
+    assert [(form["keep"], form["repeat"]) for form in answers] == [
+        (["refund"], ["mail"]),
+        (["refund"], []),
+        ([], ["refund"]),
+    ]
+    assert "doesn't ask what to keep" in (await shell("resume", "other", "--keep", "refund")).err
+    assert (await other.head()).display_status == "blocked"

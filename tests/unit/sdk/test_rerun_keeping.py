@@ -16,6 +16,7 @@ from loom.testing.virtual_time import Deadlock
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.driving.shelves import Shelf
 from loom.worker.effects.commands import Command
+from loom.worker.running.keeping import Keeper
 from tests.unit.sdk.test_reruns import ONCE, Compressed, call, download, fail, ids, order, scenario, world
 
 code = {}  # what a deploy has changed
@@ -205,7 +206,8 @@ async def booking(ctx):
     try:
         return await ctx.receive("confirmed", timeout=3600)
     except asyncio.CancelledError:
-        await call("release", 30)
+        await ctx.sleep(30)
+        await call("release")
         raise
     except loom.MessageTimeout:
         return "expired"
@@ -221,14 +223,46 @@ async def trip(ctx):
 
 @scenario(trip, booking, down=["flight"])
 async def test_child_that_is_cleaning_up_is_rerun_when_it_has_ended(env, client):
-    """The parent doesn't get its cancellation."""
-    await fail(env, trip)
+    """The parent doesn't get its cancellation, and leaves it the only slot meanwhile."""
+    await client.set_limit(loom.flow.Limit("ada", running=1))
+    await client.start(trip.options(id="x", group="ada"))
+    await env.until("x", "failed")
+    world.down.clear()
     await asyncio.sleep(10)
 
     await client.rerun("x")
 
     assert await client.result("x") == "expired"
     assert count("release") == 1
+
+
+@loom.workflow
+async def impatient(ctx):
+    """Give a child less time than it may need."""
+    await call("deposit")
+    async with ctx.timeout(60):
+        return await ctx.run_child(slow)
+
+
+@loom.workflow
+async def slow(ctx):
+    """Wait for a message between two steps."""
+    await call("reserve")
+    await ctx.receive("go")
+    return await call("charge")
+
+
+@scenario(impatient, slow)
+async def test_child_that_a_timeout_has_cancelled_goes_on(env, client):
+    """The timeout begins anew."""
+    await fail(env, impatient)
+    (child,) = await list_children(env, "cancelled")
+
+    assert (await client.rerun("x")).start_at == "0/timeout/0"
+    await asyncio.sleep(30)
+    await client.send(child.execution_id, "go")
+
+    assert (await client.result("x"), world.twice) == ("charge", [])
 
 
 @loom.workflow
@@ -342,10 +376,11 @@ async def refund(number: int) -> None:
     world.call(f"refund {number}")
 
 
-def make_step(name):
+def make_step(name, seconds=0):
     """Return a function without arguments that calls the outside."""
 
     async def step():
+        await asyncio.sleep(seconds)
         return world.call(name)
 
     return step
@@ -602,6 +637,41 @@ def test_step_under_a_new_patch_has_its_old_key(patch, start_at):
     test()
 
 
+@loom.workflow
+async def parallel(ctx):
+    """Run tasks side by side. A patch adds one, which gives the others new branches."""
+
+    async def run(step, *args):
+        return await step(*args)
+
+    async def close_over(name):
+        return await ctx.step("closure", make_step(name, 1))
+
+    first = [run(call, "check")] if "patch" in code and ctx.patched("check") else []
+    others = [close_over("a"), close_over("b")] if "closures" in code else [run(close_books, "May")]
+    await asyncio.gather(*first, run(refund, 0), *others, return_exceptions=True)
+
+
+@pytest.mark.parametrize("name", ["close_books", "closure"])
+def test_outcome_whose_task_has_moved_asks(name):
+    """It doesn't run again in its new place, and no closure gets the result of another. The failed step has its key."""
+    code.update({"closures": True} if name == "closure" else {})
+
+    @scenario(parallel, down=["refund 0"])
+    async def test(env, client):
+        await fail(env, parallel, status="completed")
+        code["patch"] = True
+
+        await client.rerun("x")
+        assert await read_question(env) == name
+        await client.resume("x", repeat=[name])
+
+        await client.result("x")
+        assert (len(world.keys("refund 0")), len(set(world.keys("refund 0")))) == (2, 1)
+
+    test()
+
+
 @scenario(attempt)
 async def test_execution_that_was_cancelled_in_its_delay_still_waits(env, client):
     """It begins when it would have."""
@@ -678,6 +748,24 @@ MUTANTS = {
         "hides_arguments",
         True,
         lambda: test_step_under_a_new_patch_has_its_old_key("same", None),
+    ),
+    "trusts closures after a patch": (
+        Shelf,
+        "apply_patch",
+        lambda _: None,
+        lambda: test_outcome_whose_task_has_moved_asks("closure"),
+    ),
+    "repeats a step that has moved": (
+        Shelf,
+        "_locate_twin",
+        lambda *_: None,
+        lambda: test_outcome_whose_task_has_moved_asks("close_books"),
+    ),
+    "parks while a child cleans up": (
+        Keeper,
+        "due_at",
+        None,
+        test_child_that_is_cleaning_up_is_rerun_when_it_has_ended,
     ),
     "drops the old shelf": (rules.Shelver, "_list_carried", lambda *_: (), test_rerun_of_a_question_asks_again),
     "forgets the cause": (

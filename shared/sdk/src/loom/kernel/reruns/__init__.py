@@ -6,4 +6,8 @@ A *command* is anything that a workflow function asks for, such as a step or a s
 those of its relatives, and gives a new run the copy, its own edges and inbox, and the id. The copy's first event names
 the run that began the log, from which random values derive. `previews.py` and `text.py` say what this means for people.
 A dry replay in the client (`loom/reruns.py`) finds later events to keep.
+
+**An outcome lies behind the cut.** `causes.py` finds the failure, and `effects.py` what can't depend on it.
+`shelving.py` puts the outcomes on the new run's *shelf*. The worker takes them from there, or asks the operator first
+(`worker/driving/shelves.py`). `takes.py` then gives it the old children, and reruns those that have failed (ADR 21).
 """

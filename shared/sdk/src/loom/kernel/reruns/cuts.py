@@ -69,7 +69,8 @@ def locate_failure(head: Head, log: Sequence[Entry], effects: Effects) -> int | 
     if head.status is Status.COMPLETED:
         return None
     cause = locate_cause(head, log, effects, _locate_end(head, log))
-    return min(filter(None, (cause and cause.seq, _locate_cancel(head, log))), default=None)
+    seen = (None if cause is None else cause.seq, _locate_cancel(head, log))
+    return min((seq for seq in seen if seq is not None), default=None)
 
 
 def _locate_end(head: Head, log: Sequence[Entry]) -> int:

@@ -79,9 +79,10 @@ def sort_effects(
         groups["again" if is_meant else "behind"].append(effect)
         if effect.type in (*KEYED, "child") and (effect.status == "completed" or effect.type == "child"):
             groups["twice"].append(effect)
-    for entry, item in (*shelving.items.items(), *((None, item) for item in shelving.carried)):
-        is_meant = entry is None or entry in copied or entry in shelving.independent or item.id in anew
-        _add_item(groups, item, call, is_meant=is_meant)
+    for entry, item in shelving.items.items():
+        _add_item(groups, item, call, is_meant=entry in copied or entry in shelving.independent or item.id in anew)
+    for item in shelving.carried:
+        _add_item(groups, item, call, is_meant=True)
     return {name: tuple(effects) for name, effects in groups.items()}
 
 

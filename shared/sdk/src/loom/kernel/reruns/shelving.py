@@ -91,7 +91,7 @@ class Shelver:
         )
         if effect.begun is not None:
             child = self.children.get(effect.begun.form["key"])
-            return child and self._add_child(item, child)
+            return None if child is None else self._add_child(item, child)
         if start.type not in KEYED or end is None or not _has_completed(effect):
             return None
         key = copies.read_key(self.old, start) if self.call.new_id is None else None
@@ -102,7 +102,7 @@ class Shelver:
         edge, is_done = child.now, child.status == "completed"
         kept = KeptChild(
             execution=edge.child,
-            chain=child.newest and child.newest.chain,
+            chain=None if child.newest is None else child.newest.chain,
             workflow=edge.workflow,
             input_digest=edge.input_digest,
             is_started=is_started,

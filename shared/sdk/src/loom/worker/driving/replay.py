@@ -161,6 +161,8 @@ class WorkflowInstance:
                 self._compare_park(event, payload)
             case EventKind.EXECUTION_RESUMED:
                 self._deliver_resume(event, payload)
+            case EventKind.EXECUTION_PATCHED:
+                self.shelf.apply_patch()
             case EventKind.EXECUTION_KEPT:
                 self.shelf.add_items(event)
             case EventKind.EXECUTION_RERUN:

@@ -8,7 +8,7 @@ from typing import Any
 
 from loom.ids import Sequence
 from loom.kernel.model.events import Event
-from loom.kernel.reruns.entries import branch_in, name_in
+from loom.kernel.reruns.entries import name_in
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.shelves import MEMBER, Item, read_items
 from loom.worker.effects.commands import BeginChild, Command, RunStep, SendMessage
@@ -17,6 +17,7 @@ _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments,
 
 AFTER_FAILURE = "has completed in the old run, but may depend on what the rerun changes"
 OTHER_ARGUMENTS = "has other arguments than in the old run"
+HIDDEN_ARGUMENTS = "has completed in the old run, but the workflow has changed and a closure hides its arguments"
 OTHER_PLACE = "has completed in the old run with the same arguments, but in another place"
 
 
@@ -47,7 +48,9 @@ class Shelf:
         self._unused: dict[str, Item] = {}
         self._alike: dict[_Likeness, dict[str, Item]] = defaultdict(dict)
         self._counts: Counter[str] = Counter()  # of the items, by name
-        self._branches: set[str] = set()  # those in which the old run has left an item or a key
+        self._is_used = False  # the old run has left an item or a key
+        self._same_tasks: set[str] = set()  # branches that have made a call of the old run in its place
+        self._is_patched = False
         self._asking: set[str] = set()  # names
         self._shifted: set[str] = set()  # names whose calls have come with other arguments
         self._keys: dict[str, tuple[str, str | None]] = {}  # by command: the digest and the key
@@ -67,7 +70,6 @@ class Shelf:
                 continue
             self._unused[item.id] = item
             self._counts[item.name] += 1
-            self._branches.add(item.branch)
             self._asking.update([item.name] if item.asks else ())
             for likeness in _list_likenesses(item):
                 self._alike[likeness][item.id] = item
@@ -77,11 +79,15 @@ class Shelf:
         for id, (digest, key) in payload["keys"].items():
             self._keys[id], self._owners[key] = (digest, key), id
             self._keys_alike[name_in(id), digest][id] = None
-            self._branches.add(branch_in(id))
+        self._is_used = bool(self.places or self._keys)
         self.apply_answers(payload)
         if "keep" in payload:
             names = {"keep_names": tuple(payload["keep"]), "repeat_names": tuple(payload["repeat"])}
             self.options = {"new_keys": payload["new_keys"], **names}
+
+    def apply_patch(self) -> None:
+        """Note an EXECUTION_PATCHED. One of this run may have moved the calls."""
+        self._is_patched = self._is_used
 
     def apply_question(self, command: str, reason: str) -> None:
         """Note a park with a question."""
@@ -94,7 +100,7 @@ class Shelf:
 
     def apply_start(self, command: Command, payload: Any) -> None:
         """Note a STEP_STARTED or a CHILD_STARTED."""
-        if not self._branches and not self.stopped:
+        if not self._is_used:
             return
         self._locate_own(command)
         if "key" in payload and not isinstance(command.request, BeginChild):
@@ -107,13 +113,13 @@ class Shelf:
 
     def choose(self, commands: Iterable[Command]) -> None:
         """Give each command that is about to start its old outcome or its old key. Raises Question."""
-        for command in commands if self._branches else ():
+        for command in commands if self._is_used else ():
             is_new = command.started_seq is None and isinstance(command.request, RunStep | SendMessage)
             if command.kept is None and (is_new or isinstance(command.request, BeginChild)):
                 self._choose(command)
 
     def _choose(self, command: Command) -> None:
-        name, branch, own = name_in(command.id), branch_in(command.id), self._locate_own(command)
+        name, branch, own = name_in(command.id), command.branch, self._locate_own(command)
         is_same = own is not None and own.digest == command.digest
         key_id = None if is_same else self._locate_key(command)
         twin = self._locate_twin(command, branch)
@@ -121,7 +127,9 @@ class Shelf:
         if has_failed and (later := self._locate_later_success(command, branch)):
             self._ask(command, later, AFTER_FAILURE)
         elif own is not None and is_same:
-            self._ask(command, own, AFTER_FAILURE if own.asks else None)
+            may_differ = (self._is_patched or bool(self._shifted)) and self._counts[name] > 1
+            problem = HIDDEN_ARGUMENTS if may_differ and command.hides_arguments else None
+            self._ask(command, own, AFTER_FAILURE if own.asks else problem)
         elif key_id is not None:
             pass
         elif twin is not None:
@@ -160,8 +168,10 @@ class Shelf:
         request = command.request
         item = self._unused.get(request.key if isinstance(request, BeginChild) else command.id)
         item = item if item is not None and (item.type, item.name) == (request.TYPE, name_in(command.id)) else None
-        digest = item.digest if item is not None else self._keys.get(command.id, (command.digest,))[0]
-        if digest != command.digest:
+        digest = item.digest if item is not None else self._keys.get(command.id, (None,))[0]
+        if digest == command.digest:
+            self._same_tasks.add(command.branch)
+        elif digest is not None:
             self._shifted.add(name_in(command.id))
         return item
 
@@ -170,8 +180,7 @@ class Shelf:
         alike = self._keys_alike.get((name_in(command.id), command.digest), {})
         if command.id in alike:
             return command.id
-        is_moved = name_in(command.id) in self._shifted or branch_in(command.id) not in self._branches
-        return next(iter(alike), None) if is_moved and not command.hides_arguments else None
+        return None if command.hides_arguments else next(iter(alike), None)
 
     def _locate_twin(self, command: Command, branch: str) -> Item | None:
         """Return an unused item with the same arguments. A task that goes on after its failure has no other's."""
@@ -182,7 +191,7 @@ class Shelf:
         if twin := next(iter(self._alike.get((name, arguments, branch), {}).values()), None):
             return twin
         twin = next(iter(self._alike.get((name, arguments, None), {}).values()), None)
-        return twin if twin and (twin.asks or name in self._shifted or branch not in self._branches) else None
+        return twin if twin and (twin.asks or name in self._shifted or branch not in self._same_tasks) else None
 
     def _locate_later_success(self, command: Command, branch: str) -> Item | None:
         """Return the outcome that the task got when it made the same call again, after this one had failed."""

@@ -21,13 +21,13 @@ from loom.worker.running import event_factory
 from loom.worker.running.other_executions import OtherExecutions
 from loom.worker.running.owned_log import OwnedLog
 
-PAUSE_MS = 1_000  # between two calls for a child that is still cleaning up
+PAUSE_MS = 3_000  # between two calls for a child that is still cleaning up
 
 logger = logging.getLogger("loom.worker.run")
 
 
 class Keeper:
-    """Takes the items of one run. It must not park while a child is `due_at` some time, or it would get its old end."""
+    """Takes the items of one run. It must not park while a child is due, or it would get the child's old end."""
 
     def __init__(self, log: OwnedLog, shelf: Shelf, others: OtherExecutions, now: Callable[[], Instant]) -> None:
         self._log = log
@@ -42,6 +42,7 @@ class Keeper:
 
     @property
     def due_at(self) -> Instant | None:
+        """When the next child is to be taken, or None if none waits for that."""
         return Instant(self._children[0][0]) if self._children else None
 
     async def take(self, command: Command, item: Item) -> None:

@@ -63,13 +63,12 @@ from loom.worker.effects.map_room import MapTooLarge
 from loom.worker.effects.outcomes import continuation_in, decide_terminal, failed_event, is_completion
 from loom.worker.registry import Workflow
 from loom.worker.retry import choose_retry
-from loom.worker.running import event_factory
+from loom.worker.running import event_factory, keeping
 from loom.worker.running.announcing import Announcer, put_approvals_first
 from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.inbox import Inbox
-from loom.worker.running.keeping import Keeper
 from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.missed_messages import report_unanswered, report_unread
 from loom.worker.running.open_waits import OpenWaits
@@ -156,7 +155,7 @@ class Run:
         self._undos = instance.undos
         self._ends = StepEnds(self._log, self._instance, runtime, self._now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(self._log, self._ends, runtime.limits, self._now, claimed.head.queue)
-        self._keeper = Keeper(self._log, self._instance.shelf, self._others, self._now)
+        self._keeper = keeping.Keeper(self._log, self._instance.shelf, self._others, self._now)
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
         self._blocked = self._instance.blocked_steps
@@ -519,7 +518,7 @@ class Run:
 
     def _is_busy(self) -> bool:
         """Return whether the execution must not park: a step runs, or the next attempt at one is due soon."""
-        retry_at = self._keeper.due_at or self._pauses.first
+        retry_at = self._pauses.first
         return self._attempts.live or (retry_at is not None and retry_at <= self._now() + PAUSE_MAX_MS)
 
     def _next_due(self) -> float | None:
@@ -570,6 +569,9 @@ class Run:
     # End the run.
 
     async def _park(self) -> RunResult:
+        if self._keeper.due_at is not None:  # the child may need this worker, or its group's slot, to clean up
+            await self._log.release(delay_ms=keeping.PAUSE_MS)
+            return RunResult.RELEASED
         await self._blocked_note.write()
         if self._blocked and not self._pauses and not self._children.started:
             reason, outline = self._blocked.explain()
