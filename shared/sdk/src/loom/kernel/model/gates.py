@@ -53,12 +53,9 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
 6: adds the event and the wait of a step that a rate holds, in the same way.
 7: includes 4 to 6. An older log that gets one of its events gets the number, and keeps its rules.
    At an EXECUTION_RERUN with `outdated`, the workflow asks for its open approvals under new keys.
-<<<<<<< Updated upstream
    Past times and other data with an obvious meaning raise no error (`loom.misuse`). Children get an `input_digest`.
-=======
    A rerun takes outcomes from its EXECUTION_KEPT events, and asks before it repeats one.
    Past times and other data with an obvious meaning raise no error (`loom.misuse`).
->>>>>>> Stashed changes
    A cancel request and `ctx.timeout` cancel the awaited children, and wait for their end.
    Without a note, `{"base64": ...}` becomes bytes where these are expected.
 """
