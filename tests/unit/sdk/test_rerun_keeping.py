@@ -217,6 +217,7 @@ async def booking(ctx):
 async def trip(ctx):
     """Fail while a child waits."""
     hotel = await ctx.start_child(booking.options(key="hotel"))
+    await ctx.sleep(1)
     await call("flight", 1)
     return await hotel
 

@@ -55,7 +55,6 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
    At an EXECUTION_RERUN with `outdated`, the workflow asks for its open approvals under new keys.
    Past times and other data with an obvious meaning raise no error (`loom.misuse`). Children get an `input_digest`.
    A rerun takes outcomes from its EXECUTION_KEPT events, and asks before it repeats one.
-   Past times and other data with an obvious meaning raise no error (`loom.misuse`).
    A cancel request and `ctx.timeout` cancel the awaited children, and wait for their end.
    Without a note, `{"base64": ...}` becomes bytes where these are expected.
 """
