@@ -6,6 +6,7 @@ import json
 from collections import OrderedDict
 from decimal import Decimal
 from fractions import Fraction
+from itertools import product
 
 import pytest
 from cryptography.fernet import Fernet
@@ -110,7 +111,7 @@ async def test_requests_schedules_and_rows_of_an_outbox_may_be_repeated(env):
     await env.client.start(counter.options(id="counter"))
     rows, revisions = [], []
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(outbox, "insert_row", lambda connection, row: rows.append(row))
+        patch.setattr(outbox, "insert_row", lambda connection, row, *_: rows.append(row))
         for value in ({"a": Decimal(1), "b": 2}, {"b": 2, "a": Decimal(1)}):
             assert await env.client.ask("counter", "add", value, id="once") == 0
             await env.client.schedule("daily", loom.Every(86_400), echo, value)
@@ -187,7 +188,7 @@ async def test_a_random_codec_without_a_fingerprint_gets_one_warning(env, codec,
     assert sum("add a method `fingerprint(data)`" in message for message in caplog.messages) == warnings
 
 
-NUMBERS = st.from_regex(r"-?(0|[1-9][01]{0,2})(\.[01]{1,3})?([eE][+-]?0?[0-3])?", fullmatch=True)
+NUMBER_PARTS = (("", "-"), ("0", "1", "10", "101"), ("", ".0", ".1", ".010"), ("", "e0", "E+1", "e-02"))
 VALUES = st.recursive(
     st.none() | st.booleans() | st.integers() | st.text(max_size=3),
     lambda items: st.lists(items, max_size=3) | st.dictionaries(st.text(max_size=2), items, max_size=3),
@@ -195,8 +196,9 @@ VALUES = st.recursive(
 )
 
 
-@given(st.lists(NUMBERS, min_size=10, max_size=10))
-def test_numbers_have_one_form_for_each_value(texts):
+def test_numbers_have_one_form_for_each_value():
+    texts = map("".join, product(*NUMBER_PARTS))
+
     forms = {(Fraction(text), make_canonical(RawJson(text))) for text in texts}
 
     assert len(forms) == len({value for value, _ in forms})
