@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.explain.why import TAKEN_MS
+from loom.kernel.explain.why import TAKEN_MS, is_stuck
 from loom.kernel.model.store_limits import FILLING_PERCENTS, Limits, filling_of
 from loom_conformance.waits import message
 from tests.fixtures.kernel.drivers import ExecutionDriver, StoreHarness, event
@@ -174,3 +174,13 @@ def test_why_tells_a_terminated_execution_from_a_cancelled_one() -> None:
     harness.do(c.Terminate(**driver.at, incarnation=driver.head.incarnation, reason="a duplicate"))
 
     assert "ago: by terminate: a duplicate" in harness.do(c.ReadWhy(**driver.at)).sentence
+
+
+@pytest.mark.parametrize("code", EXAMPLES)
+def test_only_what_needs_an_operator_or_a_new_worker_is_stuck(code):
+    """A timeout doesn't wait for such a child. A worker may seem to be missing for a few seconds."""
+    driver = EXAMPLES[code](harness := StoreHarness(log_events=20, log_reserved=2))
+
+    found = is_stuck(harness.do(c.ReadWhy(**driver.at)))
+
+    assert found == (code in ("blocked", "circle", "no-queue", "unknown-tail", "quarantined"))

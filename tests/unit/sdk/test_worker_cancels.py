@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+import re
 from collections import Counter
 from contextlib import suppress
 
@@ -11,6 +12,7 @@ import loom
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_7
+from loom.kernel.rules import end
 from loom.testing import Loom, run_virtually
 from loom.testing.crashes import CrashingStore
 from loom.worker.driving import child_waits
@@ -18,6 +20,7 @@ from loom.worker.driving.attempts import Attempts
 from loom.worker.effects import cancels
 from loom.worker.event_loop.blocks import Block
 from loom.worker.running import other_executions, run
+from loom.worker.step_calls.places import Seat
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent
 from tests.fixtures.mutant import always_false, always_true, no_op
@@ -48,7 +51,7 @@ async def pay(ctx: loom.Context, card: str = "a", ending_s: float = 20, then: st
         if then != "complete":
             await note(f"{card} ended")
             raise
-    await note(f"{card} charged")
+    await ctx.step("charge", note.plain, f"{card} charged")
     return card
 
 
@@ -449,6 +452,57 @@ def test_a_rerun_of_a_cancelled_parent_pays_once():
     assert ledger == ["a ended", "refunded", "a charged"]
 
 
+def test_a_rerun_after_a_timeout_pays_once():
+    tries = []
+
+    @loom.workflow(name="slow")
+    async def slow_at_first(ctx: loom.Context) -> None:
+        await ctx.step("try", tries.append, None)
+        await ctx.receive("go")
+        await note("charged")
+
+    @loom.workflow
+    async def parent(ctx: loom.Context) -> None:
+        async with ctx.timeout(10):
+            await ctx.run_child(slow_at_first)
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(parent, slow_at_first)
+            await env.client.start(parent.options(id="p"))
+            await env.until("p", "failed")
+            await env.client.rerun("p")
+            await asyncio.sleep(1)
+            await env.client.send((await read_why(env)).culprit.execution_id, "go")
+            return (await env.until("p", "completed", "failed")).status
+
+    assert (run_virtually(scenario), ledger, len(tries)) == ("completed", ["charged"], 1)
+
+
+def test_a_cancelled_fork_spares_the_child_of_its_original():
+    async def work(ctx):
+        child = await ctx.start_child(pay)
+        await ctx.step("mark", asyncio.sleep, 0)
+        assert ctx.execution_id == "fork", "only a blocked execution can be forked while its child runs"
+        await child
+
+    parent = with_refund(work)
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(parent, pay)
+            await env.client.start(parent.options(id="p"))
+            await asyncio.sleep(10)
+            await env.client.rerun("p", start_at="mark", new_id="fork")
+            await asyncio.sleep(10)
+            await env.client.cancel("fork")
+            await asyncio.sleep(2000)
+
+    run_virtually(scenario)
+
+    assert ledger == ["refunded", "a charged"]
+
+
 def test_older_logs_keep_their_rules():
     """I56: their cleanup doesn't wait, and their timeouts leave children alone."""
     old = tuple(name for name in FEATURES if name != REPLAY_7)
@@ -771,6 +825,60 @@ def test_a_cleanup_that_overruns_between_its_turns_is_terminated():
     assert 20 <= len(ledger) <= 22
 
 
+@pytest.mark.parametrize("refunds", [1, 3])
+def test_a_cleanup_does_not_wait_for_a_place_behind_other_steps(refunds):
+    """The store can't see such a wait."""
+
+    @loom.workflow
+    async def hog(ctx: loom.Context) -> None:
+        await ctx.map(lambda seconds: ctx.step("work", asyncio.sleep, seconds), [20, 300, 300])
+
+    async def clean_up(ctx):
+        await ctx.step("first", asyncio.sleep, 30)
+        async with ctx.timeout(3600):
+            await ctx.map(note, ["refunded"] * refunds)
+
+    @loom.workflow
+    async def trip(ctx: loom.Context) -> None:
+        try:
+            await ctx.receive("never")
+        finally:
+            await clean_up(ctx)
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(trip, hog, concurrency=2)
+            started = await env.client.start(trip.options(id="t"))
+            await asyncio.sleep(1)
+            await started.cancel(deadline=60)
+            await asyncio.sleep(1)
+            await env.client.start(hog)
+            return (await env.client.outcome("t", timeout=1000)).payload["by"]
+
+    assert (run_virtually(scenario), len(ledger)) == ("request", refunds)
+
+
+def test_why_counts_the_time_that_is_left_after_a_hold():
+    @loom.workflow
+    async def trip(ctx: loom.Context) -> None:
+        try:
+            await ctx.receive("never")
+        finally:
+            await ctx.map(refund, list("abcdefghijklmno"), limit=1)
+            await ctx.receive("confirmed")
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(trip)
+            started = await env.client.start(trip.options(id="p"))
+            await asyncio.sleep(1)
+            await started.cancel(deadline=60)
+            await asyncio.sleep(14 * 6 + 20)
+            return (await read_why(env)).next
+
+    assert re.match(r"It was cancelled: it is terminated in (39|40)", run_virtually(scenario))
+
+
 # --- mutants
 
 _plan = cancels.Cancels._plan
@@ -778,12 +886,6 @@ _plan = cancels.Cancels._plan
 
 def plan_for_all(self, block, awaits):
     return _plan(self, block, list(self._awaits))
-
-
-def plan_without_abandon(self, block, awaits):
-    for request, _ in self._starts.values():
-        object.__setattr__(request, "on_parent_close", "cancel")
-    return _plan(self, block, awaits)
 
 
 async def exit_plainly(self, *_):
@@ -814,9 +916,10 @@ MUTANTS = {
         (Block, "has", lambda self, branch, shielded=(): _has(self, branch)),
         lambda: test_a_timeout_spares_other_children(shielded),
     ),
-    "no abandon": (
-        (cancels.Cancels, "_plan", plan_without_abandon),
-        lambda: test_a_cancelled_parent_does_not_wait_for_other_children(abandoned),
+    "no abandon": ((end, "_is_abandoned", always_false), test_a_cancelled_fork_spares_the_child_of_its_original),
+    "no urgent cleanup": (
+        (Seat, "is_urgent", property(always_false, no_op), False),
+        lambda: test_a_cleanup_does_not_wait_for_a_place_behind_other_steps(1),
     ),
     "timeout of shared children": (
         (cancels.Cancels, "_plan", plan_for_all),

@@ -144,6 +144,12 @@ def parent_of_two(scenario: Scenario) -> None:
     scenario.put(it=it, child=it.start_child("k").claim(**LONG), second=it.start_child("l").claim(**LONG))
 
 
+def parent_of_pending_and_parked(scenario: Scenario) -> None:
+    """Start a running parent with a child that a cancel ends at once, and one that it resumes."""
+    it = _start_owned(scenario)
+    scenario.put(it=it, child=it.start_child("k"), second=it.start_child("l").claim(**LONG).park(message()))
+
+
 def child_under_two_keys(scenario: Scenario) -> None:
     """Start a running parent that holds one running child under two keys, if the port can attach."""
     it = _start_owned(scenario)
@@ -443,6 +449,8 @@ def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
     """Return the scenarios in which the calls with these names race."""
     is_of_queue = any(name.endswith(("_limit", "_limits", "_queue")) for name in calls)
     usual = (*FLOWING, *SCENARIOS) if is_of_queue else (*SCENARIOS, *FLOWING)
+    if "cancel_children" in calls:
+        usual = (parent_of_pending_and_parked, *usual)
     return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *usual, *SCHEDULED)
 
 

@@ -27,8 +27,8 @@ async def a_parent_cancels_its_children(harness: Harness) -> None:
     """I57: each is cancelled as by a request, also an attached one and a later run. Other children go on."""
     parent, attached = await harness.start_owned(), await harness.start_owned()
     pending, parked, chained, ended, other = [await parent.start_child(key) for key in ("a", "b", "c", "d", "e")]
-    await parent.attach("f", attached)
-    await parent.attach("g", attached)
+    await parent.attach("f", attached, on_parent_close="cancel")
+    await parent.attach("g", attached, on_parent_close="terminate")
     await parked.claim()
     await parked.park(message("mail"))
     await chained.claim()
@@ -38,12 +38,22 @@ async def a_parent_cancels_its_children(harness: Harness) -> None:
     async with harness.check_unchanged(ended, other):
         answer = await parent.cancel_children(*"abcdfg", "unknown", reason="too late")
 
-    check_equal(answer.unknown, ("unknown",))
+    check_equal(answer.spared, ("unknown",))
     check_equal(((await pending.head()).status, (await parent.edges())["a"].status), ("cancelled", "cancelled"))
     check_equal((await parked.head()).display_status, "runnable")
     for each in (parked, chained, attached):
         requests = [json.loads(found.payload) for found in await each.log() if found.kind.endswith("CANCEL_REQUESTED")]
         check_equal(requests, [{"by": "parent", "reason": "too late"}])
+
+
+@SUITE.case
+async def a_parent_does_not_cancel_an_abandoned_child(harness: Harness) -> None:
+    """I59: only its edge tells a fork that a child is its original's."""
+    parent = await harness.start_owned()
+    abandoned = await parent.start_child("a", on_parent_close="abandon")
+
+    async with harness.check_unchanged(abandoned):
+        check_equal((await parent.cancel_children("a")).spared, ("a",))
 
 
 @SUITE.case

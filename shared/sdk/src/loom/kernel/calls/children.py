@@ -163,9 +163,9 @@ class Attach(Call[ChildStarted]):
 
 @lenient_dataclass
 class ChildrenCancelled:
-    """The keys that have no child. All other children have a cancel request now, or have ended."""
+    """The keys without a child, or with an abandoned one. The other children have a cancel request, or have ended."""
 
-    unknown: tuple[str, ...]
+    spared: tuple[str, ...]
 
 
 @strict_dataclass
@@ -173,7 +173,8 @@ class CancelChildren(Call[ChildrenCancelled]):
     """Request the cancellation of up to 100 children, with the credential of their parent.
 
     Each is cancelled as by `cancel`, unless it has ended or has a request already, so a retry changes nothing. It gets
-    the default time for its cleanup, or that of its parent's cancel request if this is longer.
+    the default time for its cleanup, or that of its parent's cancel request if this is longer. A child whose
+    `on_parent_close` is `abandon` is spared. Those that a fork shares with its original have that.
     """
 
     namespace: Namespace

@@ -18,6 +18,7 @@ from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.records import Meta
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.awaited import read_all_awaited
+from loom.kernel.rules.cancel_deadlines import cancel_ends_at
 from loom.kernel.rules.deadlocks import locate_way
 from loom.kernel.rules.fence import require_found
 from loom.kernel.rules.flow_control import why_limited
@@ -41,6 +42,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
     first = _cause(view, 0, head, now, limits, events)
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
+    last = way[-1].head
     return c.Why(
         now=now,
         head=first.head,
@@ -48,7 +50,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
         causes=causes[1:],
         culprit=way[-1].head.ref,
         sentence=format_why(way, reason),
-        next=format_next(way[-1].head, reason, now),
+        next=format_next(replace(last, cancel_deadline=cancel_ends_at(view, last, now)), reason, now),
     )
 
 

@@ -148,14 +148,18 @@ def cancel_children(view: View, call: c.CancelChildren, tx: TxContext) -> Change
     assert parent is not None
     check_legal(EventKind.CHILD_STARTED, writer, parent)
     check_together(call.keys, tx.limits.append_events)
-    edges = {key: view.edge(parent.ref, key) for key in call.keys}
-    running = dict.fromkeys(edge.child.execution_id for edge in edges.values() if edge and not edge.ended)
+    edges = {key: edge for key in call.keys if (edge := view.edge(parent.ref, key)) and not _is_abandoned(edge)}
+    running = dict.fromkeys(edge.child.execution_id for edge in edges.values() if not edge.ended)
     heads = view.heads_named(call.namespace, running).values()
     children = [ChangeBuilder(view, tx, head) for head in heads if head and head.status in LIVE and not head.cancel_seq]
     for changes in children:
         _check_known_tail(changes.head)
         _request(changes, "parent", call.reason, _choose_deadline_ms(parent, tx))
-    return merge_changes(children, c.ChildrenCancelled(unknown=tuple(key for key in edges if edges[key] is None)))
+    return merge_changes(children, c.ChildrenCancelled(spared=tuple(key for key in call.keys if key not in edges)))
+
+
+def _is_abandoned(edge: Edge) -> bool:
+    return edge.on_parent_close == "abandon"
 
 
 def _choose_deadline_ms(parent: Head, tx: TxContext) -> int:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import deque
-from collections.abc import AsyncIterator, Callable, Container, Sequence
+from collections.abc import AsyncIterator, Callable, Container, Iterable, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from typing import Any
@@ -158,27 +158,33 @@ class Cancels:
     async def _stop_for_request(self, stop: _Stop, has_earlier_runs: bool) -> None:
         """A child that this run hasn't started may exist anyway, if an earlier run has used its key."""
         keys = [*stop.started, *(stop.unstarted.values() if has_earlier_runs else ())]
-        if ended := await self._cancel(keys, PARENT_CANCELLED):
-            await ended
+        if left := await self._cancel(keys, PARENT_CANCELLED):
+            await self._wait_for(left)
         await self._end(stop)
 
     async def _stop_for_timeout(self, stop: _Stop, expire: Callable[[], None]) -> None:
-        ended, pause_ms = await self._cancel(list(stop.started), PARENT_TIMED_OUT), CHECK_FIRST_MS
-        while ended is not None and not ended.done():
-            await waiting.wait([ended], self._commands.ask("sleep", Sleep(pause_ms)), asyncio.ALL_COMPLETED)
-            ids = tuple(id for key, id in stop.started.items() if key not in self._outcomes)
-            if not ended.done() and await self._call(CheckChildren(ids)):
-                ended.cancel()
-            pause_ms = min(2 * pause_ms, CHECK_MAX_MS)
+        if left := await self._cancel(list(stop.started), PARENT_TIMED_OUT):
+            await self._wait_unless_stuck({key: stop.started[key] for key in left})
         await self._loop.wait_until_idle()  # the block first gets the results of children that have completed
         expire()
         await self._end(stop)
 
-    async def _cancel(self, keys: list[str], reason: str) -> asyncio.Future[Any] | None:
-        """Cancel the children. Return the future for the end of all, or None if none is left."""
-        unknown = set(await self._call(CancelChildren(tuple(keys), reason))) if keys else set()
-        left = tuple(key for key in keys if key not in unknown and key not in self._outcomes)
-        return self._commands.ask(CANCELLED_CHILDREN, AwaitGroup(left, "all", "collect")) if left else None
+    async def _cancel(self, keys: list[str], reason: str) -> list[str]:
+        """Cancel the children, and return the keys of those that are left to wait for."""
+        spared = set(await self._call(CancelChildren(tuple(keys), reason))) if keys else set()
+        return [key for key in keys if key not in spared and key not in self._outcomes]
+
+    def _wait_for(self, keys: Iterable[str]) -> asyncio.Future[Any]:
+        return self._commands.ask(CANCELLED_CHILDREN, AwaitGroup(tuple(keys), "all", "collect"))
+
+    async def _wait_unless_stuck(self, ids_by_key: dict[str, str]) -> None:
+        ended, pause_ms = self._wait_for(ids_by_key), CHECK_FIRST_MS
+        while not ended.done():
+            await waiting.wait([ended], self._commands.ask("sleep", Sleep(pause_ms)), asyncio.ALL_COMPLETED)
+            ids = tuple(id for key, id in ids_by_key.items() if key not in self._outcomes)
+            if not ended.done() and await self._call(CheckChildren(ids)):
+                ended.cancel()
+            pause_ms = min(2 * pause_ms, CHECK_MAX_MS)
 
     def _call(self, request: CancelChildren | CheckChildren) -> asyncio.Future[Any]:
         future = self._commands.ask(f"~{request.TYPE} children", request)

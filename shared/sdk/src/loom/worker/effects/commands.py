@@ -332,7 +332,7 @@ class AwaitGroup:
 
 @dataclass(frozen=True, slots=True)
 class CancelChildren:
-    """Request a cancel of these children. Ends with the keys that have no child."""
+    """Request a cancel of these children. Ends with the keys that have none, or one that the store has spared."""
 
     TYPE: ClassVar[str] = "cancel"
 

@@ -122,7 +122,7 @@ class OtherExecutions:
         await self._log.record(event_factory.children_found(command, found, self._now()))
 
     async def _cancel_children(self, request: CancelChildren) -> list[str]:
-        unknown: list[str] = []
+        spared: list[str] = []
         for first in range(0, len(request.keys), most := self._limits.append_events):
             call = c.CancelChildren(
                 namespace=self._own.namespace,
@@ -131,8 +131,8 @@ class OtherExecutions:
                 keys=request.keys[first : first + most],
                 reason=request.reason,
             )
-            unknown += (await self._log.ask(call)).unknown
-        return unknown
+            spared += (await self._log.ask(call)).spared
+        return spared
 
     async def _are_stuck(self, ids: tuple[str, ...]) -> bool:
         for id in ids:

@@ -291,7 +291,7 @@ class Run:
             now = self._now()
             self._trace.rotate_if_full(now)
             self._forget_closed()
-            self._seat.keep(not self._has_waits and not self._pauses)
+            self._keep_seat()
             if self._stopping:
                 return await self._drain()
             if made := self._instance.defaults.take_new():
@@ -355,6 +355,12 @@ class Run:
     def _events_left(self) -> int:
         limits = self._runtime.limits
         return limits.log_events - limits.log_reserved - max(self._instance.context.maps.events, self._log.last_seq)
+
+    def _keep_seat(self) -> None:
+        """A cleanup also keeps its place beside timers and messages, because a wait for one would use up its time."""
+        self._seat.is_urgent = self._log.cancel_seq is not None
+        is_waiting = self._has_waits and (not self._seat.is_urgent or bool(self._children.started))
+        self._seat.keep(not is_waiting and not self._pauses)
 
     async def _catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""

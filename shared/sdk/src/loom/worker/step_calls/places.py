@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import deque
 from collections.abc import Callable
+from itertools import chain
 
 from loom import metrics
 
@@ -16,20 +17,21 @@ class Places:
         self.most = most
         self.free = most  # 0 while the queue isn't empty
         self._queue: deque[asyncio.Future[None]] = deque()
+        self._urgent: deque[asyncio.Future[None]] = deque()  # the front of the queue
         self._count()
 
     @property
     def is_wanted(self) -> bool:
         """True if a step or a claim is waiting for a place."""
-        return any(not waiter.done() for waiter in self._queue)
+        return any(not waiter.done() for waiter in chain(self._urgent, self._queue))
 
-    async def take(self) -> None:
-        """Take a place. Waits until one is free and all earlier requests have theirs."""
+    async def take(self, *, is_urgent: bool = False) -> None:
+        """Take a place. Waits until one is free and all earlier requests have theirs, or all earlier urgent ones."""
         if self.free:
             self.free -= 1
             return self._count()
         waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-        self._queue.append(waiter)
+        (self._urgent if is_urgent else self._queue).append(waiter)
         try:
             await waiter
         except asyncio.CancelledError:
@@ -39,8 +41,8 @@ class Places:
 
     def put_back(self) -> None:
         """Return a place. The next request in the queue gets it."""
-        while self._queue:
-            waiter = self._queue.popleft()
+        while self._urgent or self._queue:
+            waiter = (self._urgent or self._queue).popleft()
             if not waiter.done():
                 return waiter.set_result(None)
         self.free += 1
@@ -56,6 +58,8 @@ class Seat:
 
     Otherwise a worker would claim another execution after each step, and hold many while other workers have none. An
     execution that waits for a message, timer or child keeps no place, because the child may need it.
+
+    `is_urgent`: a cancel deadline runs, so the execution's steps get the next free places.
     """
 
     def __init__(self, places: Places, on_steps: Callable[[tuple[str, ...]], None] | None = None) -> None:
@@ -64,6 +68,7 @@ class Seat:
         self._on_steps = on_steps
         self._steps: list[str] = []
         self._waiting = 0  # steps in the queue for a place
+        self.is_urgent = False
         self._is_kept = True
         self._is_free = True
 
@@ -86,7 +91,7 @@ class Seat:
     async def _wait_for_place(self) -> None:
         self._waiting += 1
         try:
-            await self._places.take()
+            await self._places.take(is_urgent=self.is_urgent)
         finally:
             self._waiting -= 1
 
