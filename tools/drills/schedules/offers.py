@@ -319,8 +319,7 @@ def cancel(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def cancel_children(scenario: Scenario) -> Iterator[Any]:
     if "it" in scenario.executions and scenario.it.credential is not None:
-        keys = tuple(edge.child_key for edge in scenario.it.edges.values())
-        yield c.CancelChildren(**scenario.it.writer, keys=(*keys, "new"))
+        yield c.CancelChildren(**scenario.it.writer, keys=("k", "l", "also"))
 
 
 @_offer
