@@ -61,9 +61,10 @@ class Payments:
     async def charge(self, order_id, key):
         self.charges[key] = order_id
         await asyncio.sleep(60)
+        return key
 
-    async def refund_if_charged(self, order_id):
-        self.charges = {key: order for key, order in self.charges.items() if order != order_id}
+    async def refund(self, payment, key):
+        self.charges.pop(payment, None)
 
 
 async def ship(env, execution):

@@ -382,6 +382,38 @@ def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response():
     assert play(scenario, unheard) == ("failed", ["charge a", "refund a"])
 
 
+def test_a_repeated_step_gets_an_undo_with_a_new_key():
+    down.update(["ship", "refund b"])
+
+    async def scenario(env, execution):
+        await env.until("w", "blocked")
+        down.remove("refund b")
+        await env.client.rerun("w", repeat=["charge"])
+        return await to_its_end(env)
+
+    assert play(scenario, order) == ("failed", ["charge a", "charge b", "charge b", "refund b", "refund a"])
+    first, _, repeated, *undos = ledger
+    assert undos == [f"{repeated}/undo", f"{first}/undo"]
+
+
+def test_a_run_that_blocks_in_an_undo_still_reports_its_own_cleanup():
+    down.update(["ship", "refund a"])
+
+    @loom.workflow
+    async def apologizing(ctx: loom.Context):
+        await pay("a")
+        try:
+            await ship()
+        finally:
+            await mail()
+
+    async def scenario(env, execution):
+        await env.until("w", "blocked")
+        return (await env.client.rerun("w", dry_run=True)).preview.after_failure
+
+    assert [effect.name for effect in play(scenario, apologizing)] == ["mail", "undo refund"]
+
+
 def test_a_fork_that_fails_only_undoes_its_own_steps():
     async def scenario(env, execution):
         await execution.result()

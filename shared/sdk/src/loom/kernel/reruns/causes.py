@@ -11,10 +11,14 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, branch_in
+from loom.kernel.reruns.undos import locate_first_undo
 from loom.kernel.store.blocked_steps import REPEATED
 
 MEMBER = "cause"
-"""In EXECUTION_FAILED: the ids of the commands and the keys of the children whose errors have ended the workflow."""
+"""The ids of the commands and the keys of the children whose errors have ended the workflow.
+
+EXECUTION_FAILED has it, and so has the STEP_STARTED of the first undo, because the run may block before its end.
+"""
 
 _RAISED = re.compile(r"^[ |]*(?:loom\.errors\.)?(StepFailed|ChildFailed|MessageTimeout|TimeoutError)\b", re.MULTILINE)
 
@@ -29,6 +33,8 @@ def locate_cause(head: Head, log: Sequence[Entry], effects: Effects, end: int) -
         error = _read_error(log[end - 1])
         recorded = error.get(MEMBER)
         causes = _list_named(ends, recorded) if isinstance(recorded, list) else _guess_cause(ends, error)
+    elif undo := locate_first_undo(log):
+        causes = _list_named(ends, undo.form.get(MEMBER) or ())
     else:
         causes = _list_causes_of_block(head, ends)
     if causes:

@@ -14,7 +14,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.causes import locate_cause
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry
-from loom.kernel.reruns.undos import locate_first_undone
+from loom.kernel.reruns.undos import locate_first_undo, locate_first_undone
 
 NAMES_SHOWN = 10
 
@@ -68,7 +68,7 @@ def locate_failure(head: Head, log: Sequence[Entry], effects: Effects) -> int | 
     """Return the event at which a run that hasn't completed saw its failure or its cancel request, or None."""
     if head.status is Status.COMPLETED:
         return None
-    cause = locate_cause(head, log, effects, _locate_end(head, log))
+    cause = locate_cause(head, log, effects, _locate_end(head, log)) or locate_first_undo(log)
     seen = (None if cause is None else cause.seq, _locate_cancel(head, log))
     return min((seq for seq in seen if seq is not None), default=None)
 

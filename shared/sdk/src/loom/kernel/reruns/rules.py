@@ -33,7 +33,7 @@ from loom.kernel.reruns.previews import (
 )
 from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
 from loom.kernel.reruns.shelving import Shelver, Shelving
-from loom.kernel.reruns.undos import list_undone
+from loom.kernel.reruns.undos import list_undone, pair_undos
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancelled_payload, close_log
 from loom.kernel.rules.fence import require_live
@@ -172,7 +172,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
         cut=cut,
         selection=selection,
         children=relatives.children,
-        undone=list_undone(log),
+        undone=list_undone(log) | pair_undos(log).keys(),  # the key of an undo derives from that of its step
     )
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelver.sort())
     _check_selection(plan, set(results))

@@ -30,6 +30,7 @@ class Undos:
 
     def __init__(self, commands: Commands, now: Callable[[], datetime], *, has_cleanups: bool) -> None:
         self.has_begun = False  # the function's own commands are closed
+        self.first: Command | None = None
         self._commands = commands
         self._now = now
         self._has_cleanups = has_cleanups
@@ -115,6 +116,7 @@ class Undos:
         undo, key = self._due.pop(step)
         self._current = Command(id, FIRST_BRANCH, undo, "", self._commands.loop.create_future(), key=key)
         self._commands.add(self._current)
+        self.first = self.first or self._current
         self._count += 1
         return True
 
@@ -122,7 +124,7 @@ class Undos:
         """Free the arguments of the undos."""
         self._due.clear()
         self._unended.clear()
-        self._current = None
+        self.first = self._current = None
 
     def _give_up(self, step: Command) -> None:
         """Note that the function no longer awaits a step. Unless it pauses, only its end shows what it has done."""

@@ -35,6 +35,7 @@ from loom.kernel.model import questions
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import Operator, OperatorWait, Wait
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.reruns import causes
 from loom.kernel.store.blocked_steps import REPEATED
 from loom.kernel.text.events import format_block
 from loom.worker.driving.attempts import Attempts, RunningAttempt
@@ -412,6 +413,8 @@ class Run:
             if isinstance(command.request, Emit):
                 yield event_factory.emitted_events(command, now)
             elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
+                if command is self._undos.first and isinstance(error := self._instance.outcome, BaseException):
+                    news = {causes.MEMBER: self._instance.list_causes(error)}
                 yield (event_factory.step_started(command, has_codec=self._runtime.codec is not None, **news),)
                 news = {}
         if self._is_busy() or any(isinstance(command.request, RunStep) for command in new_commands):
