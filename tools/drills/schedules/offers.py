@@ -112,6 +112,9 @@ def start_child(scenario: Scenario) -> Iterator[Any]:
     if "it" in scenario.executions:
         yield scenario.it.child_call("new", code_version="0")
         yield scenario.it.child_call("k")
+        for seq in (each.seq for each in scenario.it.log if each.kind == "EXECUTION_KEPT"):
+            old = c.OldChild(seq=seq, item="k", child_id=scenario.executions["ended"].ref.execution_id)
+            yield scenario.it.child_call("k", kept=old)
 
 
 @_offer

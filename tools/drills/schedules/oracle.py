@@ -296,6 +296,9 @@ BROKE = (
     (scenarios.blocked_parent, ("rerun", 0), ("append", 3)),  # a child ends while its parent gets a new edge to it
     (scenarios.blocked_parent, ("rerun", 1), ("append", 3)),  # or a fork does
     (scenarios.failed_parent_and_child, ("rerun", 0), ("rerun", 2)),
+    (scenarios.rerun_with_failed_child, ("start_child", 2), ("rerun", 2)),  # a parent and an operator rerun a child
+    (scenarios.rerun_with_failed_child, ("start_child", 2), ("start_child", 2)),
+    (scenarios.rerun_with_failed_child, ("start_child", 2), ("delete", 1)),
     (scenarios.edge_without_outcome, ("continue_as_new", 0), ("repair", 1)),  # the edge moves during its repair
     (scenarios.resumed_execution, ("claim_runnable", 0), ("migrate", 0)),  # the version changes, but not the token
 )

@@ -421,7 +421,14 @@ def failed_parent_and_child(scenario: Scenario) -> None:
     scenario.put(it=it, ended=kid)
 
 
-STOPPED = (blocked_parent, failed_child, failed_parent_and_child)
+def rerun_with_failed_child(scenario: Scenario) -> None:
+    """Give an owner the rerun of a parent, whose shelf has the child that has failed."""
+    failed_parent_and_child(scenario)
+    new = scenario.do(c.Rerun(**scenario.it.seen)).execution
+    scenario.put(it=ExecutionDriver(scenario, new, scenario.it.chain).claim(**LONG))
+
+
+STOPPED = (blocked_parent, failed_child, failed_parent_and_child, rerun_with_failed_child)
 """Scenarios for the races of a rerun, which come before the others."""
 
 
