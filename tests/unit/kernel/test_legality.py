@@ -43,6 +43,7 @@ MESSAGE_REJECTED            r      -       -         pr             -        -  
 APPROVAL_REQUESTED          r      -       -         pr             -        -      -
 APPROVAL_CLOSED             r      -       -         pr             -        prk    -
 RERUN                       -      -       -         -              -        pr     -
+CHILD_RERUN                 -      -       -         -              -        pr     -
 KEPT                        -      -       -         -              -        pr     -
 PATCHED                     r      -       -         pr             -        -      -
 STEP_DELAYED                r      -       -         pr             -        -      -

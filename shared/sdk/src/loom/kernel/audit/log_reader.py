@@ -57,7 +57,7 @@ def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
         if event.kind in TERMINAL_KINDS:
             result_digest, ended_at = digest_of_text(event.payload), event.recorded_at
         elif event.kernel and event.kind == EventKind.CHILD_STARTED:
-            children += '"again":true' not in event.payload  # in a text, its quotes would be escaped
+            children += 1
         elif event.kernel and event.kind == EventKind.CHILD_OUTCOME:
             outcomes = outcomes.add(event.seq)
         elif event.kernel and event.kind == EventKind.MESSAGE_CONSUMED:
@@ -94,7 +94,7 @@ def _read_workflow(event: Event) -> str | None:
 
 def _read_needed_replay(event: Event) -> int:
     """Return the replay number of a log that has this event, or 0 if any will do."""
-    if event.kernel and event.kind == EventKind.EXECUTION_KEPT:
+    if event.kernel and event.kind in (EventKind.EXECUTION_KEPT, EventKind.EXECUTION_CHILD_RERUN):
         return 7
     if event.kernel and event.kind == EventKind.EXECUTION_STEP_DELAYED:
         return 6

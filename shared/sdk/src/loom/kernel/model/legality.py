@@ -60,6 +60,7 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     EventKind.MESSAGE_CONSUMED: _CONSUMING,
     EventKind.MESSAGE_SET_ASIDE: _OWN,
     EventKind.CHILD_STARTED: _OWN,
+    EventKind.EXECUTION_CHILD_RERUN: {Writer.STORE: _STARTED},  # with the rerun of a child in a copied log
     EventKind.CHILD_OUTCOME: _CONSUMING,
     EventKind.EXECUTION_MESSAGE_REPLIED: _OWN,
     EventKind.EXECUTION_MESSAGE_REJECTED: _OWN,
@@ -76,6 +77,7 @@ CALL_OF: dict[EventKind, str] = {
     EventKind.EXECUTION_CONTINUED: "continue_as_new",
     EventKind.EXECUTION_RERUN: "rerun",
     EventKind.EXECUTION_KEPT: "rerun",
+    EventKind.EXECUTION_CHILD_RERUN: "start_child",
     EventKind.EXECUTION_CANCEL_REQUESTED: "cancel",
     EventKind.CHILD_STARTED: "start_child` or `attach",
     **dict.fromkeys(sorted(AUDIT_KINDS), "append_if_unchanged"),

@@ -135,7 +135,7 @@ def _follow_maps(before: list[_Map], progress: list[object]) -> Iterator[_Map]:
 
 def _pair_children(log: Sequence[Entry], effects: dict[str, Effect]) -> dict[str, Effect]:
     """Return the effects by the keys of their children. A generated key has its command, and others come in order."""
-    starts = [entry for entry in log if entry.kind == K.CHILD_STARTED and not entry.is_repeat]
+    starts = [entry for entry in log if entry.kind == K.CHILD_STARTED]
     paired = {}
     for entry in starts:
         key = entry.form["key"]

@@ -80,11 +80,6 @@ class Entry:
         return is_of_step or (self.kind == K.CHILD_OUTCOME and self.form["status"] != "completed")
 
     @property
-    def is_repeat(self) -> bool:
-        """Whether it starts a child that the copied log had started already, after the child's own rerun."""
-        return self.kind == K.CHILD_STARTED and "again" in self.form
-
-    @property
     def has_companion(self) -> bool:
         """Whether the event before it was written in the same append, and is all that its command does."""
         return self.kind == K.STEP_COMPLETED and self.type in ("emit", "announce")

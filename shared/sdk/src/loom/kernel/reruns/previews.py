@@ -129,7 +129,7 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
                 yield entry, effect
             elif UNDOES not in form:
                 yield entry, replace(effect, is_undone=True)
-        elif entry.kind == K.CHILD_STARTED and not entry.is_repeat:
+        elif entry.kind == K.CHILD_STARTED:
             status = children.get(form["key"], "cancelled")
             yield entry, PastEffect(id=form["key"], type="child", status=status, name=form["workflow"])
         elif entry.type == "emit":

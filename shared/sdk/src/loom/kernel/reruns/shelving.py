@@ -120,7 +120,7 @@ class Shelver:
     def _list_started(self) -> Iterator[tuple[Entry, Item]]:
         """Yield the failed and cancelled children that the copied log has, without their outcomes."""
         consumed = self.selection.number(K.CHILD_OUTCOME, "key")
-        begun = {entry.child: entry for entry in self.selection.list_kind(K.CHILD_STARTED) if not entry.is_repeat}
+        begun = {entry.child: entry for entry in self.selection.list_kind(K.CHILD_STARTED)}
         started = {entry.child for entry in self.log if entry.kind == K.CHILD_STARTED}
         inherited = {
             each.child: each for each in self.log if each.kind == K.CHILD_OUTCOME and each.child not in started

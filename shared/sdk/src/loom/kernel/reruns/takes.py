@@ -26,7 +26,7 @@ def start_or_take_child(view: View, call: c.StartChild, tx: TxContext) -> Change
 
 
 def _take_child(view: View, call: c.StartChild, old: c.OldChild, tx: TxContext) -> Change:
-    """Write CHILD_STARTED and the edge to the child's newest run, or with its outcome on the shelf.
+    """Write an event and the edge to the child's newest run, or with its outcome on the shelf.
 
     Raises Invalid if the shelf has no such child, AlreadyExists if the key has another one, IllegalTransition if the
     child's log is needed but deleted, and the errors of its rerun.
@@ -48,7 +48,7 @@ def _take_child(view: View, call: c.StartChild, old: c.OldChild, tx: TxContext) 
 
     changes = ChangeBuilder(view, tx, parent).with_idempotency_key(call.batch_id, digest_of(call))
     form = {"key": call.child_key, "child": edge.child, "workflow": item.name, "attached": False, MEMBER: item.id}
-    seq = changes.add(K.CHILD_STARTED, encode(form | ({"again": True} if kept.is_started else {})), reserved=False)
+    seq = changes.add(kept.event_kind, encode(form), reserved=False)
     changes.reset_claim_counts()
     changes.write_edge(edge)
     return Change((*writes, *changes.writes), c.ChildStarted(child=edge.child, seq=seq, created=True))

@@ -10,6 +10,7 @@ from dataclasses import dataclass, fields
 from typing import Any
 
 from loom.ids import Chain, ExecutionRef
+from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 
 MEMBER = "kept"
@@ -27,6 +28,11 @@ class KeptChild:
     workflow: str | None
     input_digest: str | None
     is_started: bool = False
+
+    @property
+    def event_kind(self) -> EventKind:
+        """The kind of the event with which a run takes it. A log has one CHILD_STARTED for each key (I17)."""
+        return EventKind.EXECUTION_CHILD_RERUN if self.is_started else EventKind.CHILD_STARTED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

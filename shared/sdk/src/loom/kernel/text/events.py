@@ -216,6 +216,7 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.MESSAGE_CONSUMED: _format_message,
     K.MESSAGE_SET_ASIDE: _format_set_aside,
     K.CHILD_STARTED: _format_child,
+    K.EXECUTION_CHILD_RERUN: _format_child,
     K.CHILD_OUTCOME: _format_outcome,
     K.EXECUTION_MESSAGE_REPLIED: _format_message,
     K.EXECUTION_MESSAGE_REJECTED: _format_message,

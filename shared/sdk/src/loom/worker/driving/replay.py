@@ -163,6 +163,8 @@ class WorkflowInstance:
                 self._deliver_resume(event, payload)
             case EventKind.EXECUTION_PATCHED:
                 self.shelf.apply_patch()
+            case EventKind.EXECUTION_CHILD_RERUN:
+                self.shelf.apply_child_rerun(event)
             case EventKind.EXECUTION_KEPT:
                 self.shelf.add_items(event)
             case EventKind.EXECUTION_RERUN:

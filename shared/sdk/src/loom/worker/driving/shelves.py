@@ -107,7 +107,10 @@ class Shelf:
             self._drop_key(self._owners.get(payload["key"]))
         if item := self._unused.get(payload.get(MEMBER)):
             self._use(command, item)
-        self.stopped.pop(payload.get(MEMBER), None)
+
+    def apply_child_rerun(self, event: Event) -> None:
+        """Note an EXECUTION_CHILD_RERUN."""
+        self.stopped.pop(event.payload.parse()["key"], None)
 
     # Decide.
 

@@ -11,7 +11,6 @@ from dataclasses import replace
 from loom.errors import Invalid, Refused
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.shelves import MEMBER, Item
@@ -64,6 +63,7 @@ class Keeper:
         return True
 
     async def _take_child(self, item: Item, command: Command | None) -> None:
+        assert item.child is not None
         call = self._make_call(item, command)
         try:
             taken = await self._log.ask(call)
@@ -72,7 +72,7 @@ class Keeper:
         if taken.seq is None:
             return self._children.append((self._now() + PAUSE_MS, item, command))
         payload = {"key": call.child_key, "child": taken.child, "workflow": item.name, MEMBER: item.id}
-        await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), taken.seq)
+        await self._log.apply_recorded(item.child.event_kind, encode(payload), taken.seq)
         self._log.pending, self._log.has_unchecked_work = None, True  # it may have its outcome already
 
     async def _do_without(self, item: Item, command: Command | None, error: Exception) -> None:

@@ -241,8 +241,6 @@ class Timeline:
     def _begin_child(self, event: Event, form: Form) -> None:
         key, child = _read_text(form, "key"), _read_text(form["child"], "execution_id")
         row = make_child(key, child, form.get("workflow"), event.recorded_at)
-        if "again" in form and ("child", key) in self._open:  # it goes on in the row of its copied start
-            return
         self._begin(("child", key), replace(row, seqs=(event.seq,), note="kept in a rerun" if "kept" in form else ""))
         self.children[key] = self._open["child", key]
 
