@@ -331,6 +331,18 @@ async def test_a_relay_leaves_a_connection_whose_server_has_vanished(shop, postg
             assert await pool.fetchval("SELECT pg_backend_pid()") != before
 
 
+async def test_a_relay_does_not_wait_for_ever_for_its_pool(shop, monkeypatch):
+    """Here the application has taken every connection."""
+    for limit in ("ROUND_S", "STATEMENTS_S", "POOL_S"):
+        monkeypatch.setattr(relay_module, limit, 0.01)
+
+    async with asyncpg.create_pool(shop.url, min_size=1, max_size=1) as pool, pool.acquire():
+        with pytest.raises(TimeoutError) as late:
+            await Relay(pool, shop.client.store, "default").deliver_some()
+
+    assert "the pool didn't lend" in relay_module.explain_failure(late.value)
+
+
 @pytest.mark.parametrize("example", ["with_asyncpg", "with_sqlalchemy"])
 async def test_the_examples_of_the_manual_run(shop, example):
     """With the relay as a task of the application."""

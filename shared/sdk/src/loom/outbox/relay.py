@@ -28,6 +28,7 @@ BACKOFF_CAP_MS = 5_000
 ROUND_ROWS = 100
 ROUND_S = 20  # for the calls of one round; must stay below the timeout in _TAKE_LOCK
 STATEMENTS_S = 10  # for the rest of a round; a server that has vanished doesn't close its connections
+POOL_S = 10  # to get a connection and to return it, for which a pool asks the server to reset it
 FULL_INBOX_S = 5  # until the relay tries the calls for a receiver again
 
 # One relay of a namespace works at a time. If it freezes, Postgres ends its session, and another one goes on.
@@ -109,8 +110,9 @@ class Relay:
 
     async def deliver_some(self) -> bool:
         """Deliver the oldest rows, and return whether there were any. Raises an error that has stopped all of them."""
-        async with self._pool.acquire() as connection:
-            done = await run_on(connection, self._run_round(connection), ROUND_S + STATEMENTS_S)
+        within_s = ROUND_S + STATEMENTS_S
+        async with asyncio.timeout(within_s + POOL_S), self._pool.acquire() as connection:
+            done = await run_on(connection, self._run_round(connection), within_s)
         if done is None:
             return False
         if done.failure and not (done.delivered or done.rejected):
@@ -182,4 +184,6 @@ def explain_failure(error: Exception) -> str:
     """Return the error's text, with its remedy if there is one."""
     if remedy := _REMEDIES.get(getattr(error, "sqlstate", None)):
         return f"{error}: {remedy}"
+    if isinstance(error, TimeoutError) and not str(error):
+        return "the pool didn't lend or take back a connection in time"
     return f"{type(error).__name__}: {error}"
