@@ -68,13 +68,16 @@ pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 LONG := test-slow test-brokers test-databases test-s3 test-dumps test-versions chart agents laws conformance access boot-storm \
         failover frozen limits asks killpoints neighbours upgrade fuzz soak storm
 
+# How long `make laws` runs the simulation.
+MINUTES       ?= 15
+
 # The stack of the demo: one process on sqlite or postgres, or full, which has all services as in `make up`.
 STACK         ?= sqlite
 
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger limits record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
@@ -174,8 +177,12 @@ test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the 
 test-versions: $(STAMP) ## Run Loom with the oldest and newest Python and libraries; ARGS=--short leaves out the SDK's tests
 	@$(BIN)/python -m tools.drills.versions $(ARGS)
 
-laws: $(STAMP) ## Check 500 random workflows and 5,000 random values; ARGS="-k crash" checks one of the laws
+laws: $(STAMP) ## Simulate all of Loom for MINUTES=15, then check 500 random workflows and 5,000 values; ARGS="-k crash" only checks one law of these
+	$(if $(ARGS),,@$(MAKE) --no-print-directory simulation ARGS="--minutes $(MINUTES)")
 	LOOM_TEST_PROGRAMS=500 LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/test_values_law.py) -p no:logging --timeout 7200
+
+simulation: $(STAMP) ## Run random programs under a random operator, on virtual time; ARGS="--minutes 1" is shorter, ARGS="--seed 7" repeats one
+	@$(BIN)/python -m tools.drills.simulation $(ARGS)
 
 agents: $(STAMP) ## Run agents of all frameworks in workflows, and replay them under ten hash seeds
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-agents.txt

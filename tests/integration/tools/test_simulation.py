@@ -1,0 +1,76 @@
+"""The laws hold in the stories of fixed seeds, and each law fails on a broken Loom. `make laws` tries many more."""
+
+import os
+import subprocess
+import sys
+
+import pytest
+
+from tests.fixtures.paths import ROOT
+from tools.drills.simulation import programs, stories
+from tools.drills.simulation.__main__ import explain
+from tools.drills.simulation.drawing import draw_story
+from tools.drills.simulation.laws import LAWS, judge
+from tools.drills.simulation.mutants import MUTANTS
+from tools.drills.simulation.programs import Child, Saga, Sleep, Step
+from tools.drills.simulation.shrinking import format_story, shrink
+from tools.drills.simulation.stories import Cancel, Deploy, Start, Story
+
+SEEDS = sorted({*range(40), *(mutant.seed for mutant in MUTANTS.values())})
+PRINT_LOGS = """
+from tools.drills.simulation.drawing import draw_story
+from tools.drills.simulation.trials import play
+for seed in (5, 34, 49):
+    print([run.events for run in play(draw_story(seed)).ledger.runs.values()])
+"""
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_laws_hold(seed):
+    """A failure prints the shortest story that was found, and the command that repeats it."""
+    if broken := judge(draw_story(seed)):
+        pytest.fail(explain(seed, next(iter(broken))), pytrace=False)
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+def test_mutant_breaks_its_law(name):
+    """If this fails, `python -m tools.drills.simulation --mutant NAME` looks for another seed."""
+    mutant = MUTANTS[name]
+
+    with mutant.swap():
+        assert judge(draw_story(mutant.seed), [mutant.law])
+
+
+def test_each_law_has_a_mutant():
+    """A law that nothing can break proves nothing."""
+    assert {mutant.law for mutant in MUTANTS.values()} == set(LAWS)
+
+
+def test_a_seed_writes_the_same_logs_in_every_process():
+    """The times, ids and keys are the same, too, whatever order sets have."""
+    command = [sys.executable, "-c", PRINT_LOGS]
+
+    first, second = (
+        subprocess.run(command, cwd=ROOT, env=os.environ | {"PYTHONHASHSEED": seed}, check=True, capture_output=True)
+        for seed in "12"
+    )
+
+    assert b"EXECUTION_RERUN" in first.stdout
+    assert first.stdout == second.stdout
+
+
+def test_a_failure_shrinks_to_what_causes_it():
+    """The refund of a cancelled parent overtakes its child."""
+    body = (Step("mail"), Saga((Child((Sleep(1), Step("ship", takes=3))), Step())))
+    story = Story((Start(body, priority=100), Deploy(), Cancel()), workers=2, codec="keyed")
+
+    with MUTANTS["cancel that waits for no child"].swap():
+        short = shrink(story, lambda story: bool(judge(story, ["cleanups_come_last"])))
+
+    assert short == Story((Start((Saga((Child((Step(takes=1),)),)),)), Cancel()))
+
+
+def test_a_printed_story_is_code_for_the_same_story():
+    """So a failure can become a test of its own."""
+    for story in map(draw_story, range(50)):
+        assert eval(format_story(story), vars(programs) | vars(stories)) == story

@@ -1,0 +1,70 @@
+"""Laws about limits, the rate and priorities."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise
+
+from tools.drills.simulation import stories as s
+from tools.drills.simulation.ledger import Acted, Attempt, Claimed, Recorded, Run
+from tools.drills.simulation.trials import Trial
+from tools.drills.simulation.workflows import RATE_S
+
+LATE_S = 0.25  # by which a worker may miss its permit
+OVERTAKERS_MAX = 2  # steps that may have had their turn already
+HOLDS = (s.KillWorker, s.KillServices, s.PauseQueue, s.SetLimit, s.Deploy, s.Repair)
+
+
+def limits_hold(trial: Trial) -> Iterator[str]:
+    """No claim gives a group more running executions, or more open families, than its limit.
+
+    A family that is older than the `open` limit may have its slot already.
+    """
+    running = open = 0
+    older: set[str] = set()
+    seen: set[str] = set()
+    for entry in trial.ledger.entries:
+        if isinstance(entry, Acted) and isinstance(limit := entry.action, s.SetLimit):
+            running, open = limit.running or running, limit.open or open
+            older |= seen if limit.open else set()
+        elif isinstance(entry, Claimed) and entry.run.head.group is not None:
+            family, families = entry.run.family, {run.family for run in entry.open}
+            seen.add(family)
+            if running and len(entry.running) >= running:
+                yield f"{entry.run.id} runs beside {len(entry.running)} others, with running={running}"
+            if open and entry.is_first and family not in families | older and len(families) >= open:
+                yield f"{entry.run.id} has begun beside {', '.join(sorted(families))}, with open={open}"
+
+
+def the_rate_holds(trial: Trial) -> Iterator[str]:
+    """Attempts under the rate begin no closer than its interval."""
+    for earlier, later in pairwise(each for each in trial.ledger.select(Attempt) if each.rated):
+        if later.at - earlier.at < RATE_S - LATE_S:
+            yield f"{later.what} began {later.at - earlier.at:.1f} s after {earlier.what}"
+
+
+def priorities_hold_at_the_rate(trial: Trial) -> Iterator[str]:
+    """A step that only waits for the rate isn't overtaken by steps of a lower priority. Cleanups go first.
+
+    A step loses its turn if it comes late, as it does after a lost hint.
+    """
+    if trial.story.lossy or any(isinstance(action, HOLDS) for action in trial.story.actions):
+        return
+    starts = [each for each in trial.ledger.select(Recorded) if not each.is_result]
+    attempts = [each for each in trial.ledger.select(Attempt) if each.rated]
+    newest = {run.id: run for run in trial.ledger.list_newest()}
+    for attempt in attempts:
+        run = newest[attempt.execution_id]
+        own = [each.at for each in attempts if each.execution_id == run.id and each.at < attempt.at]
+        asked_at = max([*own, *(each.at for each in starts if each.effect == attempt.effect and each.at <= attempt.at)])
+        between = [each for each in attempts if asked_at < each.at < attempt.at and not each.cleans]
+        lower = [each for each in between if _priority_of(newest[each.execution_id]) < _priority_of(run)]
+        if len(lower) > OVERTAKERS_MAX:
+            yield f"{attempt.what} has waited behind {len(lower)} steps of a lower priority"
+
+
+LAWS = (limits_hold, the_rate_holds, priorities_hold_at_the_rate)
+
+
+def _priority_of(run: Run) -> int:
+    return run.head.priority or 0

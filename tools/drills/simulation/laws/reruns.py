@@ -1,0 +1,113 @@
+"""Laws about reruns and forks."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from loom.kernel.model.events import EventKind
+from tools.drills.simulation.ledger import Accepted, Attempt, Ledger, Reran
+from tools.drills.simulation.trials import Trial
+
+OPTIONS = ("workflow", "code_version", "queue", "subject", "group", "priority")
+
+
+def previews_come_true(trial: Trial) -> Iterator[str]:
+    """A step that a preview lists as kept doesn't run again, and one whose key it promises has that key."""
+    for rerun in _list_previewed(trial.ledger):
+        attempts = _list_attempts(trial.ledger, rerun)
+        old_keys = {
+            each.what: each.key
+            for each in trial.ledger.select(Attempt)
+            if each.execution_id == rerun.old.id and each.at < rerun.at
+        }
+        kept = {effect.label for effect in rerun.preview.kept}
+        promised = {effect.label for effect in (*rerun.preview.again, *rerun.preview.behind) if effect.keeps_key}
+        for attempt in attempts:
+            if attempt.what in kept:
+                yield f"the preview of {rerun.old.id} keeps {attempt.what}, but it ran again"
+            if attempt.what in promised and attempt.key != old_keys.get(attempt.what, attempt.key):
+                yield f"the preview of {rerun.old.id} promises the old key for {attempt.what}, but it got another"
+
+
+def previews_warn(trial: Trial) -> Iterator[str]:
+    """A preview lists each completed step that runs again, each refund behind its cut, and each unread message."""
+    for rerun in _list_previewed(trial.ledger):
+        preview = rerun.preview
+        warned = (*preview.twice, *preview.asks, *(each for each in preview.again if each.is_undone))
+        completed = set(rerun.old.read_results()) - {each.label for each in warned}
+        for attempt in _list_attempts(trial.ledger, rerun):
+            if attempt.what in completed and attempt.undoes is None:
+                yield f"{attempt.what} ran again, although the preview of {rerun.old.id} didn't say so"
+        for effect in () if rerun.is_explicit else set(preview.behind) - set(preview.after_failure):
+            if effect.name == "refund" and rerun.old.head.status in ("failed", "cancelled"):
+                yield f"the preview of {rerun.old.id} doesn't warn of the refund {effect.label}"
+        accepted = {each.message_id for each in trial.ledger.select(Accepted) if each.at < rerun.at}
+        begin = max(event.seq for event in rerun.new.events if event.kind == EventKind.EXECUTION_RERUN)
+        later = (
+            event.payload.parse() for event in rerun.new.events[begin:] if event.kind == EventKind.MESSAGE_CONSUMED
+        )
+        if len(accepted & {form["message_id"] for form in later}) > len(preview.unread):
+            yield f"{rerun.new.id} got more old messages than the {len(preview.unread)} in the preview"
+
+
+def new_runs_keep_their_options(trial: Trial) -> Iterator[str]:
+    """A next run, a rerun and a fork have the options of the run that they come from."""
+    pairs = [(rerun.old, rerun.new) for rerun in trial.ledger.select(Reran)]
+    pairs += [(trial.ledger.list_runs(run.id)[0], run) for run in trial.ledger.runs.values()]
+    for old, new in pairs:
+        for option in OPTIONS:
+            if getattr(old.head, option) != getattr(new.head, option):
+                yield f"a new run of {old.id} has the {option} {getattr(new.head, option)}"
+
+
+def handled_failures_rest(trial: Trial) -> Iterator[str]:
+    """Loom reruns no child whose parent has taken its failure and gone on, unless the operator has named it."""
+    reruns = trial.ledger.select(Reran)
+    for rerun in reruns:
+        if not rerun.old.is_child or rerun.call is None or (rerun.action.named or "").startswith(rerun.old.id):
+            continue
+        parent_id = rerun.old.id.rpartition("~c")[0]
+        if any(each.action is rerun.action and each.old.id == parent_id for each in reruns):
+            continue
+        for parent in trial.ledger.list_runs(parent_id):
+            outcomes = (form for form in parent.read(EventKind.CHILD_OUTCOME) if form["status"] != "completed")
+            is_taken = rerun.old.id in {parent.read_children().get(form["key"]) for form in outcomes}
+            has_gone_on = parent.head.status in ("completed", "continued") and parent.head.rerun_as is None
+            if is_taken and has_gone_on and parent.head.ended_at <= rerun.new.head.created_at:
+                yield f"{rerun.old.id} was rerun, although its parent had handled its failure"
+
+
+def readers_see_each_result_once(trial: Trial) -> Iterator[str]:
+    """A reader of all runs gets each recorded result once, although reruns copy them."""
+    for execution_id, events in trial.reports.histories.items():
+        results = Counter(
+            event.payload["result"]
+            for event in events
+            if event.kind == EventKind.STEP_COMPLETED and event.payload["type"] == "step"
+        )
+        for receipt, times in results.items():
+            if times > sum(each.receipt == receipt for each in trial.ledger.select(Attempt)) > 0:
+                yield f"the events of {execution_id} have the result {receipt} {times} times"
+
+
+LAWS = (
+    previews_come_true,
+    previews_warn,
+    new_runs_keep_their_options,
+    handled_failures_rest,
+    readers_see_each_result_once,
+)
+
+
+def _list_previewed(ledger: Ledger) -> list[Reran]:
+    return [rerun for rerun in ledger.select(Reran) if rerun.preview is not None]
+
+
+def _list_attempts(ledger: Ledger, rerun: Reran) -> Iterator[Attempt]:
+    """Yield the attempts of the new run."""
+    for entry in ledger.entries[ledger.entries.index(rerun) + 1 :]:
+        if isinstance(entry, Reran) and entry.new.id == rerun.new.id:
+            return
+        if isinstance(entry, Attempt) and entry.execution_id == rerun.new.id:
+            yield entry

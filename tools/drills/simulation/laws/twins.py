@@ -1,0 +1,38 @@
+"""Laws that compare a story with its twin, which lacks a feature that must make no difference."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import replace
+
+from tools.drills.simulation.ledger import Applied, Ledger
+from tools.drills.simulation.trials import Trial, play
+
+
+def warm_is_as_cold(trial: Trial) -> Iterator[str]:
+    """Workers that keep executions warm have the same effects and ends as those that replay them each time."""
+    if trial.story.warm:
+        yield from _compare(trial.ledger, play(replace(trial.story, warm=False)).ledger, "cold")
+
+
+def retention_changes_nothing(trial: Trial) -> Iterator[str]:
+    """The effects and ends are the same without retention, unless the operator wants something that it has deleted."""
+    if any(run.is_deleted for run in trial.ledger.runs.values()) and not trial.ledger.met_deleted:
+        yield from _compare(trial.ledger, play(replace(trial.story, keep=0)).ledger, "without retention")
+
+
+LAWS = (warm_is_as_cold, retention_changes_nothing)
+
+
+def _compare(ledger: Ledger, twin: Ledger, how: str) -> Iterator[str]:
+    ours, theirs = _summarize(ledger), _summarize(twin)
+    for fact in sorted(ours.keys() | theirs.keys()):
+        if ours[fact] != theirs[fact]:
+            yield f"{fact}: {ours[fact]} times, but {theirs[fact]} times {how}"
+
+
+def _summarize(ledger: Ledger) -> Counter[str]:
+    effects = (f"{each.attempt.name} {each.attempt.what} had its effect" for each in ledger.select(Applied))
+    ends = (f"{run.id} is {run.head.status}" for run in ledger.list_newest() if not run.is_child)
+    return Counter([*effects, *ends])

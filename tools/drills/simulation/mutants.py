@@ -1,0 +1,153 @@
+"""Broken versions of Loom, at least one for each law, with a seed whose story breaks that law on them.
+
+If a change of Loom or of the stories makes a seed miss its mutant, `--mutant NAME` finds another one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from typing import Any
+
+from loom import clock
+from loom.client import runs
+from loom.kernel import calls as c
+from loom.kernel.explain import queries
+from loom.kernel.reruns import copies, inbox, shelving, slots
+from loom.kernel.reruns import rules as reruns
+from loom.kernel.retention import rules as retention
+from loom.kernel.rules import approvals, cancel_deadlines, outcomes, rates, start
+from loom.kernel.schedules import firing_plans
+from loom.kernel.store.change import Change
+from loom.worker.approvals import Approvals
+from loom.worker.driving.undos import Undos
+from loom.worker.effects.cancels import Cancels
+from loom.worker.running.key_samples import KeySamples
+from loom_timers.sweep import OverdueParks
+from tests.fixtures.mutant import always_false, always_true, no_op
+from tests.fixtures.patches import Patch, combine, patch_decision, patch_function
+
+
+@dataclass(frozen=True)
+class Mutant:
+    law: str
+    seed: int
+    swap: Patch
+
+
+def _change_result(owner: Any, name: str, change: Callable[[Any], Any]) -> Patch:
+    right = getattr(owner, name)
+    return patch_function(name, lambda *args, **kwargs: change(right(*args, **kwargs)), owner)
+
+
+def _change_shelf(change: Callable[[shelving.Shelving], dict[str, Any]]) -> Patch:
+    return _change_result(shelving.Shelver, "sort", lambda shelf: replace(shelf, **change(shelf)))
+
+
+def _change_preview(change: Callable[[c.RerunPreview], dict[str, Any]]) -> Patch:
+    return _change_result(reruns, "_make_preview", lambda preview: replace(preview, **change(preview)))
+
+
+def _share_first_key(keys: dict[str, Any]) -> dict[str, Any]:
+    return {command: [digest, next(iter(keys.values()))[1]] for command, (digest, _) in keys.items()}
+
+
+def _write_nothing(right: Any) -> Any:
+    return lambda view, call, tx: Change((), right(view, call, tx).answer)
+
+
+def _grant_every_permit(row: Any, call: Any, rank: int, now_us: int) -> tuple[Any, bool, int]:
+    return row, True, now_us
+
+
+def _take_oldest_undo(undos: Undos, right: Any = Undos.take_next) -> bool:
+    undos._due = dict(sorted(undos._due.items(), reverse=True))
+    return right(undos)
+
+
+def _empty_all_edges(view: Any, as_child: Any, *_: Any) -> Any:
+    return outcomes.release_edges(view, as_child, ())
+
+
+async def _leave_parked(*_: object) -> bool:
+    return False
+
+
+def _raise(error: Exception) -> None:
+    raise error
+
+
+_REUSE_KEYS = combine(
+    patch_function("list_outdated", lambda *_, **__: [], inbox),
+    patch_function("_may_reuse", always_true, approvals),
+    patch_function("set_run", lambda self, run: setattr(self, "_suffix", ""), Approvals),
+)
+
+MUTANTS = {
+    "rerun without a shelf": Mutant("never_twice", 13, _change_shelf(lambda _: {"items": {}})),
+    "rerun without the old keys": Mutant("attempts_share_their_key", 2, _change_shelf(lambda _: {"keys": {}})),
+    "rerun with one key for all": Mutant(
+        "effects_have_their_own_key", 187, _change_result(copies, "list_keys", _share_first_key)
+    ),
+    "shelf with other results": Mutant(
+        "results_are_their_own",
+        872,
+        _change_shelf(
+            lambda shelf: {
+                "items": {at: replace(item, result=item.result and '"other"') for at, item in shelf.items.items()}
+            }
+        ),
+    ),
+    "preview that keeps everything": Mutant(
+        "previews_come_true", 2, _change_preview(lambda preview: {"kept": preview.kept + preview.again})
+    ),
+    "preview without refunds": Mutant("previews_warn", 36, _change_preview(lambda _: {"after_failure": ()})),
+    "rerun without its priority": Mutant(
+        "new_runs_keep_their_options",
+        2,
+        _change_result(reruns, "_make_head", lambda head: replace(head, priority=None)),
+    ),
+    "rerun of every failed child": Mutant("handled_failures_rest", 343, _change_preview(lambda _: {"handled": None})),
+    "reader of copies": Mutant("readers_see_each_result_once", 13, patch_function("_is_repeated", always_false, runs)),
+    "rate that counts towards a deadline": Mutant(
+        "cleanups_run", 1645, patch_function("rate_of", no_op, cancel_deadlines)
+    ),
+    "cancel that waits for no child": Mutant("cleanups_come_last", 78, patch_function("_plan", no_op, Cancels)),
+    "oldest undo first": Mutant("undos_run_in_reverse", 5, patch_function("take_next", _take_oldest_undo, Undos)),
+    "rerun that keeps undone steps": Mutant(
+        "completed_runs_stand", 271, patch_function("list_undone", lambda *_: set(), reruns)
+    ),
+    "silence about unread messages": Mutant(
+        "messages_are_read_or_reported", 15, patch_function("list_left", lambda *_: (), queries)
+    ),
+    "withdrawal without effect": Mutant(
+        "withdrawn_requests_rest", 15, patch_decision(c.WithdrawMessage, _write_nothing)
+    ),
+    "rerun that asks under the old key": Mutant("decisions_answer_their_question", 30, _REUSE_KEYS),
+    "missed times without a record": Mutant(
+        "scheduled_times_are_used_or_reported",
+        42,
+        _change_result(firing_plans, "_catch_up", lambda call: replace(call, missed_until=None) if call.time else call),
+    ),
+    "start compared by its bytes": Mutant(
+        "equal_calls_are_repeats",
+        3,
+        patch_function("is_same_value", lambda _, __, first, again, *___: first == again, start),
+    ),
+    "rerun that needs no slot": Mutant(
+        "limits_hold", 38, _change_result(slots, "place_run", lambda head: replace(head, shares_slot=True))
+    ),
+    "permit for everybody": Mutant("the_rate_holds", 5, patch_function("decide_turn", _grant_every_permit, rates)),
+    "one line for all priorities": Mutant(
+        "priorities_hold_at_the_rate", 1714, patch_function("rank_of", lambda *_: 0, rates)
+    ),
+    "no sweep of timers": Mutant("nothing_stands_still", 55, patch_function("wake", _leave_parked, OverdueParks)),
+    "time that has passed as an error": Mutant("only_programs_fail", 51, patch_function("tolerate", _raise, clock)),
+    "repair that repairs nothing": Mutant("loom_stays_sound", 37, patch_decision(c.Repair, _write_nothing)),
+    "warm execution without its key": Mutant(
+        "warm_is_as_cold", 108, patch_function("are_readable", always_true, KeySamples)
+    ),
+    "deletion that takes the outcome": Mutant(
+        "retention_changes_nothing", 2784, patch_function("release_edges", _empty_all_edges, retention)
+    ),
+}

@@ -1,0 +1,47 @@
+"""What Loom itself reports at the end of a story, for the laws to compare with the ledger."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+import loom
+from loom.client.executions import LogEvent
+from loom.errors import NotFound, Shredded
+from loom.kernel import calls as c
+from tools.drills.simulation.ledger import Accepted, Ledger
+from tools.drills.simulation.operator import SCHEDULE
+from tools.drills.simulation.world import World
+
+
+@dataclass
+class Reports:
+    """`whys` and `histories` are by execution, and `replies` by message. They lack what retention has deleted."""
+
+    whys: dict[str, c.Why] = field(default_factory=dict)
+    histories: dict[str, list[LogEvent]] = field(default_factory=dict)
+    replies: dict[str, c.Reply] = field(default_factory=dict)
+    firings: tuple[c.Firing, ...] = ()
+    findings: tuple[c.AuditFinding, ...] = ()
+
+
+async def read_reports(world: World, ledger: Ledger) -> Reports:
+    """Ask Loom about each execution and request, about the schedule, and for an audit."""
+    client = loom.Client(world.store, codec=world.codec)
+    reports = Reports(findings=await client.audit(full=True))
+    for run in ledger.list_newest():
+        if not run.is_deleted:
+            reports.whys[run.id] = await client.why(run.id)
+        if not run.is_deleted and run.head.link > 1:
+            with suppress(Shredded):
+                reports.histories[run.id] = [event async for event in client.events(run.id, all_runs=True)]
+    for each in ledger.select(Accepted):
+        if each.is_request and each.execution_id in reports.whys:
+            call = c.ReadReply(namespace=client.namespace, execution_id=each.execution_id, message_id=each.message_id)
+            with suppress(NotFound):
+                reports.replies[each.message_id] = await world.store.ask(call)
+    with suppress(NotFound):
+        reports.firings = (
+            await world.store.ask(c.ListFirings(namespace=client.namespace, name=SCHEDULE, limit=1000))
+        ).items
+    return reports

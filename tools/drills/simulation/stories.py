@@ -1,0 +1,183 @@
+"""A story: the settings of a Loom, and what its operator does.
+
+An action comes `after` some seconds. `pick` chooses among the executions that it can apply to, and None means all.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+from tools.drills.simulation.programs import Body
+
+Again = Literal["", "same", "reordered"]
+"""Whether a caller repeats its call, and whether the members of its value are then in another order."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Action:
+    after: int = 0
+
+
+@dataclass(frozen=True)
+class Start(Action):
+    """Start `copies` orders with this program."""
+
+    body: Body = ()
+    copies: int = 1
+    priority: int = 0
+    grouped: bool = False
+    timeout: int = 0
+    again: Again = ""
+
+
+@dataclass(frozen=True)
+class Send(Action):
+    """Send a message."""
+
+    pick: int = 0
+    again: Again = ""
+
+
+@dataclass(frozen=True)
+class Ask(Action):
+    """Send a request, and withdraw it after `patience`."""
+
+    pick: int = 0
+    patience: int = 0
+
+
+@dataclass(frozen=True)
+class Decide(Action):
+    """Answer an open approval. `again`: repeat an earlier decision instead."""
+
+    pick: int = 0
+    again: bool = False
+
+
+@dataclass(frozen=True)
+class Cancel(Action):
+    pick: int | None = 0
+
+
+@dataclass(frozen=True)
+class Terminate(Action):
+    pick: int = 0
+
+
+@dataclass(frozen=True)
+class Rerun(Action):
+    """Rerun or fork an execution, which is a `child` or an order. First mend its steps, unless it is `too_early`.
+
+    `start_at` picks a step of its log. `quote`: replace the result of the first quote. `answer` is given beforehand
+    for all that the preview says it will ask.
+    """
+
+    pick: int | None = 0
+    child: bool = False
+    too_early: bool = False
+    start_at: int | None = None
+    quote: bool = False
+    fork: bool = False
+    new_keys: bool = False
+    relatives: Literal["", "children", "parent"] = ""
+    answer: Literal["", "keep", "repeat"] = ""
+
+
+@dataclass(frozen=True)
+class RerunFailed(Action):
+    """Mend all orders, and run `loom rerun --failed --yes`."""
+
+
+@dataclass(frozen=True)
+class Resume(Action):
+    """Mend a blocked execution and resume it. If it asks about a step, say whether to `repeat` it."""
+
+    pick: int = 0
+    repeat: bool = False
+
+
+@dataclass(frozen=True)
+class Deploy(Action):
+    """Stop the workers, and start some with the next code."""
+
+
+@dataclass(frozen=True)
+class SetLimit(Action):
+    """Limit the group of the orders that have one. 0 leaves a number as it is."""
+
+    open: int = 0
+    running: int = 0
+
+
+@dataclass(frozen=True)
+class PauseQueue(Action):
+    seconds: int = 1
+
+
+@dataclass(frozen=True)
+class SetSchedule(Action):
+    """Set the one schedule, or change it."""
+
+    body: Body = ()
+    every: int = 60
+    overlap: Literal["skip", "wait", "cancel", "allow"] = "skip"
+    catch_up: Literal["latest", "all", "none"] = "latest"
+
+
+@dataclass(frozen=True)
+class PauseSchedule(Action):
+    seconds: int = 1
+
+
+@dataclass(frozen=True)
+class DestroyKey(Action):
+    pick: int = 0
+
+
+@dataclass(frozen=True)
+class Repair(Action):
+    """Damage the head of a parked execution, as manual SQL would, and have the audit repair it."""
+
+    pick: int = 0
+    damage: Literal["ended", "waits", "timer"] = "ended"
+
+
+@dataclass(frozen=True)
+class KillWorker(Action):
+    """Kill a worker at its next write but `writes`, and replace it `down` later.
+
+    That write is lost, unless it is `written`. Only calls count whose names begin with `call`.
+    """
+
+    call: str = ""
+    writes: int = 0
+    written: bool = False
+    down: int = 0
+
+
+@dataclass(frozen=True)
+class KillServices(Action):
+    """Kill the relay, the supervisor, timers and retention, and start them again `down` later."""
+
+    down: int = 0
+
+
+@dataclass(frozen=True)
+class Story:
+    """The actions, and the Loom that they meet.
+
+    `lossy`: hints get lost or repeated, and calls are retried. `seed` decides which. `codec`: one with a key for each
+    order, or also with a random nonce. `keep`: the seconds until retention deletes what has completed, 0 for never.
+    `old_rules`: the first order begins before the newest feature gate is on. `short_logs`: a map can overfill a log.
+    """
+
+    actions: tuple[Action, ...] = ()
+    workers: int = 1
+    warm: bool = False
+    lossy: bool = False
+    codec: Literal["", "keyed", "nonce"] = ""
+    keep: int = 0
+    old_rules: bool = False
+    short_logs: bool = False
+    seed: int = 0

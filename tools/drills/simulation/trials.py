@@ -1,0 +1,43 @@
+"""The run of a story."""
+
+from __future__ import annotations
+
+import warnings
+from dataclasses import dataclass
+
+from loom.testing import run_virtually
+from tools.drills.simulation.ledger import Ledger
+from tools.drills.simulation.operator import Operator
+from tools.drills.simulation.reports import Reports, read_reports
+from tools.drills.simulation.stories import Story
+from tools.drills.simulation.world import World, isolate
+
+
+@dataclass(frozen=True)
+class Trial:
+    """A story, all that happened in it, and what Loom says about that."""
+
+    story: Story
+    ledger: Ledger
+    reports: Reports
+
+
+def play(story: Story) -> Trial:
+    """Run a story to its end."""
+    ledger = Ledger()
+
+    async def run() -> Reports:
+        world = World(story, ledger)
+        operator = Operator(world, ledger)
+        await world.start()
+        try:
+            for action in story.actions:
+                await operator.act(action)
+            await operator.finish()
+            return await read_reports(world, ledger)
+        finally:
+            await world.stop()
+
+    with isolate(ledger), warnings.catch_warnings():
+        warnings.simplefilter("ignore", RuntimeWarning)  # of coroutines that a cancelled program never awaits
+        return Trial(story, ledger, run_virtually(run))

@@ -1,0 +1,259 @@
+"""The Loom of a story: the real store, relay, supervisor, timers, retention and workers, all in one event loop."""
+
+from __future__ import annotations
+
+import asyncio
+import hashlib
+import logging
+from collections.abc import Coroutine, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from itertools import count
+from random import Random
+from typing import Any
+from unittest.mock import patch
+
+import loom
+from loom.errors import Contended
+from loom.kernel.model.hints import Envelope
+from loom.retention.policies import RetentionPolicy
+from loom.stores.timer_store import MemoryTimerStore
+from loom.subjects import KeyedCodec, Shredded
+from loom.testing.virtual_time import LoopClock
+from loom.worker.warm import Warm
+from loom_event_store.polls.relay import Relay
+from loom_retention.app import build_service as build_retention
+from loom_retention.policy import Policies
+from loom_retention.settings import RetentionSettings
+from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.bus.port import PublishResult
+from loom_servicekit.replicas.heartbeats import Heartbeats
+from loom_servicekit.service import Lifecycle, Service
+from loom_supervisor.app import build_redriver
+from loom_supervisor.app import build_service as build_supervisor
+from loom_supervisor.settings import SupervisorSettings
+from loom_timers.app import build_service as build_timers
+from loom_timers.settings import TimersSettings
+from tools.drills.simulation.ledger import Crashed, Ledger, read_time
+from tools.drills.simulation.store import Link, WatchedStore, draw
+from tools.drills.simulation.stories import KillWorker, Story
+from tools.drills.simulation.workflows import Shop
+
+LEASE_MS = 12_000  # a worker hears of a cancel request at its next renewal, within a third of this
+SWEEP_MS = 20_000  # longer than in production, because idle rounds are most of what a story costs
+FAILED_LAST_LONGER = 20  # retention keeps what has failed this many times as long as the rest
+
+
+class World:
+    """Starts and kills the processes. `client` is the operator's, and `shop` has the code and the outside services."""
+
+    def __init__(self, story: Story, ledger: Ledger) -> None:
+        self.story = story
+        self.store = WatchedStore(story, ledger)
+        self.timers = MemoryTimerStore(LoopClock())
+        self.codec = {"": None, "keyed": Keys(), "nonce": KeysWithNonces()}[story.codec]
+        self.client = loom.Client(Link(self.store, story), codec=self.codec)
+        self.shop = Shop(ledger)
+        self._bus = LossyBus(story)
+        self._deploys = 0
+        self._processes = count()
+        self._workers: list[tuple[loom.Worker, Link, asyncio.Task[None]]] = []
+        self._services: tuple[Lifecycle, Link] | None = None
+        self._tasks: list[asyncio.Task[None]] = []
+
+    async def start(self) -> None:
+        await self._start_services()
+        for _ in range(self.story.workers):
+            self._start_worker()
+
+    async def stop(self) -> None:
+        """End all processes, and raise the error of any that has died by itself."""
+        for task in self._tasks:
+            task.cancel()
+        ends = await asyncio.gather(*self._tasks, return_exceptions=True)
+        await self._stop_services()
+        for end in ends:
+            if isinstance(end, Exception):
+                raise end
+
+    def spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        """Run this beside the story, until that ends."""
+        self._tasks.append(asyncio.create_task(work))
+        return self._tasks[-1]
+
+    def deploy(self) -> None:
+        """Let the workers finish their steps, and start others with the next code."""
+        self._deploys += 1
+        stopping, self._workers = self._workers, []
+        for worker, _, _ in stopping:
+            worker.stop()
+            self._start_worker()
+
+    def kill_worker(self, action: KillWorker) -> None:
+        """Kill the first worker that gets as far as that write."""
+        doomed = list(self._workers)
+
+        def kill() -> None:
+            for each in doomed:
+                _, link, task = each
+                if link.is_cut and each in self._workers:
+                    self._workers.remove(each)
+                    self.spawn(self._replace_worker(action.down))
+                if link.is_cut:
+                    task.cancel()
+                link.doom = None
+
+        for _, link, _ in doomed:
+            link.doom = action, kill
+
+    async def kill_services(self, down_s: int) -> None:
+        if self._services is not None:
+            await self._stop_services()
+            await asyncio.sleep(down_s)
+            await self._start_services()
+
+    async def _replace_worker(self, down_s: int) -> None:
+        await asyncio.sleep(down_s)
+        self._start_worker()
+
+    def _start_worker(self) -> None:
+        link = Link(self.store, self.story)
+        worker = loom.Worker(
+            link,
+            [self.shop.build_workflow(self._deploys)],
+            ttl_ms=LEASE_MS,
+            concurrency=100,
+            poll_wait_ms=SWEEP_MS,
+            codec=self.codec,
+            warm=Warm(events_min=0) if self.story.warm else None,
+            rng=Random(next(self._processes)),
+        )
+        self._workers.append((worker, link, self.spawn(worker.run())))
+
+    async def _start_services(self) -> None:
+        link, number = Link(self.store, self.story), next(self._processes)
+        owner = f"process-{number}"
+        relay = Relay(link, self.store, self._bus, owner, is_alone=True, monotonic=read_time, clock=LoopClock())
+        self.store.on_hint = relay.wake
+        shared = {"store": link, "timers": self.timers, "bus": self._bus, "owner": owner, "rng": Random(number)}
+        services = [
+            build_supervisor(SupervisorSettings(dev=True, sweep_ms=SWEEP_MS, audit_events_per_s=0), **shared),
+            build_timers(
+                TimersSettings(dev=True, sweep_ms=SWEEP_MS, poll_ms=SWEEP_MS),
+                redrivers=[build_redriver(link)],
+                **shared,
+            ),
+            Service(name="relay", background=(relay,)),
+        ]
+        if self.story.keep:
+            services.append(build_retention(self._choose_retention(), store=link, catalogue=NoCatalogue(), owner=owner))
+        self._services = Lifecycle([*map(_drop_heartbeats, services)]), link
+        await self._services[0].start()
+
+    async def _stop_services(self) -> None:
+        if self._services is not None:
+            (lifecycle, link), self._services = self._services, None
+            link.is_cut = True
+            await lifecycle.stop()
+
+    def _choose_retention(self) -> RetentionSettings:
+        short_ms, long_ms = self.story.keep * 1000, self.story.keep * 1000 * FAILED_LAST_LONGER
+        keep = RetentionPolicy(completed=short_ms, continued=short_ms, failed=long_ms, cancelled=long_ms)
+        return RetentionSettings(dev=True, keep=keep, retention_every_ms=SWEEP_MS)
+
+
+def _drop_heartbeats(service: Service) -> Service:
+    """They only serve the feature gates, which a story sets itself."""
+    return replace(service, background=tuple(each for each in service.background if not isinstance(each, Heartbeats)))
+
+
+class LossyBus(InProcessBus):
+    """A bus that loses a quarter of the hints, and repeats another quarter, if the story is lossy."""
+
+    def __init__(self, story: Story) -> None:
+        super().__init__(rng=Random(story.seed), clock=LoopClock())
+        self._story = story
+
+    async def publish(self, envelopes: Sequence[Envelope], *, within_s: float) -> tuple[PublishResult, ...]:
+        await super().publish([each for each in envelopes for _ in range(self._count_copies(each))], within_s=within_s)
+        return (PublishResult.ACKNOWLEDGED,) * len(envelopes)
+
+    def _count_copies(self, envelope: Envelope) -> int:
+        luck = draw(self._story.seed, envelope.hint.key, envelope.created_at)
+        return (0, 1, 1, 2)[int(4 * luck)] if self._story.lossy else 1
+
+
+class NoCatalogue:
+    """The tables of a retention service without policies and archive. Real ones would need threads."""
+
+    def __init__(self) -> None:
+        self.archives = self
+
+    async def read_policies(self, settings: RetentionPolicy) -> Policies:
+        return Policies(settings=settings)
+
+    async def read_samples(self) -> tuple[()]:
+        return ()
+
+    async def write_sweep(self, report: object) -> None:
+        pass
+
+
+class Keys(KeyedCodec):
+    """A codec with a key for each subject, which the operator can destroy."""
+
+    def __init__(self) -> None:
+        self.destroyed: set[str | None] = set()
+
+    def encode_for(self, subject: str | None, data: bytes) -> bytes:
+        if subject in self.destroyed:
+            raise Shredded(subject)
+        return data[::-1]
+
+    def decode_for(self, subject: str | None, data: bytes) -> bytes:
+        return Keys.encode_for(self, subject, data)
+
+
+class KeysWithNonces(Keys):
+    """The same codec, which never returns the same bytes twice."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._nonces = count()
+
+    def encode_for(self, subject: str | None, data: bytes) -> bytes:
+        return b"%08d" % next(self._nonces) + super().encode_for(subject, data)
+
+    def decode_for(self, subject: str | None, data: bytes) -> bytes:
+        return super().decode_for(subject, data[8:])
+
+    def fingerprint_for(self, subject: str | None, data: bytes) -> bytes:
+        return hashlib.sha256(super().encode_for(subject, data)).digest()
+
+
+@contextmanager
+def isolate(ledger: Ledger) -> Iterator[None]:
+    """Replace the random numbers that Loom doesn't take as arguments, and send its logs to the ledger."""
+    tokens, loops, root = Random(0), count(), logging.getLogger()
+    with (
+        patch("secrets.token_hex", lambda size: tokens.randbytes(size).hex()),
+        patch("loom_servicekit.background.loops.Random", lambda: Random(next(loops))),
+        patch.object(root, "handlers", [_CrashHandler(ledger)]),
+    ):
+        logging.disable(logging.INFO)
+        try:
+            yield
+        finally:
+            logging.disable(logging.NOTSET)
+
+
+class _CrashHandler(logging.Handler):
+    def __init__(self, ledger: Ledger) -> None:
+        super().__init__()
+        self._ledger = ledger
+
+    def emit(self, record: logging.LogRecord) -> None:
+        error = record.exc_info[1] if record.exc_info else None
+        is_expected = error is None or isinstance(error, Contended) or "never retrieved" in record.getMessage()
+        if not is_expected:
+            self._ledger.add(Crashed(text=self.format(record), at=0))
