@@ -22,6 +22,7 @@ from loom_cli.frame.output import Output
 
 A = TypeVar("A")
 
+_BOM = "\ufeff"  # `$(cat order.json)` keeps the byte order mark of a file
 _LIKE_JSON = ("{", "[", '"', "'{", "'[")  # the shell of Windows leaves single quotes in a word
 
 
@@ -38,10 +39,11 @@ def read_word(word: str, warn: Callable[[str], None]) -> Packed:
 
     A note has the word as it was typed, for a parameter that is a `str`: `17` may be an order's ID.
     """
-    fault = _why_not_json(word)
+    bare = word.lstrip(_BOM)
+    fault = _why_not_json(bare)
     if fault is None:
-        return Packed(RawJson(word), None if word.lstrip().startswith('"') else encode_note({"text": word}))
-    if word.lstrip().startswith(_LIKE_JSON):
+        return Packed(RawJson(bare), None if bare.lstrip().startswith('"') else encode_note({"text": bare}))
+    if bare.lstrip().startswith(_LIKE_JSON):
         warn(f"{shorten(word, 60)} is sent as text, because it isn't valid JSON: {fault}")
     return Packed(RawJson.of(word))
 
@@ -96,6 +98,7 @@ def _drop_notes(call: Any) -> Any:
 
 def json_text(text: str) -> RawJson:
     """Check an argument that must be JSON. It is sent as written."""
+    text = text.lstrip(_BOM)
     if fault := _why_not_json(text):
         raise ArgumentTypeError(f"invalid JSON: {fault}")
     return RawJson(text)

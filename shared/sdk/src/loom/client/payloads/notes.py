@@ -9,7 +9,7 @@ Note = TypedDict(
     "Note",
     {
         "type": str,  # the name of a standard type
-        "exact": Any,  # the data of a standard type whose usual JSON loses some, such as a time zone
+        "exact": Any,  # data that the usual JSON loses, such as a time zone; or the only JSON that a model reads
         "content": Any,  # of a secret: [JSON, note]
         "items": dict[str, Any],  # the notes of items and fields, by index, key or name
         "each": Any,  # the note of all items, if it is the same

@@ -15,7 +15,16 @@ from pydantic import BaseModel, RootModel, ValidationError
 
 from loom.client.payloads.expected import Expected
 from loom.client.payloads.notes import NO_NOTE, Note, note_items
-from loom.client.payloads.plain import ATOMS, LISTED, convert_at, dump_record, dump_sorted, make_plain, name_keys
+from loom.client.payloads.plain import (
+    ATOMS,
+    LISTED,
+    convert_at,
+    dump_as_json,
+    dump_record,
+    dump_sorted,
+    make_plain,
+    name_keys,
+)
 from loom.client.payloads.records import (
     cache_by_class,
     is_inert,
@@ -166,7 +175,19 @@ class Packer:
             except UnsupportedValue as error:
                 tried.append((form, note, error))
         form, note, first = tried[0]
+        if isinstance(record, BaseModel):
+            with suppress(UnsupportedValue, ValueError):
+                return form, self._note_own_json(record, form, own, errors)
         return form, self._lose(note, str(first.about(type(record).__name__)))
+
+    def _note_own_json(
+        self, model: BaseModel, form: Any, own: Mapping[str, Described], errors: Mapping[str, UnsupportedValue]
+    ) -> Note:
+        """Return a note with what the model's serializers for JSON write, which may be all that its validators read."""
+        exact = dump_as_json(model, round_trip=True)
+        shown = set(_list_shown(model, form, own)).intersection(_list_shown(model, exact, own))
+        note = self._note_record(model, {name: own[name][1] for name in own if name in shown})
+        return self._complete_note(model, exact, {**note, "exact": exact}, own, errors)
 
     def _describe_fields(self, record: Any) -> tuple[dict[str, Described], dict[str, UnsupportedValue]]:
         """Describe each field, whatever the serializers do. Excluded fields are treated as secrets."""

@@ -10,11 +10,11 @@ from contextlib import contextmanager, suppress
 from enum import Enum
 from typing import Any, TypeVar
 
-from pydantic import BaseModel
+from pydantic import BaseModel, RootModel
 from pydantic_core import to_jsonable_python
 
 from loom.client.payloads.annotations import locate_adapter
-from loom.client.payloads.records import is_record, read_fields
+from loom.client.payloads.records import is_record, key_of, read_fields
 from loom.client.payloads.standard import SCALAR_NAMES, SCALARS, locate_standard
 from loom.errors import UnsupportedValue
 from loom.kernel.model.raw_json import RawJson
@@ -72,6 +72,30 @@ def dump_record(record: Any, **options: Any) -> Any:
         with suppress(ValueError):  # a field may have a serializer that only applies to JSON
             return record.model_dump(mode="json", warnings=False, **options)
         raise
+    except TypeError:  # a set of models would become a set of dicts
+        with suppress(ValueError):
+            return dump_as_json(record, **options)
+        raise
+
+
+def dump_as_json(model: BaseModel, **options: Any) -> Any:
+    """Return what pydantic writes as a model's JSON, with sorted sets. Raises ValueError if it can't."""
+    return _sort_sets(model, make_plain(model.model_dump(mode="json", warnings=False, **options)))
+
+
+def _sort_sets(value: Any, form: Any) -> Any:
+    """Sort the lists that stand for sets, whose order differs between processes."""
+    if isinstance(value, RootModel):
+        return _sort_sets(value.root, form)
+    if is_record(value) and isinstance(form, dict):
+        fields = {key_of(type(value), name): item for name, item in read_fields(value).items()}
+        return {key: _sort_sets(fields.get(key), item) for key, item in form.items()}
+    if isinstance(value, Mapping) and isinstance(form, dict) and len(value) == len(form):
+        return dict(zip(form, map(_sort_sets, value.values(), form.values()), strict=True))
+    if isinstance(value, list | tuple | deque | set | frozenset) and isinstance(form, list) and len(value) == len(form):
+        items = list(map(_sort_sets, value, form))
+        return sorted(items, key=dump_sorted) if isinstance(value, set | frozenset) else items
+    return form
 
 
 def make_plain(value: Any, convert_record: Callable[[Any], Any] = dump_record) -> Any:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import dataclasses
+import json
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import lru_cache
 from typing import Any, TypeVar, cast
 
@@ -153,7 +155,13 @@ def validate_record(cls: type[Any], fields: Any, *, is_json: bool = False) -> An
     if adapter is None:
         return cls(**fields)
     is_lax = is_json or not issubclass(cls, BaseModel)  # a strict dataclass would only accept an instance
-    return adapter.validate_python(fields, by_name=True, by_alias=True, strict=False if is_lax else None)
+    try:
+        return adapter.validate_python(fields, by_name=True, by_alias=True, strict=False if is_lax else None)
+    except Exception:
+        if is_json:
+            with suppress(Exception):  # a validator may only parse in pydantic's mode for JSON
+                return adapter.validate_json(json.dumps(fields), by_name=True, by_alias=True)
+        raise
 
 
 def _prepare_fields(cls: type[BaseModel], fields: dict[str, Any]) -> dict[str, Any]:

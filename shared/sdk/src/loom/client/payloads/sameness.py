@@ -6,9 +6,10 @@ import pickle
 from collections import deque
 from collections.abc import Mapping
 from contextlib import suppress
-from datetime import datetime, time
+from datetime import UTC, datetime, time
 from decimal import Decimal
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from pydantic import Secret, SecretBytes, SecretStr
 
@@ -35,7 +36,7 @@ def is_same(sent: Any, arrived: Any) -> bool:
         case float() | Decimal() | complex():
             return str(sent) == str(arrived)
         case datetime() | time():
-            return _describe_moment(sent) == _describe_moment(arrived)
+            return _describe_moment(sent) == _describe_moment(arrived) or _has_other_rules(sent, arrived)
         case SecretStr() | SecretBytes() | Secret():
             return is_same(sent.get_secret_value(), arrived.get_secret_value())
     return _is_equal(sent, arrived)
@@ -63,6 +64,14 @@ def _describe_moment(value: datetime | time) -> tuple[Any, ...]:
     zone = value.tzinfo
     rules = None if zone is None or zone.utcoffset(None) is not None else str(zone)
     return value.isoformat(), value.fold, rules
+
+
+def _has_other_rules(sent: datetime | time, arrived: datetime | time) -> bool:
+    """Return whether both are one instant in one zone, which has other rules here, as `ctx.scheduled_at` may."""
+    if not isinstance(sent, datetime) or not isinstance(arrived, datetime) or sent.tzinfo is arrived.tzinfo:
+        return False
+    keys = {each.tzinfo.key if isinstance(each.tzinfo, ZoneInfo) else None for each in (sent, arrived)}
+    return len(keys) == 1 and None not in keys and sent.astimezone(UTC) == arrived.astimezone(UTC)
 
 
 def _is_equal(sent: Any, arrived: Any) -> bool:

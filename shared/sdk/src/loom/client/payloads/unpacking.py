@@ -135,7 +135,7 @@ class Restorer:
         if "lost" in note:
             raise UnsupportedValue(note["lost"])
         if is_record_class(cls):
-            return self._build_record(cls, form, note, expected.narrow(cls))
+            return self._build_record(cls, note.get("exact", form), note, expected.narrow(cls))
         inner = expected.narrow(cls) if hasattr(cls, "_fields") else OPEN
         return _build_other(cls, self._restore_standard(form, note, inner))
 

@@ -188,6 +188,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         *,
         name: str | None = None,
         context: Context | None = None,
+        eager_start: bool | None = None,
     ) -> WorkflowTask:
         """Create a task as the next branch of the running one. After `detach` close `coro` and raise Detached.
 
@@ -206,7 +207,13 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         if _is_called_by_as_completed():
             self.refuse_unsafe("as_completed over bare coroutines", "tasks, or ctx.as_completed")
         task = WorkflowTask(
-            coro, number=next(self._numbers), branch=self._name_branch(), loop=self, name=name, context=context
+            coro,
+            number=next(self._numbers),
+            branch=self._name_branch(),
+            loop=self,
+            name=name,
+            context=context,
+            is_eager=bool(eager_start),
         )
         self._open[task.number] = task
         task.add_done_callback(self._forget)

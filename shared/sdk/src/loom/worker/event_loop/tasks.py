@@ -37,6 +37,7 @@ class WorkflowTask(asyncio.Task[Any]):
         loop: asyncio.AbstractEventLoop,
         name: str | None,
         context: Context | None,
+        is_eager: bool = False,
     ) -> None:
         self.branch = branch
         self.gathered: Sequence[asyncio.Future[Any]] = ()  # the members of the `ctx.gather` that it awaits
@@ -44,9 +45,11 @@ class WorkflowTask(asyncio.Task[Any]):
         self._held = _Held(coroutine)
         # asyncio adds each new task to one weak set for the whole process. Tasks of many workflows with the same number
         # would collide there and make it slow, so until super().__init__ returns, the hash is the address.
-        self.number = id(self)
+        # An eager task runs before that, and its own code may put it into a set.
+        self.number = number if is_eager else id(self)
+        eager: dict[str, Any] = {"eager_start": True} if is_eager else {}  # Python 3.11 has no such argument
         stepped = cast(Coroutine[Any, Any, Any], self._held)
-        super().__init__(stepped, loop=loop, name=name or f"branch {branch}", context=self._variables)
+        super().__init__(stepped, loop=loop, name=name or f"branch {branch}", context=self._variables, **eager)
         self.number = number
 
     def __hash__(self) -> int:
