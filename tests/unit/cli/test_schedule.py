@@ -32,6 +32,23 @@ async def test_show_prints_the_next_five_times_and_the_fate_of_the_last_ones(she
     ]
 
 
+async def test_set_reads_a_zone_in_the_expression_and_a_limit(shell):
+    """It warns about a zone without daylight saving time."""
+    result = await shell("schedule", "set", "s", "report", "--cron", "CRON_TZ=EST 0 6 * * *", "--start-within", "10m")
+
+    lines = [" ".join(line.split()) for line in result.out.splitlines()]
+    assert {"when 0 6 * * * (EST)", "start within 10m: a time that has no worker by then is dropped"} <= set(lines)
+    assert "an hour late in summer" in result.err
+
+
+@pytest.mark.parametrize("words", [['\ufeff{"a":1}'], ["--input", '\ufeff[{"a":1}]']], ids=["argument", "input"])
+async def test_json_may_begin_with_a_byte_order_mark(shell, words):
+    """`$(cat order.json)` keeps that of the file. `loom start` reads its arguments in the same way."""
+    result = await shell("schedule", "set", "s", "report", *words, "--every", "1h")
+
+    assert 'input [{"a":1}]' in [" ".join(line.split()) for line in result.out.splitlines()]
+
+
 async def test_each_act_reaches_the_schedule(shell):
     """A second run would overlap the first, and a second deletion finds nothing."""
     await shell(*SET)

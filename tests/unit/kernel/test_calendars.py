@@ -79,3 +79,11 @@ def test_a_range_of_days_may_end_on_sunday(days, same):
     one, other = (read_calendar(c.Timing(cron=f"0 0 * * {each}")).list_after(0) for each in (days, same))
 
     assert [next(one) for _ in range(9)] == [next(other) for _ in range(9)]
+
+
+@pytest.mark.parametrize(("days", "wanted"), [("*/2", [5, 19]), ("1-31/2", [1, 3, 5, 7, 9, 11, 12, 13, 15, 17, 19])])
+def test_a_day_that_begins_with_a_star_must_match_together_with_the_weekday(days, wanted):
+    """Otherwise either is enough. The Mondays of January 1970 are the 5th, 12th, 19th and 26th."""
+    times = read_calendar(c.Timing(cron=f"0 0 {days} * MON")).list_between(0, 19 * 24 * 60 * MINUTE_MS)
+
+    assert [datetime.fromtimestamp(at / 1000, UTC).day for at in times] == wanted

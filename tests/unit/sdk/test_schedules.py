@@ -162,6 +162,30 @@ def test_a_schedule_without_a_worker_starts_one_execution_and_needs_action():
     assert [each.execution_id for each in need.oldest] == ["s~20231114T230000Z"]
 
 
+@pytest.mark.parametrize(("late_s", "wanted"), [(500, "completed"), (700, "cancelled")])
+@pytest.mark.parametrize("is_declared", [True, False])
+def test_a_time_that_gets_its_worker_too_late_runs_no_code(late_s, wanted, is_declared):
+    """One that has begun in time may take as long as it likes."""
+    began, when = [], loom.Cron("0 23 * * *", start_within=600)
+
+    @loom.workflow(schedule=when if is_declared else None)
+    async def remind(ctx):
+        began.append(ctx.scheduled_at)
+        await ctx.sleep(3600)
+
+    async def scenario(env):
+        await env.client.pause_queue("default")
+        env.work(remind)
+        if not is_declared:
+            await env.client.schedule("remind", when, remind)
+        await asyncio.sleep(1800 + late_s)
+        await env.client.resume_queue("default")
+        await asyncio.sleep(2 * 3600)
+        return [each.status async for each in env.client.firings("remind")]
+
+    assert (run_in_loom(scenario), bool(began)) == ([wanted], wanted == "completed")
+
+
 def test_a_deploy_changes_a_declared_schedule_but_not_one_that_was_set_by_hand(caplog):
     """The name of a workflow needn't be one that a schedule can have."""
 
@@ -201,6 +225,7 @@ def test_a_deploy_changes_a_declared_schedule_but_not_one_that_was_set_by_hand(c
         (lambda: loom.Cron("@daily", zone="new_york"), ValueError, "such as America/New_York"),
         (lambda: loom.Cron("@daily", zone="../zones"), ValueError, "no time zone"),
         (lambda: loom.Cron("@daily", overlap="queue"), ValueError, "one of skip, wait, cancel, allow"),
+        (lambda: loom.Every(60, start_within=0), ValueError, "at least a second"),
         (lambda: loom.Every(0.5), ValueError, "whole seconds"),
         (lambda: loom.Every("5m"), TypeError, "seconds or a timedelta"),
         (lambda: loom.workflow(schedule="@daily")(stamp.function), TypeError, "needs loom.Cron"),

@@ -8,9 +8,10 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import IllegalTransition, Invalid, NotFound, NotYet, TooLarge
+from loom.errors import FleetBehind, IllegalTransition, Invalid, NotFound, NotYet, TooLarge
 from loom.ids import ChainRef, ExecutionId, Instant
 from loom.kernel import calls as c
+from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.schedules.firing_plans import plan_firing
 from loom.kernel.schedules.rows import firing_id
@@ -32,9 +33,9 @@ class Minutely:
         self.at: dict[str, Any] = {"namespace": harness.namespace, "name": self.name}
         self.start = c.StartIfAbsent(workflow=WORKFLOW, queue=harness.queue)
 
-    async def set(self, **timing: Any) -> c.ScheduleState:
+    async def set(self, start_within_ms: int | None = None, **timing: Any) -> c.ScheduleState:
         call = c.SetSchedule(**self.at, timing=c.Timing(**{"every_ms": MINUTE_MS, **timing}), start=self.start)
-        return (await self.harness.store.ask(call)).schedule
+        return (await self.harness.store.ask(replace(call, start_within_ms=start_within_ms))).schedule
 
     async def declare(self, minutes: int, running_ms: int = 0, version: str = "0") -> tuple[str, ...]:
         timing, start = c.Timing(every_ms=minutes * MINUTE_MS), replace(self.start, code_version=version)
@@ -288,8 +289,9 @@ async def a_backfill_leaves_out_times_that_have_started(harness: Harness) -> Non
         await (await it.last()).delete()
         await harness.store.ask(it.backfill_call(Instant(first - 2 * MINUTE_MS), 3))
 
-        check_equal([await it.fire(0), await it.fire(0), await it.fire()], ["started", "held", "held"])
-        check(((await (await it.last()).head()).priority or 0) < 0, "a backfill has a low priority")
+        check_equal([await it.fire(0), await it.fire(0)], ["started", "held"])
+        check(((await (await it.claim_last()).head()).priority or 0) < 0, "a backfill has a low priority")
+        check_equal(await it.fire(), "held")
         for _ in range(2):
             await (await it.last()).terminate()
             await it.fire(0)
@@ -408,7 +410,7 @@ async def only_due_schedules_are_listed_for_firing(harness: Harness) -> None:
 
         await harness.store.ask(replace(call, fault="its zone is unknown"))
 
-        check_equal((await list_own(), await it.outcomes()), ([], []))
+        check_equal((await list_own(), await it.outcomes()), ([], ["missed"]))
         check_equal(getattr((await it.show()).trouble, "text", None), "is paused, because its zone is unknown")
         check_equal((await it.set()).paused, False, "after it was set again")
 
@@ -432,3 +434,148 @@ async def schedules_are_listed_by_name_and_refused_if_they_cannot_work(harness: 
     deleted = [await harness.store.ask(c.DeleteSchedule(namespace=harness.namespace, name=n)) for n in (prefix, *names)]
     check_equal(([each.schedule.name for each in (*first.items, *rest.items)], rest.after), (names, None))
     check_equal([each.existed for each in deleted], [False, True, True, True, True])
+
+
+@SUITE.case
+async def waiting_times_outlast_a_definition_that_has_them_too(harness: Harness) -> None:
+    """So does a backfill. The zone UTC, another spelling and a zone with the same minutes change nothing for them."""
+    async with _minutely(harness, every_ms=None, cron="* * * * *", catch_up="all") as it:
+        await harness.turn_clock(5 * MINUTE_MS)
+        before = (await harness.store.ask(it.backfill_call(Instant(0), 3))).schedule
+
+        for cron, zone in (("* * * * *", "UTC"), ("*/1 * * * *", None), ("CRON_TZ=Asia/Tokyo * * * * *", None)):
+            after = await it.set(every_ms=None, cron=cron, zone=zone, catch_up="all")
+            check_equal((after.next_at, after.backfill_at), (before.next_at, 0))
+
+        check_equal(((await it.show()).when, await it.outcomes()), ("* * * * * (Asia/Tokyo)", []))
+
+
+@SUITE.case
+async def waiting_times_are_missed_after_other_times_or_a_pause(harness: Harness) -> None:
+    """No time that has come vanishes without a firing, and neither does one of a backfill."""
+    async with _minutely(harness, catch_up="all") as it:
+        first = (await it.show()).upcoming[0]
+        await harness.turn_clock(5 * MINUTE_MS)
+        await harness.store.ask(it.backfill_call(Instant(0), 3))
+
+        later = (await it.set(every_ms=2 * MINUTE_MS)).next_at
+        await harness.turn_clock(2 * MINUTE_MS)
+        await harness.store.ask(c.PauseSchedule(**it.at))
+
+        found = [(each.cause, each.time, each.last_time, each.found) for each in await it.firings()]
+        backfill, own = (0, 2 * MINUTE_MS), (first, first + 4 * MINUTE_MS)
+        wanted = [("backfill", *backfill, "redefined"), ("schedule", *own, "redefined")]
+        check_equal(found, [*wanted, ("schedule", later, None, "paused")])
+        check_equal((await it.outcomes(), (await it.show()).schedule.backfill_at), (["missed"] * 3, None))
+
+
+async def _claim_all(harness: Harness) -> list[ExecutionId]:
+    at: dict[str, Any] = {"namespace": harness.namespace, "queue": harness.queue, "owner": mint("w")}
+    call = c.ClaimRunnable(**at, workflows=(f"{WORKFLOW}@0",), max=9, grant_secret=mint_grant_secret())
+    return [each.head.execution_id for each in (await harness.store.ask(call)).items]
+
+
+@SUITE.case
+async def an_own_time_goes_before_a_backfill_that_has_no_worker(harness: Harness) -> None:
+    """No worker gets the backfill's execution until that of the time has ended, so they don't overlap."""
+    async with _minutely(harness) as it:
+        await harness.store.ask(it.backfill_call(Instant(0), 1))
+        check_equal([await it.fire(0), await it.fire(), await it.fire(0)], ["started", "started", "held"])
+        own = await it.last()
+        check_equal(await _claim_all(harness), [own.ref.execution_id])
+        check((await it.show()).schedule.look_at is not None, "the schedule looks again")
+
+        await own.terminate()
+        await it.fire(0)
+
+        check_equal(await _claim_all(harness), [firing_id(it.name, Instant(0))])
+        check_equal(await it.fire(), "held")
+
+
+@SUITE.case
+async def a_deleted_schedule_frees_the_execution_that_has_yielded(harness: Harness) -> None:
+    """Nobody else would."""
+    async with _minutely(harness) as it:
+        await harness.store.ask(it.backfill_call(Instant(0), 1))
+        check_equal([await it.fire(0), await it.fire()], ["started", "started"])
+
+    check(firing_id(it.name, Instant(0)) in await _claim_all(harness), "a worker gets the backfill's execution")
+
+
+@SUITE.case
+async def a_backfill_that_has_begun_gets_the_priority_of_a_waiting_time(harness: Harness) -> None:
+    """Otherwise a busy queue would starve it after its next wait, and the schedule with it."""
+    for priority in (50, None):
+        async with _minutely(harness, is_set=False) as it:
+            it.start = replace(it.start, priority=priority)
+            await it.set()
+            await harness.store.ask(it.backfill_call(Instant(0), 1))
+            await it.fire(0)
+            begun = await it.claim_last()
+            await begun.append("STEP_STARTED")
+            await begun.release()
+
+            check_equal((await it.fire(), (await begun.head()).priority), ("held", priority))
+
+            check_equal(await _claim_all(harness), [begun.ref.execution_id])
+            await begun.terminate()
+
+
+@SUITE.case
+async def a_time_without_a_worker_is_dropped_after_its_limit(harness: Harness) -> None:
+    """The next time drops it, or else its worker may. One that has begun in time goes on."""
+    async with _minutely(harness, start_within_ms=90_000) as it:
+        await it.fire()
+        waiting = await it.last()
+        check_equal((await it.fire(2), (await waiting.head()).status), ("started", "cancelled"))
+
+        late = await it.claim_last()
+        await check_refused(IllegalTransition, late.append("EXECUTION_CANCELLED"))
+        await harness.turn_clock(2 * MINUTE_MS)
+        await late.append("EXECUTION_CANCELLED")
+
+        await it.fire(0)
+        begun = await it.claim_last()
+        await begun.append("STEP_STARTED")
+        check_equal(await it.fire(2), "skipped")
+        await check_refused(IllegalTransition, begun.append("EXECUTION_CANCELLED"))
+
+
+@SUITE.case
+async def a_time_that_is_past_its_limit_is_missed(harness: Harness) -> None:
+    """A backfill has no limit."""
+    async with _minutely(harness, start_within_ms=MINUTE_MS, catch_up="all", overlap="allow") as it:
+        check_equal([await it.fire(3), await it.fire(0), await it.fire(0)], ["missed", "missed", "started"])
+
+        await harness.store.ask(it.backfill_call((await it.firings())[0].time, 1))
+
+        check_equal(await it.fire(0), "started")
+        check("expires_at" not in (await (await it.last()).log())[0].payload, "a backfill doesn't expire")
+
+
+@SUITE.case
+async def a_limit_and_a_zone_wait_for_their_gate(harness: Harness) -> None:
+    """An older store would erase the limit, and an older worker ignore it and the zone."""
+    async with _minutely(harness, every_ms=None, cron="* * * * *", zone="Europe/Berlin", overlap="allow") as it:
+        await check_refused(Invalid, it.set(start_within_ms=0))
+        async with harness.gate_off(REPLAY_7):
+            await check_refused(FleetBehind, it.set(start_within_ms=MINUTE_MS))
+            await it.fire()
+            check("zone" not in (await (await it.last()).log())[0].payload.parse()["schedule"], "there is no zone")
+
+        await it.fire()
+
+        check_equal((await (await it.last()).log())[0].payload.parse()["schedule"]["zone"], "Europe/Berlin")
+
+
+@SUITE.case
+async def the_zone_of_the_store_decides_the_next_time(harness: Harness) -> None:
+    """A timers service with other rules would have the same day fire again an hour later."""
+    async with _minutely(harness, every_ms=None, cron="5 19 * * *", zone="Asia/Tokyo") as it:
+        shown = await it.show()
+        call = await it.plan((shown.upcoming[0] - shown.now) // MINUTE_MS + 1)
+
+        await harness.store.ask(replace(call, next_at=Instant(shown.upcoming[0] + 60 * MINUTE_MS)))
+
+        after = (await it.show()).schedule
+        check_equal((after.next_at, after.next_offset_s), (shown.upcoming[1], 9 * 3600))

@@ -101,9 +101,10 @@ SCHEDULE_OLDEST_DUE = Gauge(
 )
 SCHEDULE_FIRINGS = Counter(
     "loom_schedule_firings_total",
-    "Decisions about due schedules; held: the time waits for an execution, outdated: another replica was first",
+    "Decisions about due schedules; held: the time waits for an execution, outdated: another replica was first, "
+    "early: a check whether the zone's rules have changed",
     fed_by=_TIMERS,
-    labels={"outcome": frozenset({"started", "skipped", "missed", "exists", "held", "faulty", "outdated"})},
+    labels={"outcome": frozenset({"started", "skipped", "missed", "exists", "held", "faulty", "outdated", "early"})},
 )
 REDRIVE_PENDING = Gauge(
     "loom_redrive_pending", "Resumes that were contended and are waiting for their next attempt", fed_by=_TIMERS

@@ -10,6 +10,7 @@ from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson, split_members
 from loom.kernel.model.times import FORMS, parse_duration
+from loom.kernel.schedules.zones import doubt_zone
 from loom.kernel.store.validation import SCHEDULE_NAME, check_wellformed
 from loom.kernel.text.times import show_second
 from loom.wire.scopes import Scope
@@ -38,6 +39,7 @@ _MEMBERS: dict[str, Any] = {
         "enum": [*get_args(c.Overlap)],
     },
     "catch_up": {**describe_text("Which missed times start."), "enum": [*get_args(c.CatchUp)]},
+    "start_within": describe_text("Drop a time that has no worker so long after it was due, such as `10m`."),
     "queue": describe_text("The queue of the workers, by default `default`."),
     "timeout": describe_text("The time after which each execution is cancelled, such as `1h`."),
     "subject": describe_text("Whose data the executions hold, such as a customer."),
@@ -63,13 +65,14 @@ async def put_schedule(backend: Backend, request: ClientRequest) -> dict[str, An
         every_ms=_read_duration(given, "every"),
         spread_ms=_read_duration(given, "spread") or 0,
     )
+    within_ms = _read_duration(given, "start_within")
     start = replace(start, input=await write_value(backend, request, input))
-    shown = await backend.ask(
-        c.SetSchedule(namespace=request.namespace, name=request[NAME], timing=timing, start=start)
-    )
+    call = c.SetSchedule(namespace=request.namespace, name=request[NAME], timing=timing, start=start)
+    shown = await backend.ask(replace(call, start_within_ms=within_ms))
     document = {"name": request[NAME], "status": shown.status, "when": shown.when}
     upcoming = [show_second(at).replace(" ", "T") for at in shown.upcoming]
-    return document | {"upcoming": upcoming} | ({"warning": doubt.text} if doubt else {})
+    warning = "; ".join(filter(None, (doubt.text if doubt else None, doubt_zone(shown.schedule.timing.zone))))
+    return document | {"upcoming": upcoming} | ({"warning": warning} if warning else {})
 
 
 def _read_members(body: RawJson) -> tuple[dict[str, Any], RawJson]:
@@ -102,7 +105,7 @@ _RESPONSE = {
     "status": describe_text("`active` or `paused`."),
     "when": describe_text("Its times in words."),
     "upcoming": {"type": "array", "items": {"type": "string"}, "description": "When the next five start, in ISO 8601."},
-    "warning": describe_text("Why its executions may never run, or which members of the input look misspelt."),
+    "warning": describe_text("Why its executions may never run, or why the input or the zone looks wrong."),
 }
 
 PUT = Operation(

@@ -120,6 +120,7 @@ def _show_definition(schedule: c.ScheduleState) -> Element:
         "Input": None if start.input in (NULL, "[]") else span(".mono")[shorten(start.input, INPUT_CHARS)],
         "Overlap": prose.format_overlap(timing),
         "Missed times": prose.format_catch_up(timing),
+        "Start within": prose.format_start_within(schedule),
         "Origin": prose.format_origin(schedule),
         "Backfill": prose.format_backfill(schedule),
     }

@@ -320,6 +320,9 @@ CREATE TABLE event_store.schedules (
     declared_until    bigint,
     input             text NOT NULL,
     types             text,
+    start_within_ms   bigint,
+    next_offset_s     bigint,
+    yielded_id        text,
     PRIMARY KEY (namespace, name)
 );
 

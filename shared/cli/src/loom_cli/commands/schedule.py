@@ -16,6 +16,8 @@ from loom.client.workflow_ref import workflow_ref
 from loom.errors import Invalid, LoomError, NotFound
 from loom.kernel import calls as c
 from loom.kernel.schedules import text as prose
+from loom.kernel.schedules.cron import split_zone
+from loom.kernel.schedules.zones import doubt_zone
 from loom.kernel.text.events import shorten
 from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
@@ -44,6 +46,7 @@ def _declare_set(parser: ArgumentParser) -> None:
     add("--spread", type=duration, metavar="DURATION", help="delay each start by a fixed part of this")
     add("--overlap", choices=get_args(c.Overlap), help="what to do if the last execution still runs (default: skip)")
     add("--catch-up", choices=get_args(c.CatchUp), help="which missed times start (default: latest)")
+    add("--start-within", type=duration, metavar="DURATION", help="drop a time that has no worker after this time")
     add("--queue", type=filled_text, help="queue of the executions (default: default)")
     add("--timeout", type=duration, metavar="DURATION", help="cancel each execution after this time")
     add("--subject", type=filled_text, help="whose data the executions hold")
@@ -104,8 +107,12 @@ async def _set(store: EventStore, args: Namespace, output: Output) -> None:
         priority=args.priority,
     )
     written = await Values(store.ask, args.namespace, load_codec(args.codec, output.warn)).write_start(start)
-    shown = await ask(store, c.SetSchedule(**_at(args), timing=timing, start=written))
+    shown = await ask(
+        store, c.SetSchedule(**_at(args), timing=split_zone(timing), start=written, start_within_ms=args.start_within)
+    )
     _print(replace(shown, schedule=replace(shown.schedule, start=written)), output)
+    if warning := doubt_zone(shown.schedule.timing.zone):
+        output.warn(warning)
     with suppress(LoomError):  # the key can't read
         if doubt := await doubt_schedule(store.ask, start, args.namespace, is_typed=True):
             output.warn(doubt.text)
@@ -165,6 +172,7 @@ def _list_fields(shown: c.ShownSchedule) -> FieldsBlock:
         "priority": start.priority,
         "overlap": prose.format_overlap(schedule.timing),
         "catch up": prose.format_catch_up(schedule.timing),
+        "start within": prose.format_start_within(schedule),
         "waiting": schedule.held_since and f"because {prose.format_holder(schedule, shown.last_status)}",
         "backfill": prose.format_backfill(schedule),
     }

@@ -135,7 +135,8 @@ class ScheduleMethods:
             raise TypeError(f"the name of a schedule must be a str, not {name!r}")
         timing = read_timing(when)
         start = await self._outgoing.build_scheduled_start(as_ref(workflow), args, kwargs)
-        return await self._show(c.SetSchedule(namespace=self.namespace, name=name, timing=timing, start=start))
+        call = c.SetSchedule(namespace=self.namespace, name=name, timing=timing, start=start)
+        return await self._show(replace(call, start_within_ms=when.start_within_ms))
 
     async def get_schedule(self, name: str) -> Schedule:
         """Return a schedule with its next five times: `(await client.get_schedule("report")).upcoming`."""

@@ -2,27 +2,36 @@
 
 from __future__ import annotations
 
+import logging
 from typing import get_args
 
 from loom.clock import Duration, ms_of
 from loom.errors import Invalid
-from loom.kernel.calls import CatchUp, Overlap, Timing
-from loom.kernel.schedules.cron import read_calendar
+from loom.kernel.calls import START_WITHIN_MIN_MS, CatchUp, Overlap, Timing
+from loom.kernel.schedules.cron import read_calendar, split_zone
 from loom.kernel.schedules.text import format_timing
+from loom.kernel.schedules.zones import doubt_zone
+
+logger = logging.getLogger("loom.client.schedules")
 
 
 class When:
     """The times of a schedule and its policies. Make a `Cron` or an `Every`."""
 
-    def __init__(self, timing: Timing) -> None:
+    def __init__(self, timing: Timing, start_within: Duration | None = None) -> None:
         for name, policy in (("overlap", Overlap), ("catch_up", CatchUp)):
             if (given := getattr(timing, name)) not in get_args(policy):
                 raise ValueError(f"{name} must be one of {', '.join(get_args(policy))}, not {given!r}")
         try:
-            read_calendar(timing)
+            self.timing = split_zone(timing)
+            read_calendar(self.timing)
         except Invalid as error:
             raise ValueError(error.detail) from None
-        self.timing = timing
+        self.start_within_ms = None if start_within is None else ms_of(start_within)
+        if self.start_within_ms is not None and self.start_within_ms < START_WITHIN_MIN_MS:
+            raise ValueError(f"start_within must be at least a second, not {start_within!r}: for no limit, pass None")
+        if doubt := doubt_zone(self.timing.zone):
+            logger.warning("%s", doubt)
 
     def __repr__(self) -> str:
         return f"<{format_timing(self.timing)}>"
@@ -32,11 +41,12 @@ class Cron(When):
     """The times of a cron expression: `loom.Cron("0 6 * * MON-FRI", zone="Europe/Berlin")`.
 
     - `expression`: minute, hour, day of month, month and day of week, or a name such as `@daily`
-    - `zone`: the IANA name of a time zone, by default UTC
+    - `zone`: the IANA name of a time zone, by default UTC. The expression may also begin with `CRON_TZ=` and the name
     - `overlap`: while the last execution hasn't ended, a time is skipped (`skip`), waits for it (`wait`), cancels it
       (`cancel`), or starts beside it (`allow`)
     - `catch_up`: of the times that were missed, for example in an outage, the `latest` starts, or `all`, or `none`
     - `spread`: delay each start by a fixed part of this duration, so that many schedules don't start at once
+    - `start_within`: drop a time that has no worker so long after it was due
 
     Raises ValueError if the expression is invalid or never fires, and for an unknown zone.
     """
@@ -49,10 +59,12 @@ class Cron(When):
         overlap: Overlap = "skip",
         catch_up: CatchUp = "latest",
         spread: Duration = 0,
+        start_within: Duration | None = None,
     ) -> None:
         name = None if zone is None else str(zone)  # also of a ZoneInfo
         super().__init__(
-            Timing(cron=str(expression), zone=name, spread_ms=ms_of(spread), overlap=overlap, catch_up=catch_up)
+            Timing(cron=str(expression), zone=name, spread_ms=ms_of(spread), overlap=overlap, catch_up=catch_up),
+            start_within,
         )
 
 
@@ -64,11 +76,19 @@ class Every(When):
     """
 
     def __init__(
-        self, interval: Duration, *, overlap: Overlap = "skip", catch_up: CatchUp = "latest", spread: Duration = 0
+        self,
+        interval: Duration,
+        *,
+        overlap: Overlap = "skip",
+        catch_up: CatchUp = "latest",
+        spread: Duration = 0,
+        start_within: Duration | None = None,
     ) -> None:
         if isinstance(interval, str):
             raise TypeError(f"the interval must be a number of seconds or a timedelta, not {interval!r}")
-        super().__init__(Timing(every_ms=ms_of(interval), spread_ms=ms_of(spread), overlap=overlap, catch_up=catch_up))
+        super().__init__(
+            Timing(every_ms=ms_of(interval), spread_ms=ms_of(spread), overlap=overlap, catch_up=catch_up), start_within
+        )
 
 
 def read_timing(when: object) -> Timing:

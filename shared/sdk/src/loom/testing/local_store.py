@@ -11,8 +11,8 @@ from loom.kernel import calls as c
 from loom.kernel.decide import answer
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.model.times import LAST
 from loom.kernel.rules.cancel_deadlines import cancel_ends_at
-from loom.kernel.schedules.cron import LAST
 from loom.stores.event_store import is_enough
 from loom.stores.memory import MemoryEventStore
 from loom.testing.indexed_rows import IndexedRows

@@ -19,6 +19,7 @@ from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.model.events import Event, kind_of
+from loom.kernel.schedules.zones import decode_rules
 from loom.misuse import misuse, tolerate
 from loom.worker.approvals import Approvals
 from loom.worker.effects.bugs import has_workflow_bug
@@ -102,7 +103,8 @@ class Context:
     def scheduled_at(self) -> datetime | None:
         """The time for which a schedule has started this execution, however late it runs. None without a schedule.
 
-        It has the offset of the schedule's zone, so `ctx.scheduled_at.date()` is the local day.
+        It is in the schedule's zone, so `ctx.scheduled_at.date()` is the local day, and
+        `ctx.scheduled_at - timedelta(days=1)` is the same local time on the day before.
         """
         return self._scheduled_at
 
@@ -628,9 +630,12 @@ class Context:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""
         self._now = max(self._now, at)
 
-    def take_schedule(self, time: Instant, offset_s: int) -> None:
-        """Set `scheduled_at` from the first event."""
-        self._scheduled_at = datetime.fromtimestamp(time / 1000, timezone(timedelta(seconds=offset_s)))
+    def take_schedule(self, schedule: dict[str, Any]) -> None:
+        """Set `scheduled_at` from the first event. It has the zone's rules, so that every replay computes the same."""
+        has_zone = self.replay >= 7 and "zone" in schedule
+        offset = timezone(timedelta(seconds=schedule["offset_s"]))
+        zone = decode_rules(schedule["zone"], schedule["rules"]) if has_zone else offset
+        self._scheduled_at = datetime.fromtimestamp(schedule["time"] / 1000, zone)
 
     def take_origin(self, execution: ExecutionRef, run: int) -> None:
         """Act as the run that began a copied log, so that random values and keys are those that the log has."""

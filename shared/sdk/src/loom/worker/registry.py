@@ -52,6 +52,7 @@ class Workflow(WorkflowRef[P, R]):
         self.on_bug = on_bug
         self.retry = read_retry(retry)
         self.timing = None if schedule is None else read_timing(schedule)
+        self.start_within_ms = None if schedule is None else schedule.start_within_ms
         if schedule is not None:
             self.check_arguments((), {})
         self.limits = read_limits(limits)

@@ -31,7 +31,12 @@ def list_declared(workflows: Iterable[Workflow[..., Any]], queue: str) -> list[c
     newest = {each.name: each for each in sorted(workflows, key=lambda each: (len(each.version or ""), each.version))}
     converter = Converter(has_codec=False, warns=False)
     return [
-        c.DeclaredSchedule(name=_name_of(name), timing=each.timing, start=each.describe_start((), converter, queue))
+        c.DeclaredSchedule(
+            name=_name_of(name),
+            timing=each.timing,
+            start=each.describe_start((), converter, queue),
+            start_within_ms=each.start_within_ms,
+        )
         for name, each in newest.items()
         if each.timing is not None
     ]

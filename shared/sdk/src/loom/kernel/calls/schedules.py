@@ -13,6 +13,7 @@ CatchUp = Literal["latest", "all", "none"]
 
 DECLARATIONS_MAX = 100  # in one call
 BACKFILL_MAX = 10_000  # times
+START_WITHIN_MIN_MS = 1_000
 
 
 class OfSchedules:
@@ -48,19 +49,22 @@ class ScheduleState(OfSchedules):
     `name`: the schedule's name. `incarnation`: a random number that tells it from earlier schedules with this name.
     `revision`: grows with each change and each firing. `timing`: its times and policies. `start`: the workflow and its
     options. Only `read_schedule` returns the input. `created_at`: when the schedule was first set.
-    `changed_by`: the operator who last set, paused or resumed it.
+    `changed_by`: the operator who last set, paused or resumed it. `start_within_ms`: how long a time may take to get a
+    worker before it is dropped.
 
     `paused`: its times pass without a start. `note`: why it was paused. `fault`: the error that has paused it.
 
     `next_at`: the first time that has no firing yet, without the spread. `look_at`: when the timers service has to look
     at it. `decided_at`: the store's clock at the last change. `last_firing`: the number of the newest firing.
+    `next_offset_s`: the zone's offset at `next_at` when that was chosen, which shows whether its rules have changed.
 
     `last_id`: the execution with which the next one must not overlap. `last_is_backfill`: a backfill has started that
     one. `held_since`: since when a time waits for it. `skips`: how many times in a row were skipped.
     `catching_up_until`: the times up to this one were missed, and start one after the other.
 
     `backfill_at`: the next time of the backfill, if one is under way. `backfill_since`: its first time.
-    `backfill_until`: its last time. `backfill_at_once`: it ignores `overlap`.
+    `backfill_until`: its last time. `backfill_at_once`: it ignores `overlap`. `yielded_id`: an execution of a
+    backfill that hadn't begun when a time came, and now waits for the end of `last_id`.
 
     `declared_since`: when the newest worker started that declares it. `declared_until`: when its declaration expires.
     Both are null if the schedule was set by hand.
@@ -92,6 +96,9 @@ class ScheduleState(OfSchedules):
     backfill_at_once: bool = False
     declared_since: Instant | None = None
     declared_until: Instant | None = None
+    start_within_ms: int | None = None
+    next_offset_s: int | None = None
+    yielded_id: ExecutionId | None = None
 
 
 @lenient_dataclass
@@ -105,6 +112,8 @@ class Firing:
     `execution_id`: the execution of this time, or the one because of which it was skipped. `found`: the status of that
     execution at the time, unless this firing started it. `status`: the status now of this time's own execution.
     `text`: all this in words.
+
+    In a missed time, `found` may be the reason: `paused`, `redefined`, or `expired` for the limit `start_within_ms`.
     """
 
     number: int
@@ -157,12 +166,14 @@ class SetSchedule(OfSchedules, Call[ShownSchedule]):
     Workers can't replace a schedule that was set with this call.
 
     `name`: the schedule's name. `timing`: its times and policies. `start`: the workflow, its input and its options.
+    `start_within_ms`: drop a time that has no worker so long after it was due.
     """
 
     namespace: Namespace
     name: str
     timing: Timing
     start: StartIfAbsent
+    start_within_ms: int | None = None
 
 
 @strict_dataclass
@@ -170,12 +181,14 @@ class DeclaredSchedule(OfSchedules):
     """A schedule in the code of a worker.
 
     `name`: the schedule's name. `timing`: its times and policies. `start`: the workflow and its options. Its
-    `code_version` is the worker's. Executions get the newest version.
+    `code_version` is the worker's. Executions get the newest version. `start_within_ms`: drop a time that has no worker
+    so long after it was due.
     """
 
     name: str
     timing: Timing
     start: StartIfAbsent
+    start_within_ms: int | None = None
 
 
 @lenient_dataclass
@@ -352,7 +365,7 @@ class ScheduleFired:
     """The result of a firing.
 
     `outcome`: that of the last firing that was recorded. Otherwise `held` if the time waits, `faulty` if the schedule
-    was paused, or `outdated` if it had changed.
+    was paused, `early` if no time had come, or `outdated` if it had changed.
     """
 
     outcome: str

@@ -8,6 +8,7 @@ from itertools import pairwise
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Origin, Reason
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.missed_messages import format_message, format_never_read, format_unanswered
 from loom.kernel.text.times import show_duration, show_second
@@ -92,6 +93,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"{since}{report}, and {polls} {queue}"
         case "runnable":
             return f"can run, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
+        case "not-before" if reason.until == LAST:
+            return "waits until its schedule's own execution has ended"
         case "not-before":
             return f"can be claimed in {left}"
         case "owned":

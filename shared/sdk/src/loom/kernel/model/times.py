@@ -9,6 +9,7 @@ from fractions import Fraction
 from loom.errors import Invalid
 from loom.ids import Instant
 
+LAST = Instant(253_370_764_800_000)  # the year 9999 begins; later times have no date
 UNITS_MS = {"ms": 1, "s": 1_000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 FORMS = "500ms, 90s, 5m, 2h or 1d"
 

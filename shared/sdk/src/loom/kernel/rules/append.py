@@ -24,6 +24,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder, PendingEdges, merge_
 from loom.kernel.rules.end import cancelled_payload, end, read_cancel_request
 from loom.kernel.rules.fence import authorize_writer, check_own, require_live
 from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.late_starts import drop_if_late
 from loom.kernel.rules.leases import check_together, read_pending_work
 from loom.kernel.rules.records import replace_meta, write_transcripts
 from loom.kernel.rules.resume import consume_message, consume_outcome
@@ -187,8 +188,13 @@ def _check_without_payload(event: NewEvent, name: str | None, member: str) -> No
 
 
 def _end_as_cancelled(changes: ChangeBuilder, event: NewEvent) -> None:
-    """End with the reason of the open cancel request. Raises IllegalTransition if there is none."""
+    """End with the reason of the open cancel request. Raises IllegalTransition if there is none.
+
+    A scheduled execution that has got its worker too late needs no request.
+    """
     if changes.head.cancel_seq is None:
+        if drop_if_late(changes):
+            return
         raise IllegalTransition(
             "no cancel was requested: complete or fail instead", execution_id=changes.head.execution_id
         )

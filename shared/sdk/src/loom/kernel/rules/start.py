@@ -194,7 +194,8 @@ def record_start(
 ) -> None:
     """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
 
-    `schedule`: the `name` of the schedule that has started the chain, the `time`, and its zone's `offset_s`.
+    `schedule`: the `name` of the schedule that has started the chain, the `time`, and its zone's `offset_s`. Under
+    replay rules 7 it may also have the `zone` with its `rules`, and `expires_at`, the last moment to get a worker.
     """
     head = changes.head
     payload = {

@@ -1,24 +1,22 @@
-"""The times of cron expressions and intervals. Zones come from the package `tzdata`, so that all replicas agree."""
+"""The times of cron expressions and intervals."""
 
 from __future__ import annotations
 
 import re
 from collections import deque
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
-from difflib import get_close_matches
-from functools import cache, lru_cache
-from importlib.resources import files
-from zoneinfo import ZoneInfo
+from functools import lru_cache
+from itertools import islice, takewhile
 
 from cronsim import CronSim, CronSimError
 
 from loom.errors import Invalid
 from loom.ids import Instant
-from loom.kernel.calls import Timing
-
-LAST = Instant(253_370_764_800_000)  # the year 9999 begins; later times have no date
+from loom.kernel.calls import BACKFILL_MAX, Timing
+from loom.kernel.model.times import LAST
+from loom.kernel.schedules.zones import read_zone
 
 _NICKNAMES = {
     "@hourly": "0 * * * *",
@@ -29,6 +27,7 @@ _NICKNAMES = {
     "@yearly": "0 0 1 1 *",
     "@annually": "0 0 1 1 *",
 }
+_MOVED_MAX_MS = 12 * 3_600_000  # by new rules of a zone; a daily time is nearer to its own day than that
 _SOME_DAY = datetime(2000, 1, 1, tzinfo=UTC)
 _FIELDS = "minute, hour, day of month, month and day of week, such as '30 6 * * MON-FRI'"
 
@@ -41,6 +40,15 @@ class Calendar:
     zone: tzinfo
     every_ms: int
 
+    @property
+    def can_move(self) -> bool:
+        """True if new rules of its zone can move the times."""
+        return self.zone is not UTC
+
+    @property
+    def _is_fixed(self) -> bool:
+        return not any(field.startswith("*") for field in (self.cron or "").split()[:2])
+
     def locate_next(self, after: int) -> Instant | None:
         """Return the first time after this instant, or None if there is none in the next 50 years."""
         return next(self.list_after(after), None)
@@ -50,11 +58,47 @@ class Calendar:
         if self.cron is None:
             yield from map(Instant, range((after // self.every_ms + 1) * self.every_ms, LAST, self.every_ms))
         elif after < LAST:
-            is_fixed = not any(field.startswith("*") for field in self.cron.split()[:2])
             local = datetime.fromtimestamp(after // 1000, self.zone)
-            for seconds in (_list_fixed if is_fixed else _follow_clock)(self.cron, local):
+            for seconds in (_list_fixed if self._is_fixed else _follow_clock)(self.cron, local):
                 if (at := round(seconds) * 1000) > after:
                     yield Instant(after := at)
+
+    def list_between(self, first: int, last: int) -> list[Instant]:
+        """Return the times from `first` to `last`, but only one more than BACKFILL_MAX."""
+        return list(islice(takewhile(lambda at: at <= last, self.list_after(first - 1)), BACKFILL_MAX + 1))
+
+    def has_times_of(self, other: Calendar, first: int, last: int) -> bool:
+        """Return whether both have the same times from `first` to `last`. False if there are too many to compare."""
+        if self == other:
+            return True
+        times = self.list_between(first, last)
+        return len(times) <= BACKFILL_MAX and times == other.list_between(first, last)
+
+    def relocate(self, at: Instant, offset_s: int | None = None) -> Instant:
+        """Return the time of today's rules that stands for `at`, which other rules of the zone may have given.
+
+        `offset_s`: the offset that those rules had at `at`. Without it, the nearest time counts.
+        """
+        if not self.can_move or not self._is_fixed:
+            return at
+        meant = at if offset_s is None else Instant(at + (offset_s - self.offset_at(at)) * 1000)
+        if self.locate_next(meant - 1) == meant:
+            return meant
+        near = self.list_between(max(0, meant - _MOVED_MAX_MS), meant + _MOVED_MAX_MS)
+        return min(near, key=lambda each: abs(each - meant), default=at)
+
+    def settle(self, at: Instant, offset_s: int | None, since: int) -> Instant | None:
+        """Return the next time by today's rules, if it was `at` by earlier ones. It doesn't move to before `since`."""
+        earliest = min(at, since)
+        if not self.can_move:
+            return at
+        if self._is_fixed:
+            return moved if (moved := self.relocate(at, offset_s)) >= earliest else at
+        return self.locate_next((at if offset_s in (None, self.offset_at(at)) else earliest) - 1)
+
+    def locate_after(self, at: Instant) -> Instant | None:
+        """Return the time that follows the time `at`, also if other rules of the zone have given that one."""
+        return self.locate_next(max(at, self.relocate(at)))
 
     def locate_last(self, first: Instant, until: int) -> Instant:
         """Return the last time from the time `first` to `until`. It bisects, so a million times between cost little."""
@@ -150,24 +194,11 @@ def _read_expression(given: str) -> str:
     return expression
 
 
-def read_zone(name: str | None) -> tzinfo:
-    """Return the time zone with this IANA name, or UTC for None. Raises Invalid."""
-    if name is None:
-        return UTC
-    if name not in _list_zones():
-        places = sorted(zone for zone in _list_zones() if "/" in zone)  # not abbreviations, which mislead
-        spellings = {part.lower(): zone for zone in places for part in (zone.split("/")[-1], zone)}
-        nearest = [spellings[part] for part in get_close_matches(name.lower(), spellings, 1, 0.8)]
-        raise Invalid(f"there is no time zone {name!r}: use an IANA name, such as {[*nearest, 'Europe/Berlin'][0]}")
-    return _load_zone(name)
-
-
-@cache
-def _list_zones() -> frozenset[str]:
-    return frozenset(files("tzdata").joinpath("zones").read_text("utf-8").split())
-
-
-@cache
-def _load_zone(name: str) -> ZoneInfo:
-    with files("tzdata").joinpath("zoneinfo", *name.split("/")).open("rb") as data:
-        return ZoneInfo.from_file(data, key=name)
+def split_zone(timing: Timing) -> Timing:
+    """Return the timing with the zone of a leading `CRON_TZ=` or `TZ=` as its `zone`. Raises Invalid for two zones."""
+    given = re.fullmatch(r"""(?is)\s*(?:CRON_)?TZ=["']?([^\s"']*)["']?\s*(.*)""", timing.cron or "")
+    if given is None:
+        return timing
+    if timing.zone not in (None, given[1]):
+        raise Invalid(f"the cron expression names the zone {given[1]!r}, but the zone is {timing.zone!r}: remove one")
+    return replace(timing, cron=given[2], zone=given[1])

@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.schedules.cron import read_calendar
-from loom.kernel.schedules.rows import LATE_MS, ScheduleView, offset_of
+from loom.kernel.schedules.rows import LATE_MS, ScheduleView, offset_of, settle_next
 from loom.kernel.schedules.text import explain_trouble, format_fate, format_timing
 
 UPCOMING = 5
@@ -78,11 +78,15 @@ def _show(schedule: c.ScheduleState, last: Head | None, now: Instant, count: int
 def _list_times(schedule: c.ScheduleState) -> Iterator[Instant]:
     if schedule.next_at is None:
         return
-    yield schedule.next_at
     try:
-        yield from read_calendar(schedule.timing).list_after(schedule.next_at)
+        calendar = read_calendar(schedule.timing)
     except Invalid:  # its next firing pauses it
+        yield schedule.next_at
         return
+    time = settle_next(schedule, calendar)
+    while time is not None:
+        yield time
+        time = calendar.locate_after(time)
 
 
 def list_firings(view: ScheduleView, call: c.ListFirings, limits: Limits) -> c.Firings:

@@ -11,6 +11,7 @@ from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import NULL
+from loom.kernel.schedules.cron import Calendar
 from loom.kernel.store.change import Write
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.view import View
@@ -84,6 +85,13 @@ def offset_of(schedule: c.ScheduleState) -> int:
 def due_at(schedule: c.ScheduleState) -> Instant | None:
     """Return when the next time is to start, with its spread. None: the schedule is paused, or has no more times."""
     return None if schedule.next_at is None else Instant(schedule.next_at + offset_of(schedule))
+
+
+def settle_next(schedule: c.ScheduleState, calendar: Calendar) -> Instant | None:
+    """Return `next_at` by today's rules of the zone, which an update of tzdata may have changed since it was stored."""
+    if schedule.next_at is None or schedule.look_at is None:
+        return schedule.next_at
+    return calendar.settle(schedule.next_at, schedule.next_offset_s, schedule.look_at - offset_of(schedule))
 
 
 def holder_of(schedule: c.ScheduleState) -> int:

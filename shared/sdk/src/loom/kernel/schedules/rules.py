@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
-from itertools import islice, takewhile
 from typing import Any
 
 from loom.errors import (
@@ -17,7 +17,7 @@ from loom.errors import (
 )
 from loom.ids import ANY, ExecutionId, Incarnation, Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FLOW_CONTROL, SCHEDULES
+from loom.kernel.model.gates import FLOW_CONTROL, REPLAY_7, SCHEDULES, replay_of
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.hints import Envelope, ExecutionParked
 from loom.kernel.model.large_values import list_digests
@@ -26,7 +26,8 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancel
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import VERSION_SEEN_MS, choose_version, open_head, record_start
-from loom.kernel.schedules.cron import Calendar, read_calendar
+from loom.kernel.schedules import holders
+from loom.kernel.schedules.cron import Calendar, read_calendar, split_zone
 from loom.kernel.schedules.queries import require_schedule, show_schedule
 from loom.kernel.schedules.rows import (
     HINT_KIND,
@@ -39,14 +40,17 @@ from loom.kernel.schedules.rows import (
     holder_of,
     manual_id,
     offset_of,
+    settle_next,
     without_input,
 )
 from loom.kernel.schedules.text import format_backfill, format_holder
+from loom.kernel.schedules.zones import encode_rules
 from loom.kernel.store.change import Change, ReleaseValues, TxContext, UseValues, Write, WriteHead, WriteHint
 from loom.kernel.store.flow_control import PRIORITY_MAX
 from loom.kernel.store.sameness import is_same_value
 
 HELD_LOOK_MS = (1_000, 30_000)  # a time that waits looks again after a tenth of its wait, within these bounds
+EARLY_LOOK_MS = 3_600_000  # before a time in a zone, in case new rules have moved it forward
 
 
 class _Draft:
@@ -61,6 +65,13 @@ class _Draft:
 
     def update(self, **fields: Any) -> None:
         self.schedule = replace(self.schedule, **fields)
+
+    def set_next(self, calendar: Calendar | None, at: Instant | None) -> None:
+        """Store the next time, with the offset that the calendar's zone has then."""
+        offset_s = None
+        if at is not None and calendar is not None and calendar.can_move and REPLAY_7 in self.tx.features:
+            offset_s = calendar.offset_at(at)
+        self.update(next_at=at, next_offset_s=offset_s)
 
     def record(self, time: Instant, cause: str, outcome: str, **details: Any) -> None:
         self.update(last_firing=self.schedule.last_firing + 1)
@@ -98,7 +109,9 @@ def _choose_look(schedule: c.ScheduleState, now: Instant) -> Instant | None:
     if schedule.held_since is not None:
         soon = Instant(now + min(max((now - schedule.held_since) // 10, HELD_LOOK_MS[0]), HELD_LOOK_MS[1]))
     own = due if due is None or due > now else soon
-    return own if schedule.backfill_at is None else min(own or soon, soon)
+    if own is not None and schedule.next_offset_s is not None and own - EARLY_LOOK_MS > now:
+        own = Instant(own - EARLY_LOOK_MS)
+    return own if schedule.backfill_at is None and schedule.yielded_id is None else min(own or soon, soon)
 
 
 # Definitions.
@@ -107,6 +120,7 @@ def _choose_look(schedule: c.ScheduleState, now: Instant) -> Instant | None:
 def set_schedule(view: ScheduleView, call: c.SetSchedule, tx: TxContext) -> Change:
     """Create or redefine a schedule, which workers can't change from then on. Raises as `_define`."""
     _check_gate(tx)
+    call = replace(call, timing=split_zone(call.timing))
     before = view.schedule(call.namespace, call.name)
     draft = _Draft(view, tx, before or _make_schedule(call, call, tx))
     if (
@@ -125,7 +139,7 @@ def declare_schedules(view: ScheduleView, call: c.DeclareSchedules, tx: TxContex
     _check_gate(tx)
     if len(call.items) > c.DECLARATIONS_MAX:
         raise TooLarge(f"{len(call.items)} schedules, at most {c.DECLARATIONS_MAX}: send less at a time")
-    items = {item.name: item for item in call.items}
+    items = {item.name: replace(item, timing=split_zone(item.timing)) for item in call.items}
     stored = {name: view.schedule(call.namespace, name) for name in items}
     by_hand = {name: each for name, each in stored.items() if each is not None and each.declared_until is None}
     writes = (_declare(view, call, item, stored[name], tx) for name, item in items.items() if name not in by_hand)
@@ -180,6 +194,8 @@ def _unpin(item: c.DeclaredSchedule) -> c.DeclaredSchedule:
 def _has_definition(view: ScheduleView, schedule: c.ScheduleState, definition: _Definition) -> bool:
     """Types count here, because other ones are a change, not a retry."""
     first, again = schedule.start, definition.start
+    if schedule.start_within_ms != definition.start_within_ms:
+        return False
     if (schedule.timing, first) != (definition.timing, replace(again, input=first.input, types=first.types)):
         return False
     pairs = ((first.input, again.input), (first.types or NULL, again.types or NULL))
@@ -204,20 +220,19 @@ def _make_schedule(call: c.SetSchedule | c.DeclareSchedules, definition: _Defini
 
 
 def _define(draft: _Draft, definition: _Definition) -> None:
-    """Give the schedule this definition. If its times stay the same, so do those that are due.
+    """Give the schedule this definition. Times that wait stay if it has them, too. Otherwise they are missed.
 
     Raises Invalid for a timing or options that can't work, and the errors that each start would raise.
     """
     before, start = draft.schedule, definition.start
-    has_same_times = read_calendar(definition.timing) == _read_calendar_or_none(before.timing)
-    draft.update(timing=definition.timing, start=start)
+    calendar = read_calendar(definition.timing)
+    draft.update(timing=definition.timing, start=start, start_within_ms=definition.start_within_ms)
     _open_execution(draft, ExecutionId(before.name), draft.tx.now, start)  # only to raise now what a firing would
     if before.fault is not None:
         draft.update(fault=None, paused=False)
-    if not has_same_times:
-        draft.update(backfill_at=None, backfill_until=None)
-    if not has_same_times or before.fault is not None:
-        _begin_from_now(draft)
+    _carry_backfill(draft, before, calendar)
+    if before.fault is not None or not _keeps_next(draft, before, calendar):
+        _begin_from_now(draft, before, "redefined")
     digests = list_digests((start.input, start.types))
     stored = draft.view.stored_values(before.namespace, digests) if digests else ()
     draft.others.append(ReleaseValues(holder_of(before), draft.tx.now))
@@ -231,11 +246,38 @@ def _read_calendar_or_none(timing: c.Timing) -> Calendar | None:
         return None
 
 
-def _begin_from_now(draft: _Draft) -> None:
-    """Forget the times that have come. Raises Invalid if the schedule isn't paused and its timing is unreadable."""
+def _keeps_next(draft: _Draft, before: c.ScheduleState, calendar: Calendar) -> bool:
+    """Return whether the new calendar goes on where the old one stands: it has the same times from there until now."""
+    old, first = _read_calendar_or_none(before.timing), before.next_at
+    if old is None or first is None or first > draft.tx.now:
+        return old == calendar
+    return calendar.has_times_of(old, first, draft.tx.now)
+
+
+def _carry_backfill(draft: _Draft, before: c.ScheduleState, calendar: Calendar) -> None:
+    """End the backfill, and record the rest as missed, unless the new calendar has the same times."""
+    old, first, last = _read_calendar_or_none(before.timing), before.backfill_at, before.backfill_until
+    if first is not None and last is not None and not (old and calendar.has_times_of(old, first, last)):
+        _record_missed(draft, first, last, "backfill", "redefined")
+        draft.update(backfill_at=None, backfill_until=None)
+
+
+def _begin_from_now(draft: _Draft, before: c.ScheduleState, reason: str) -> None:
+    """Record the times that wait as missed. Raises Invalid for an active schedule whose timing is unreadable."""
     schedule, now = draft.schedule, draft.tx.now
-    next_at = None if schedule.paused else read_calendar(schedule.timing).locate_next(now - offset_of(schedule))
-    draft.update(next_at=next_at, decided_at=now, held_since=None, skips=0, catching_up_until=None)
+    after, until = now - offset_of(schedule), now - min(offset_of(before), offset_of(schedule))
+    if before.next_at is not None and before.next_at <= until:
+        old = _read_calendar_or_none(before.timing)
+        last = before.next_at if old is None else old.locate_last(before.next_at, until)
+        _record_missed(draft, before.next_at, last, "schedule", reason)
+        after = max(after, last)
+    calendar = None if schedule.paused else read_calendar(schedule.timing)
+    draft.set_next(calendar, None if calendar is None else calendar.locate_next(after))
+    draft.update(decided_at=now, held_since=None, skips=0, catching_up_until=None)
+
+
+def _record_missed(draft: _Draft, first: Instant, last: Instant, cause: str, reason: str | None = None) -> None:
+    draft.record(first, cause, "missed", last_time=last if last > first else None, found=reason)
 
 
 # Operators.
@@ -248,7 +290,7 @@ def pause_schedule(view: ScheduleView, call: c.PauseSchedule, tx: TxContext) -> 
     if (draft.schedule.paused, draft.schedule.note, draft.schedule.fault) == (True, note, None):
         return draft.show(())
     draft.update(paused=True, note=note, fault=None, changed_by=tx.actor)
-    _begin_from_now(draft)
+    _begin_from_now(draft, draft.schedule, "paused")
     return draft.show(draft.finish())
 
 
@@ -258,15 +300,18 @@ def resume_schedule(view: ScheduleView, call: c.ResumeSchedule, tx: TxContext) -
     if not draft.schedule.paused and draft.schedule.decided_at <= tx.now + LATE_MS:
         return draft.show(())
     draft.update(paused=False, note=None, fault=None, changed_by=tx.actor)
-    _begin_from_now(draft)
+    _begin_from_now(draft, draft.schedule, "paused")
     return draft.show(draft.announce())
 
 
 def delete_schedule(view: ScheduleView, call: c.DeleteSchedule, tx: TxContext) -> Change:
     """Delete a schedule. Its executions keep the large values that they use."""
     schedule = view.schedule(call.namespace, call.name)
-    writes = () if schedule is None else (ReleaseValues(holder_of(schedule), tx.now), RemoveSchedule(schedule))
-    return Change(writes, c.ScheduleDeleted(existed=schedule is not None))
+    if schedule is None:
+        return Change((), c.ScheduleDeleted(existed=False))
+    freed = holders.take_back(view, tx, schedule.namespace, schedule.yielded_id) if schedule.yielded_id else ()
+    writes = (*freed, ReleaseValues(holder_of(schedule), tx.now), RemoveSchedule(schedule))
+    return Change(writes, c.ScheduleDeleted(existed=True))
 
 
 def run_schedule(view: ScheduleView, call: c.RunSchedule, tx: TxContext) -> Change:
@@ -304,7 +349,7 @@ def backfill_schedule(view: ScheduleView, call: c.BackfillSchedule, tx: TxContex
     shown = draft.show(())  # reads its rows before the times are counted
     since, until = calendar.parse_time(call.since, is_end=False), calendar.parse_time(call.until, is_end=True)
     until = min(until, tx.now, Instant((schedule.next_at or tx.now + 1) - 1))  # later ones belong to the schedule
-    times = list(islice(takewhile(lambda at: at <= until, calendar.list_after(since - 1)), c.BACKFILL_MAX + 1))
+    times = calendar.list_between(since, until)
     if not times:
         raise Invalid(f"{call.name} has no past time from {call.since} to {call.until}: check both, and their order")
     if len(times) > c.BACKFILL_MAX:
@@ -342,15 +387,36 @@ def fire_schedule(view: ScheduleView, call: c.FireSchedule, tx: TxContext) -> Ch
     draft = _Draft(view, tx, schedule)
     fault = call.fault or schedule.fault
     try:
+        if fault is None and _move_next(draft):
+            return Change(draft.finish(), c.ScheduleFired(outcome="outdated"))
         if fault is None:
-            (_fire_backfill if call.backfill else _fire_own)(draft, call)
+            _choose_firing(schedule, call)(draft, call)
     except (Invalid, FleetBehind) as error:  # a limit or a gate has changed, so each later time would fail, too
         draft, fault = _Draft(view, tx, schedule), f"its start failed: {error.detail}"
     if fault is not None:
         draft.update(paused=True, fault=fault)
-        _begin_from_now(draft)
-    outcome = "faulty" if fault else draft.firings[-1].outcome if draft.firings else "held"
+        _begin_from_now(draft, schedule, "paused")
+    idle = "early" if draft.schedule.held_since is None else "held"
+    outcome = "faulty" if fault else draft.firings[-1].outcome if draft.firings else idle
     return Change(draft.finish(), c.ScheduleFired(outcome=outcome))
+
+
+def _move_next(draft: _Draft) -> bool:
+    """Move the next time if the zone has got new rules, and return whether it has moved."""
+    calendar = read_calendar(draft.schedule.timing)
+    moved = settle_next(draft.schedule, calendar)
+    if moved == draft.schedule.next_at:
+        return False
+    draft.set_next(calendar, moved)
+    return True
+
+
+def _choose_firing(schedule: c.ScheduleState, call: c.FireSchedule) -> Callable[[_Draft, c.FireSchedule], None]:
+    """The schedule's own times go first, then the execution that has yielded to them, then the backfill."""
+    is_own = not call.backfill and (call.time, call.missed_until) != (None, None)
+    if schedule.yielded_id is not None and not is_own and not (call.backfill and schedule.backfill_at_once):
+        return _take_back
+    return _fire_backfill if call.backfill else _fire_own
 
 
 def _is_as_seen(schedule: c.ScheduleState, call: c.FireSchedule) -> bool:
@@ -375,6 +441,11 @@ def _fire_own(draft: _Draft, call: c.FireSchedule) -> None:
         return _advance(draft, call) if call.missed_until is not None else None
     execution_id = firing_id(schedule.name, time)
     existing, holder = _read_heads(draft, execution_id)
+    if existing is None and draft.tx.now > (_locate_expiry(schedule, time) or draft.tx.now):
+        _advance(draft, call)
+        return _record_missed(draft, time, time, "schedule", "expired")
+    if existing is None and holder is not None and _clear_way(draft, holder):
+        holder = None
     if existing is None and holder is not None:
         policy = _choose_overlap(schedule, time)
         if policy == "wait" or (policy == "cancel" and not _cancel(draft, holder)):
@@ -389,6 +460,34 @@ def _fire_own(draft: _Draft, call: c.FireSchedule) -> None:
     else:
         _start(draft, execution_id, time, "schedule")
         _note_catching_up(draft, time)
+
+
+def _locate_expiry(schedule: c.ScheduleState, time: Instant) -> Instant | None:
+    """Return the last moment at which this time may get its worker, or None if the schedule has no limit."""
+    return None if schedule.start_within_ms is None else Instant(time + offset_of(schedule) + schedule.start_within_ms)
+
+
+def _clear_way(draft: _Draft, holder: Head) -> bool:
+    """Return whether a time may start, because the last execution is dropped, or is a backfill's and now waits."""
+    schedule, view, tx = draft.schedule, draft.view, draft.tx
+    if not schedule.last_is_backfill:
+        writes = holders.drop_late(view, tx, holder)
+    elif writes := holders.set_aside(view, tx, holder) if REPLAY_7 in tx.features else ():
+        draft.update(yielded_id=holder.execution_id)
+    elif FLOW_CONTROL in tx.features:
+        draft.others += holders.lift(view, tx, holder, schedule.start.priority or 0)
+    draft.others += writes
+    return bool(writes)
+
+
+def _take_back(draft: _Draft, call: c.FireSchedule) -> None:
+    """Give the turn back to the execution that has yielded, once the schedule's own one has ended."""
+    schedule = draft.schedule
+    assert schedule.yielded_id is not None
+    if _read_heads(draft, schedule.yielded_id)[1] is not None:
+        return _hold(draft)
+    draft.others += holders.take_back(draft.view, draft.tx, schedule.namespace, schedule.yielded_id)
+    draft.update(last_id=schedule.yielded_id, last_is_backfill=True, yielded_id=None, held_since=None)
 
 
 def _choose_overlap(schedule: c.ScheduleState, time: Instant) -> c.Overlap:
@@ -415,8 +514,16 @@ def _note_catching_up(draft: _Draft, time: Instant) -> None:
 def _advance(draft: _Draft, call: c.FireSchedule) -> None:
     first, last = draft.schedule.next_at, call.missed_until
     if first is not None and last is not None:
-        draft.record(first, "schedule", "missed", last_time=last if last > first else None)
-    draft.update(next_at=call.next_at, decided_at=draft.tx.now, held_since=None)
+        _record_missed(draft, first, last, "schedule")
+    calendar = read_calendar(draft.schedule.timing)
+    draft.set_next(calendar, _locate_following(calendar, call))
+    draft.update(decided_at=draft.tx.now, held_since=None)
+
+
+def _locate_following(calendar: Calendar, call: c.FireSchedule) -> Instant | None:
+    """In a zone the store's own rules count, because the caller may have another version of tzdata."""
+    last = call.missed_until if call.time is None else call.time
+    return calendar.locate_after(last) if calendar.can_move and last is not None else call.next_at
 
 
 def _fire_backfill(draft: _Draft, call: c.FireSchedule) -> None:
@@ -431,8 +538,10 @@ def _fire_backfill(draft: _Draft, call: c.FireSchedule) -> None:
         return _hold(draft)
     else:
         _start(draft, execution_id, time, "backfill")
-    has_more = call.next_at is not None and call.next_at <= (schedule.backfill_until or 0)
-    draft.update(backfill_at=call.next_at if has_more else None, held_since=None)
+    calendar = read_calendar(schedule.timing)
+    following, until = _locate_following(calendar, call), schedule.backfill_until or time
+    has_more = following is not None and (following <= until or following <= calendar.relocate(until))
+    draft.update(backfill_at=following if has_more else None, held_since=None)
 
 
 def _hold(draft: _Draft) -> None:
@@ -470,7 +579,7 @@ def _start(draft: _Draft, execution_id: ExecutionId, time: Instant, cause: str) 
     schedule, is_backfill = draft.schedule, cause == "backfill"
     is_low = is_backfill and FLOW_CONTROL in draft.tx.features
     start = replace(schedule.start, priority=-PRIORITY_MAX) if is_low else schedule.start
-    changes = _open_execution(draft, execution_id, time, start)
+    changes = _open_execution(draft, execution_id, time, start, is_own=cause == "schedule")
     draft.others += changes.writes
     draft.record(time, cause, "started", execution_id=execution_id)
     if not (is_backfill and schedule.backfill_at_once):
@@ -478,12 +587,34 @@ def _start(draft: _Draft, execution_id: ExecutionId, time: Instant, cause: str) 
     return changes.head
 
 
-def _open_execution(draft: _Draft, execution_id: ExecutionId, time: Instant, start: c.StartIfAbsent) -> ChangeBuilder:
+def _open_execution(
+    draft: _Draft, execution_id: ExecutionId, time: Instant, start: c.StartIfAbsent, *, is_own: bool = False
+) -> ChangeBuilder:
+    _check_start_within(draft.schedule, draft.tx)
     if start.queue is None or start.recreate:
         raise Invalid("the start of a schedule needs a `queue`, and can't have `recreate`: set the schedule with one")
     check_payload_size(start.input, "an input", draft.tx.limits, start.types)
     address = (draft.schedule.namespace, execution_id)
     changes = open_head(draft.view, draft.tx, start, None, address=address, queue=start.queue)
-    offset_s = read_calendar(draft.schedule.timing).offset_at(time)  # recorded, because the rules of a zone may change
-    record_start(changes, start, schedule={"name": draft.schedule.name, "time": time, "offset_s": offset_s})
+    expires_at = _locate_expiry(draft.schedule, time) if is_own else None
+    members = _describe_time(draft.schedule, time, changes.head) | ({"expires_at": expires_at} if expires_at else {})
+    record_start(changes, start, schedule=members)
     return changes
+
+
+def _check_start_within(schedule: c.ScheduleState, tx: TxContext) -> None:
+    if schedule.start_within_ms is None:
+        return
+    if replay_of(tx.features) < 7:
+        raise FleetBehind(f"start_within needs the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on")
+    if schedule.start_within_ms < c.START_WITHIN_MIN_MS:
+        raise Invalid("start_within must be at least a second, or it would drop every time: raise it, or leave it out")
+
+
+def _describe_time(schedule: c.ScheduleState, time: Instant, head: Head) -> dict[str, Any]:
+    """Record the rules of the zone, because an update of tzdata must not change what a replay computes."""
+    calendar, zone = read_calendar(schedule.timing), schedule.timing.zone
+    members: dict[str, Any] = {"name": schedule.name, "time": time, "offset_s": calendar.offset_at(time)}
+    if zone is not None and calendar.can_move and head.replay_rules >= 7:
+        members |= {"zone": zone, "rules": encode_rules(zone)}
+    return members

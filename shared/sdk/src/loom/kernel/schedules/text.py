@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 from loom.errors import Invalid
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.times import UNITS_MS
-from loom.kernel.schedules.cron import LAST, read_zone
+from loom.kernel.model.times import LAST, UNITS_MS
 from loom.kernel.schedules.rows import HELD_MAX_MS, LATE_MS, SKIPS_MAX
+from loom.kernel.schedules.zones import read_zone
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.times import show_duration, show_second
 
@@ -24,6 +24,11 @@ _CATCH_UPS = {
     "latest": "of several missed times, the latest starts",
     "all": "all missed times start",
     "none": "missed times don't start",
+}
+_MISSES = {
+    "paused": "the schedule was paused before it could start",
+    "redefined": "the schedule got other times before it could start",
+    "expired": "it couldn't start within the schedule's limit",
 }
 _STATES = {"pending": "waiting for a worker", "runnable": "waiting for a worker", "parked": "waiting"}
 
@@ -49,6 +54,13 @@ def format_catch_up(timing: c.Timing) -> str:
     return f"{timing.catch_up}: {_CATCH_UPS[timing.catch_up]}"
 
 
+def format_start_within(schedule: c.ScheduleState) -> str | None:
+    """Return the limit for the start of a time, and what it means. None: it has no limit."""
+    if schedule.start_within_ms is None:
+        return None
+    return f"{_format_interval(schedule.start_within_ms)}: a time that has no worker by then is dropped"
+
+
 def show_local(at: Instant, timing: c.Timing) -> str:
     """Return a time in the schedule's zone: `Mon 2027-01-04 06:00:00 CET`."""
     if at >= LAST:
@@ -68,7 +80,7 @@ def format_origin(schedule: c.ScheduleState) -> str:
 def format_backfill(schedule: c.ScheduleState) -> str | None:
     """Return how far the backfill is, or None if none is under way."""
     if schedule.backfill_at is None or schedule.backfill_until is None:
-        return None
+        return schedule.yielded_id and f"{schedule.yielded_id} waits for the end of {schedule.last_id}"
     first, last = (show_local(at, schedule.timing) for at in (schedule.backfill_at, schedule.backfill_until))
     return f"the times from {first} to {last} are left"
 
@@ -84,6 +96,8 @@ def format_fate(firing: c.Firing, timing: c.Timing) -> str:
             deleted = ", and its execution was deleted" if firing.found == "deleted" else ""
             return f"not started, because this time had started before{deleted}"
     more = f", like all times until {show_local(firing.last_time, timing)}" if firing.last_time else ""
+    if firing.found in _MISSES:
+        return f"missed{' by a backfill' * (firing.cause == 'backfill')}{more}: {_MISSES[firing.found]}"
     why = "a later time had come" if timing.catch_up == "latest" else "it was too late"
     return f"missed{more}: {why} when the schedule could fire"
 

@@ -13,6 +13,7 @@ from loom.ids import ExecutionRef, Instant, Sequence, Token
 from loom.kernel.model import questions
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
+from loom.kernel.model.late_starts import is_too_late
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import map_progress, rates, shelves
@@ -66,6 +67,8 @@ class WorkflowInstance:
         self.commands = Commands(self.loop, self.converter, head.replay_rules)
         self.context = Context(self.commands, head.ref, head.link, head.replay_rules, workflow)
         self.cancels = self.context.cancels
+        self.is_too_late = False  # for its schedule, so the function doesn't run
+        self._claimed = head
         self._has_stops = head.replay_rules >= 7
         self._has_earlier_runs = head.link > 1
         self._records_defaults = head.replay_rules > 3
@@ -290,7 +293,10 @@ class WorkflowInstance:
     def _begin(self, event: Event, payload: Any) -> None:
         self.context.advance_time(event.recorded_at)
         if schedule := payload.get("schedule"):
-            self.context.take_schedule(schedule["time"], schedule["offset_s"])
+            self.context.take_schedule(schedule)
+        if is_too_late(self._claimed, schedule, self._claimed.status_at):
+            self.is_too_late = True
+            return
         if origin := payload.get("rerun"):
             self._copied = origin["copied"]
             self.context.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])

@@ -31,10 +31,10 @@ from loom.errors import (
 )
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model import questions
-from loom.kernel.model.events import NewEvent
+from loom.kernel.model import late_starts, questions
+from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.parks import Operator, OperatorWait, Wait
-from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.reruns import causes
 from loom.kernel.store.blocked_steps import REPEATED
 from loom.kernel.text.events import format_block
@@ -213,6 +213,8 @@ class Run:
         try:
             try:
                 await self._replay()
+                if self._instance.is_too_late:
+                    return await self._drop()
                 self._keeper.begin()
                 if self._warm_since:
                     return await self._advance()
@@ -237,6 +239,12 @@ class Run:
             await self._log.replay(self._warm_since or 1)
         finally:
             self._trace.begin(self._now())
+
+    async def _drop(self) -> RunResult:
+        """End a scheduled execution that has got this worker too late."""
+        await self._log.write(NewEvent(kind=EventKind.EXECUTION_CANCELLED, payload=NULL))
+        logger.warning("dropped %s, because %s", self._own, late_starts.REASON)
+        return RunResult.SETTLED
 
     async def _leave_to_deadline(self) -> RunResult | None:
         """Release a new execution that was given no time, so that it does nothing until a sweep has cancelled it."""

@@ -1,0 +1,5 @@
+-- The limit for the start of a time, the zone's offset at the next time, and the execution that has yielded to one.
+
+ALTER TABLE schedules ADD COLUMN start_within_ms INTEGER;
+ALTER TABLE schedules ADD COLUMN next_offset_s INTEGER;
+ALTER TABLE schedules ADD COLUMN yielded_id TEXT;
