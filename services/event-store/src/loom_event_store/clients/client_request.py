@@ -99,7 +99,7 @@ def _locate_text(parameter: Parameter[Any], request: Request, query: dict[str, s
 
 def _parse(parameter: Parameter[T], text: str | None) -> T | None:
     try:
-        return None if text is None else parameter.parse(text)
+        return None if text is None or text in parameter.blanks else parameter.parse(text)
     except ValueError as error:
         raise Invalid(f"{parameter.name}: {error}", member=parameter.name) from None
 

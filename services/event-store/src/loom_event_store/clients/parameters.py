@@ -30,6 +30,7 @@ class Parameter(Generic[T]):
     schema: Mapping[str, Any]
     parse: Callable[[str], T]
     place: Location = "query"
+    blanks: tuple[str, ...] = ()  # texts that count as no value
 
     def describe(self) -> dict[str, Any]:
         """Return the parameter as OpenAPI has it."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from typing import get_args
 
 from starlette.responses import Response
@@ -22,16 +23,16 @@ from loom_servicekit.api.schemas import schema_of
 
 _MESSAGES = get_args(m.Message)
 _TYPES = [m.type_of(message) for message in _MESSAGES]
-_ID = TextForm(
-    rule="must be the id of a message of this stream", pattern="|".join((m.LAST_ID, m.CURSOR_ID, *NO_IDS)), shortest=0
-)
+_ID = TextForm(rule="must be the id of a message of this stream", pattern=f"{m.LAST_ID}|{m.CURSOR_ID}")
 _SOME_TYPES = TextForm(
     rule=f"must be some of {', '.join(_TYPES)}, with commas between them",
     pattern="({0})(,({0}))*".format("|".join(_TYPES)),
 )
 
 LAST_EVENT_ID = text("Last-Event-ID", "The id of the last message that you have. Browsers send it.", _ID, "header")
-AFTER = text("after", "The id of the last message that you have, if there is no header Last-Event-ID.", _ID)
+AFTER = replace(
+    text("after", "The id of the last message that you have, if there is no header Last-Event-ID.", _ID), blanks=NO_IDS
+)
 ALL_RUNS = flag("all_runs", "Begin with the first run that is kept. With `false`, begin with the newest run.")
 WAIT_FOR_START = flag("wait_for_start", "Wait if no execution has this id yet, instead of responding with 404.")
 ONLY = text("only", "The types of messages to send, such as `report,emit`. You always get `end`.", _SOME_TYPES)
@@ -45,7 +46,7 @@ async def stream_updates(backend: Backend, request: ClientRequest) -> Response:
         return Response(status_code=204)
     only, wait_ms = request.get(ONLY), request.get(WAIT)
     options = Options(
-        after=None if last_id is None or last_id in NO_IDS else m.parse_id(last_id),
+        after=None if last_id is None else m.parse_id(last_id),
         all_runs=request.get(ALL_RUNS) is not False,
         wait_for_start=request.get(WAIT_FOR_START) is True,
         unwanted=() if only is None else set(_TYPES) - set(only.split(",")),
