@@ -15,7 +15,7 @@ from pathlib import Path
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import running_postgres
 from tools.drills.release.quick_start import Broken
-from tools.drills.versions.environments import ENVIRONMENTS, Environment, install
+from tools.drills.versions.environments import ENVIRONMENTS, Environment, add_test_libraries, install
 from tools.drills.versions.first_workflow import check_commands, check_openapi, check_program
 
 SDK_TESTS = ("tests/unit/sdk", "tests/integration/sdk", "tests/system/sdk/test_agents.py")
@@ -54,6 +54,7 @@ def check(environment: Environment, *, with_tests: bool) -> None:
             print(f"ok: on Postgres, {check_commands(python, folder / 'postgres', '--postgres', database)}", flush=True)
         print(f"ok: {check_openapi(python)}", flush=True)
         if with_tests:
+            add_test_libraries(python)
             subprocess.run([python, "-m", "pytest", "-q", "-n2", *SDK_TESTS], cwd=ROOT, check=True)
 
 

@@ -23,7 +23,10 @@ PROJECT = tomllib.loads(PYPROJECT.read_text("utf-8"))["project"]
 OLDEST = PROJECT["requires-python"].removeprefix(">=")
 NEWEST = "3.14"
 UV = Path(sys.executable).with_name("uv")
+CHOSEN = "chosen.txt"  # the resolved versions as constraints, so that the tools of the tests upgrade nothing
 TEST_TOOLS = ("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "hypothesis", "httpx", "sniffio")
+TEST_LIBRARIES = ("alembic", "cryptography", "jsonschema", "psycopg[binary]", "psycopg2-binary", "sqlalchemy[asyncio]")
+"""The SDK's tests import these. They are installed last, so that they can't hide a requirement that Loom lacks."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +50,7 @@ def install(environment: Environment, folder: Path) -> Path:
     python = create_venv(environment.python, folder)
     extras = [f"--extra={extra}" for extra in environment.extras]
     _pip(python, "install", "--resolution", environment.resolution, "--requirements", PYPROJECT, *extras)
-    chosen = folder / "chosen.txt"  # as constraints, so that the tools of the tests upgrade nothing
+    chosen = folder / CHOSEN
     chosen.write_text(_pip(python, "freeze"))
     tools = [f"{name}=={version(name)}" for name in TEST_TOOLS]
     _pip(python, "install", "--constraints", chosen, "opentelemetry-sdk", *tools, "--editable", ROOT)
@@ -55,6 +58,11 @@ def install(environment: Environment, folder: Path) -> Path:
     pins = [pin for pin in chosen.read_text().split() if Requirement(pin).name in direct]
     print(f"Python {environment.python} with {', '.join(pins)}", flush=True)
     return python
+
+
+def add_test_libraries(python: Path) -> None:
+    """Install TEST_LIBRARIES in an environment of `install`, without changing what it has."""
+    _pip(python, "install", "--constraints", python.parents[1] / CHOSEN, *TEST_LIBRARIES)
 
 
 def create_venv(python: str, folder: Path) -> Path:
