@@ -61,8 +61,8 @@ INTERNAL = {
     "Checkpoint": {"ref", "used"},
     "Client": {"codec"},
     "Context": {
-        "add_outcome", "advance_time", "arrivals_of", "board", "forget_children", "maps", "own_keys", "patches",
-        "replay", "take_origin", "take_over", "take_schedule",
+        "add_outcome", "advance_time", "arrivals_of", "board", "cancels", "forget_children", "is_tolerant", "maps",
+        "own_keys", "patches", "replay", "take_origin", "take_over", "take_schedule",
     },
     "Continuation": {"types"},
     "DryReplay": {"list_kept", "locate_version"},

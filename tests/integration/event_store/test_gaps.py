@@ -49,6 +49,8 @@ async def own(store: Any, surface: str) -> Execution:
     execution = await (ACQUIRER if surface == "answer" else OWNER).grant(harness, OWNED_MS)
     if surface == "transcripts-delete":
         await execution.put_transcript("turns/1")
+    elif surface == "children-cancel":
+        await execution.start_child("kid")
     return execution
 
 

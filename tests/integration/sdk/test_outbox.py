@@ -397,7 +397,7 @@ async def test_a_keyed_codec_needs_the_subject_of_a_receiver(shop):
         await outbox.start(connection, ship.options(id="order", subject="ada"), 1)
         await outbox.send(connection, "order", "paid", 1, subject="ada")
 
-    assert subjects == ["ada", "ada"]
+    assert subjects == ["ada"] * 3  # a codec's first value is encoded twice, to see if it is random
 
 
 async def test_a_start_keeps_its_group_and_priority(shop):

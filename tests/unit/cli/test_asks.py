@@ -72,7 +72,7 @@ async def test_ask_codes_the_payload_for_the_subject_of_its_receiver(shell, monk
 
     await shell("ask", "o-1", "add", "tea", "--timeout", "0")
 
-    assert subjects == ["ada"]
+    assert subjects == ["ada"] * 2  # a codec's first value is encoded twice, to see if it is random
 
 
 async def test_why_and_show_report_a_message_that_was_never_read(shell):

@@ -892,7 +892,7 @@ async def exit_plainly(self, *_):
     del self.open[self]
 
 
-async def skip(*_):
+async def do_nothing(*_):
     return None
 
 
@@ -934,7 +934,7 @@ MUTANTS = {
         test_another_task_does_not_take_a_cancelled_child_for_a_failed_one,
     ),
     "cancel before the timeout": (
-        (cancels._Stop, "wait", skip),
+        (cancels._Stop, "wait", do_nothing),
         lambda: test_a_timeout_is_raised_after_its_children_have_ended(in_gather, WARM),
     ),
     "held withdrawal": (

@@ -144,7 +144,8 @@ def test_many_waits_read_each_message_once():
 
     @loom.workflow
     async def votes(ctx):
-        return await ctx.gather(*(ctx.receive("vote", key=str(number)) for number in range(50)))
+        got = await ctx.gather(*(ctx.receive("vote", key=str(number)) for number in range(50)))
+        return [got, calls[c.ReadInbox]]  # after its end, the worker also lists the unread ones
 
     async def fill(env):
         await send_all(env, ["other"] * 250)
@@ -153,8 +154,7 @@ def test_many_waits_read_each_message_once():
         ask = env.memory.ask
         env.memory.ask = lambda call: calls.update([type(call)]) or ask(call)
 
-    assert play(votes, before=fill) == list(range(50))
-    assert calls[c.ReadInbox] == 4  # three pages, and the last wait asks for its own key
+    assert play(votes, before=fill) == [list(range(50)), 4]  # three pages, and the last wait asks for its own key
 
 
 def test_each_name_has_its_type_and_a_misfit_is_set_aside():

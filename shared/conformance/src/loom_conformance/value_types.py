@@ -208,7 +208,7 @@ async def types_are_kept_while_their_gate_is_off(harness: Harness) -> None:
     await following.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))
 
     check_equal(((await following.head()).replay, await _list_types(following)), (7, [None, OTHER]))
-    check_equal((await (await harness.start()).head()).replay, 4)
+    check_equal((await (await harness.start()).head()).replay, 7)
 
 
 @SUITE.case

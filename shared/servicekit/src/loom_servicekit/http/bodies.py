@@ -83,11 +83,11 @@ class BodyLimit:
     ) -> None:
         self._app = app
         self._body_bytes = body_bytes
+        self._signed = MemoryBudget(max(bodies_bytes, body_bytes))
+        self._signed_prefixes = signed_prefixes
         self._small = MemoryBudget(bodies_bytes // SMALL_PART)
         self._waiting = MemoryBudget(bodies_bytes // WAITING_PART)
         self._large = MemoryBudget(bodies_bytes - bodies_bytes // SMALL_PART - bodies_bytes // WAITING_PART)
-        self._signed = MemoryBudget(max(bodies_bytes, body_bytes))
-        self._signed_prefixes = signed_prefixes
         self._knows = knows
         self._patience_s = patience_s
         self._arrival_s = arrival_s
