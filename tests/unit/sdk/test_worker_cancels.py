@@ -19,7 +19,7 @@ from loom.worker.driving import child_waits
 from loom.worker.driving.attempts import Attempts
 from loom.worker.effects import cancels
 from loom.worker.event_loop.blocks import Block
-from loom.worker.running import other_executions, run
+from loom.worker.running import cancelled_steps, other_executions
 from loom.worker.step_calls.places import Seat
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent
@@ -954,7 +954,7 @@ MUTANTS = {
         test_a_cleanup_waits_for_the_running_step_of_another_task,
     ),
     "no wait for a timed-out step": (
-        (run, "TIMED_OUT_MAX_MS", 0),
+        (cancelled_steps, "TIMED_OUT_MAX_MS", 0),
         lambda: test_the_steps_after_a_timeout_wait_a_minute_for_its_step(20, ["charged", "timed out"]),
     ),
 }

@@ -44,7 +44,6 @@ from loom.worker.driving.pauses import Pauses
 from loom.worker.driving.rates import Permits
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.driving.shelves import Question
-from loom.worker.driving.undos import LogFull
 from loom.worker.effects.bugs import blame_arguments, explain_error, locate_bug, outline_error
 from loom.worker.effects.commands import (
     Announce,
@@ -60,7 +59,6 @@ from loom.worker.effects.commands import (
     SendMessage,
     Sleep,
 )
-from loom.worker.effects.map_room import MapTooLarge
 from loom.worker.effects.outcomes import continuation_in, decide_terminal, failed_event, is_completion
 from loom.worker.registry import Workflow
 from loom.worker.retry import choose_retry
@@ -68,9 +66,11 @@ from loom.worker.running import event_factory, keeping
 from loom.worker.running.announcing import Announcer, put_approvals_first
 from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
+from loom.worker.running.cancelled_steps import CancelledSteps
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.key_samples import KeySamples
+from loom.worker.running.log_room import locate_crowded_undos, locate_overfull_map
 from loom.worker.running.missed_messages import report_unanswered, report_unread
 from loom.worker.running.open_waits import OpenWaits
 from loom.worker.running.other_executions import OtherExecutions
@@ -92,7 +92,6 @@ DEADLINE_DELAY_MS = 60_000  # before an execution without any time can be claime
 SUSPECT_AFTER = 2  # owners in a row that died during the same step: then it runs in a process of its own
 BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a known cause: then the execution is blocked
 REASON_CHARS_MAX = 1_000
-TIMED_OUT_MAX_MS = 60_000  # for a step that a timeout has cancelled to end, before new commands start anyway
 GRACE_S = 1.0  # for cancelled steps to finish
 _WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
 
@@ -153,6 +152,7 @@ class Run:
         self._attempts = Attempts(
             self._own, runtime.threads, self._log.wake, seat, self._log, retry, permits, lambda: instance.is_unwinding
         )
+        self._cancelled_steps = CancelledSteps(self._log, instance, self._attempts, self._now)
         self._undos = instance.undos
         self._ends = StepEnds(self._log, self._instance, runtime, self._now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(self._log, self._ends, runtime.limits, self._now, claimed.head.queue)
@@ -170,11 +170,7 @@ class Run:
         self._undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
         self._pauses = Pauses()
         self._children_to_ignore: set[str] = set()  # keys whose outcome no gather needs; goes with the next append
-        self._cancel_deadline: Instant | None = None
-        self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
         self._has_unread = False  # the execution has ended with messages in its inbox
-        self._timeouts = 0  # how many of the function's this run has seen
-        self._go_on_at = Instant(0)  # the latest time to start commands after the last of them
         self._stopping = False
 
     def stop(self) -> None:
@@ -313,7 +309,7 @@ class Run:
                 if result := await self._settle():
                     return result
                 continue
-            if overfull := await self._prepare_maps() or (self._undos and self._locate_crowded_undos()):
+            if overfull := await self._make_room():
                 return await self._block_for(overfull)
             if self._log.has_unseen_cancel():
                 self._attempts.note_running()
@@ -330,8 +326,9 @@ class Run:
                 await self._record(self._attempts.ended.popleft())
             elif retry := self._pauses.take(now):
                 await self._begin(retry)
-            elif await self._wait_for_cancelled_steps():
-                continue
+            elif wait_ms := await self._cancelled_steps.count_wait_ms():
+                due_s = self._next_due()
+                await self._wait_until(min(wait_ms / 1000, math.inf if due_s is None else due_s))
             elif (new_commands := self._instance.take_new_commands()) or not self._has_begun:
                 await self._start(new_commands)
             elif news := self._instance.context.maps.describe_news():
@@ -343,27 +340,14 @@ class Run:
             else:
                 return await self._park()
 
-    async def _prepare_maps(self) -> MapTooLarge | None:
-        """Record the new limits of maps. Return an error instead if the log has no room for a map's items."""
-        maps = self._instance.context.maps
-        is_ending = self._log.has_unseen_cancel()  # which ends the map, or else the execution would block again
-        is_old = self._head.replay_rules < 7
-        if not is_ending and (overfull := maps.room.locate_overfull(self._events_left, is_new_only=is_old)):
+    async def _make_room(self) -> Exception | None:
+        """Record the new limits of maps. Return an error if the log has no room for a map's items, or for the undos."""
+        maps, limits = self._instance.context.maps, self._runtime.limits
+        if overfull := locate_overfull_map(self._instance, self._log, limits):
             return overfull
         if new := maps.take_new_limits():
             await self._log.record(event_factory.progress_made(maps.events, **new))
-        return None
-
-    def _locate_crowded_undos(self) -> LogFull | None:
-        """Return an error if the new commands would leave the undos no room in the log. A cancel then runs them."""
-        is_ending = self._instance.is_unwinding or self._log.has_unseen_cancel()
-        spare = self._runtime.limits.log_reserved  # for the block, the cancel and retries
-        return None if is_ending else self._undos.locate_lack(self._events_left - spare)
-
-    @property
-    def _events_left(self) -> int:
-        limits = self._runtime.limits
-        return limits.log_events - limits.log_reserved - max(self._instance.context.maps.events, self._log.last_seq)
+        return locate_crowded_undos(self._instance, self._log, limits)
 
     def _keep_seat(self) -> None:
         """A cleanup also keeps its place beside timers and messages, because a wait for one would use up its time."""
@@ -544,33 +528,6 @@ class Run:
             (at for at in (self._sleeps.first, self._pauses.first, self._keeper.due_at) if at is not None), default=None
         )
         return None if due is None else max(0, due - self._now()) / 1000
-
-    async def _wait_for_cancelled_steps(self) -> bool:
-        """After a cancel request or a timeout, wait until a step has ended. Return False if none must be waited for.
-
-        Only then may the workflow clean up. Otherwise a refund could overtake the payment that it should undo.
-        """
-        if self._timeouts != self._instance.cancels.timeouts:
-            self._timeouts, self._go_on_at = self._instance.cancels.timeouts, Instant(self._now() + TIMED_OUT_MAX_MS)
-        if not self._attempts.has_cancelled:
-            return False
-        left_ms = await self._choose_cleanup_time() - self._now()
-        if left_ms > 0:
-            due = self._next_due()
-            await self._wait_until(min(left_ms / 1000, left_ms / 1000 if due is None else due))
-        elif self._instance.seen_cancel_seq is not None:
-            self._attempts.end_spared()
-        return left_ms > 0
-
-    async def _choose_cleanup_time(self) -> Instant:
-        """Leave half of the time until the cancel deadline for the cleanup, even if a step doesn't end."""
-        if self._instance.seen_cancel_seq is None:
-            return self._go_on_at
-        head = await self._log.ask(c.ReadHead(namespace=self._own.namespace, execution_id=self._own.execution_id))
-        if head.cancel_deadline != self._cancel_deadline:
-            self._cancel_deadline = head.cancel_deadline
-            self._clean_up_at = Instant((self._now() + (head.cancel_deadline or self._now())) // 2)
-        return self._clean_up_at
 
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()

@@ -1,0 +1,51 @@
+"""How long new commands wait for cancelled steps. Otherwise a refund could overtake the payment that it should undo."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.worker.driving.attempts import Attempts
+from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.running.owned_log import OwnedLog
+
+TIMED_OUT_MAX_MS = 60_000  # for a step that a timeout has cancelled to end, before new commands start anyway
+
+
+class CancelledSteps:
+    """The steps of one run that a cancel request or a timeout has cancelled, and that still run."""
+
+    def __init__(
+        self, log: OwnedLog, instance: WorkflowInstance, attempts: Attempts, now: Callable[[], Instant]
+    ) -> None:
+        self._log = log
+        self._instance = instance
+        self._attempts = attempts
+        self._now = now
+        self._cancel_deadline: Instant | None = None
+        self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
+        self._timeouts = 0  # how many of the function's this run has seen
+        self._go_on_at = Instant(0)  # the latest time to start commands after the last of them
+
+    async def count_wait_ms(self) -> int:
+        """Return how much longer to wait for them. When a cancel's time is over, also end the steps that it spared."""
+        if self._timeouts != self._instance.cancels.timeouts:
+            self._timeouts, self._go_on_at = self._instance.cancels.timeouts, Instant(self._now() + TIMED_OUT_MAX_MS)
+        if not self._attempts.has_cancelled:
+            return 0
+        if self._instance.seen_cancel_seq is None:
+            return max(0, self._go_on_at - self._now())
+        left_ms = max(0, await self._choose_cleanup_time() - self._now())
+        if not left_ms:
+            self._attempts.end_spared()
+        return left_ms
+
+    async def _choose_cleanup_time(self) -> Instant:
+        """Leave half of the time until the cancel deadline for the cleanup, even if a step doesn't end."""
+        own = self._log.credential
+        head = await self._log.ask(c.ReadHead(namespace=own.namespace, execution_id=own.execution_id))
+        if head.cancel_deadline != self._cancel_deadline:
+            self._cancel_deadline = head.cancel_deadline
+            self._clean_up_at = Instant((self._now() + (head.cancel_deadline or self._now())) // 2)
+        return self._clean_up_at
