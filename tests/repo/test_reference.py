@@ -49,6 +49,14 @@ def test_api_reference_has_every_public_name_and_member():
     assert set(missing) <= {"loom.Context.context"}  # the constructor sets this attribute on other objects
 
 
+def test_the_manual_teaches_each_public_method_of_the_context():
+    """A method that only the worker calls belongs in INTERNAL, or the next release would have to keep it."""
+    manual = "".join(page.read_text("utf-8") for page in (ROOT / "docs").glob("*.md") if page.name != "api.md")
+    methods = re.findall(r"^#### Context\.(\w+)", read_entries()["loom.Context"], flags=re.MULTILINE)
+
+    assert [name for name in methods if f"ctx.{name}" not in manual] == ["await_child"]  # it is `await handle`
+
+
 def test_api_reference_has_no_internal_member():
     """Programs would begin to use it."""
     text = read_entries()["loom.Context"]

@@ -61,8 +61,9 @@ INTERNAL = {
     "Checkpoint": {"ref", "used"},
     "Client": {"codec"},
     "Context": {
-        "add_outcome", "advance_time", "arrivals_of", "board", "cancels", "forget_children", "is_tolerant", "maps",
-        "own_keys", "patches", "replay", "take_origin", "take_over", "take_schedule",
+        "add_outcome", "advance_time", "arrivals_of", "ask_anew", "board", "cancels", "forget_children", "is_tolerant",
+        "list_outcomes", "maps", "own_keys", "patches", "preview", "replay", "take_origin", "take_over",
+        "take_schedule",
     },
     "Continuation": {"types"},
     "DryReplay": {"list_kept", "locate_version"},
@@ -84,9 +85,9 @@ INTERNAL = {
     "Schedule": {"of"},
     "ThisStep": {"end", "finish_reports", "has_traces"},
     "UnsupportedValue": {"about", "subject"},
-    "When": {"timing"},
+    "When": {"start_within_ms", "timing"},
     "Worker": {"cache"},
-    "Workflow": {"limits", "timing"},
+    "Workflow": {"limits", "start_within_ms", "timing"},
     "WorkflowRef": {
         "arrange_input", "check_arguments", "chosen", "describe_start", "encode_input", "is_exact", "pack_input",
         "read_options", "read_result_type",
