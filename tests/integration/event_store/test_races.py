@@ -84,12 +84,12 @@ async def two_sessions(url: str) -> AsyncIterator[tuple[asyncpg.Connection, asyn
         await second.close()
 
 
-async def until_blocked(database: EventStoreDatabase) -> None:
-    """Wait until a session waits for a lock."""
+async def until_blocked(database: EventStoreDatabase, sessions: int = 1) -> None:
+    """Wait until this many sessions wait for a lock."""
     watcher = await asyncpg.connect(database.owner)
     waiting = "SELECT count(*) FROM pg_stat_activity WHERE cardinality(pg_blocking_pids(pid)) > 0"
     async with asyncio.timeout(5):
-        while not await watcher.fetchval(waiting):  # noqa: ASYNC110 - what changes is elsewhere
+        while await watcher.fetchval(waiting) < sessions:  # noqa: ASYNC110 - what changes is elsewhere
             await asyncio.sleep(0.01)
     await watcher.close()
 

@@ -11,11 +11,11 @@ from loom.kernel.model.heads import Head
 REASON = "it got no worker within the limit of its schedule"
 
 
-def is_unbegun(head: Head) -> bool:
+def has_only_started(head: Head) -> bool:
     """Return whether the execution has recorded nothing but its start."""
     return head.link == head.last_seq == 1
 
 
 def is_too_late(head: Head, schedule: Mapping[str, Any] | None, now: Instant) -> bool:
     """Return whether the execution must not begin any more. `schedule`: that member of its first event."""
-    return is_unbegun(head) and schedule is not None and now > schedule.get("expires_at", now)
+    return has_only_started(head) and schedule is not None and now > schedule.get("expires_at", now)

@@ -6,7 +6,7 @@ from typing import Any
 
 from loom.ids import ExecutionId, Namespace
 from loom.kernel.model.heads import LIVE, Head, Status
-from loom.kernel.model.late_starts import is_unbegun
+from loom.kernel.model.late_starts import has_only_started
 from loom.kernel.model.times import LAST
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.late_starts import drop_if_late
@@ -16,14 +16,14 @@ from loom.kernel.store.view import View
 
 def drop_late(view: View, tx: TxContext, holder: Head) -> tuple[Write, ...]:
     """End an execution that has waited too long for its first worker. Return no rows for any other."""
-    head = _lock_unbegun(view, holder)
+    head = _lock_unclaimed(view, holder)
     changes = None if head is None else ChangeBuilder(view, tx, head)
     return tuple(changes.writes) if changes is not None and drop_if_late(changes) else ()
 
 
 def set_aside(view: View, tx: TxContext, holder: Head) -> tuple[Write, ...]:
     """Keep workers away from an execution until `take_back`. Return no rows if it has begun."""
-    head = _lock_unbegun(view, holder)
+    head = _lock_unclaimed(view, holder)
     return () if head is None else tuple(_update(view, tx, head, not_before=LAST).writes)
 
 
@@ -45,9 +45,9 @@ def lift(view: View, tx: TxContext, holder: Head, priority: int) -> tuple[Write,
     return tuple(_update(view, tx, head, priority=priority or None).writes)
 
 
-def _lock_unbegun(view: View, holder: Head) -> Head | None:
+def _lock_unclaimed(view: View, holder: Head) -> Head | None:
     head = view.head_named(holder.namespace, holder.execution_id) if holder.status is Status.PENDING else None
-    return head if head is not None and head.status is Status.PENDING and is_unbegun(head) else None
+    return head if head is not None and head.status is Status.PENDING and has_only_started(head) else None
 
 
 def _update(view: View, tx: TxContext, head: Head, **fields: Any) -> ChangeBuilder:

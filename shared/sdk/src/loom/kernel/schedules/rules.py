@@ -123,11 +123,7 @@ def set_schedule(view: ScheduleView, call: c.SetSchedule, tx: TxContext) -> Chan
     call = replace(call, timing=split_zone(call.timing))
     before = view.schedule(call.namespace, call.name)
     draft = _Draft(view, tx, before or _make_schedule(call, call, tx))
-    if (
-        before is not None
-        and _has_definition(view, before, call)
-        and (before.declared_until, before.fault) == (None, None)
-    ):
+    if before and (before.declared_until, before.fault) == (None, None) and _has_definition(view, before, call):
         return draft.show(())
     _define(draft, call)
     draft.update(declared_since=None, declared_until=None, changed_by=tx.actor)
@@ -156,9 +152,8 @@ def _declare(
 ) -> tuple[Write, ...]:
     since, until = Instant(tx.now - call.running_ms), Instant(tx.now + call.valid_ms)
     rival_since = None if before is None else _locate_declarer(before, until, tx.now)
-    if before is not None and _has_definition(
-        view, before, _unpin(item)
-    ):  # keeps the revision: a firing may be under way
+    if before is not None and _has_definition(view, before, _unpin(item)):
+        # This keeps the revision, because a firing may be under way.
         return (WriteSchedule(replace(before, declared_since=max(since, rival_since or since), declared_until=until)),)
     if (rival_since is not None and rival_since > since) or _is_outdated(view, call, item.start, tx.now):
         return ()
@@ -470,9 +465,10 @@ def _locate_expiry(schedule: c.ScheduleState, time: Instant) -> Instant | None:
 def _clear_way(draft: _Draft, holder: Head) -> bool:
     """Return whether a time may start, because the last execution is dropped, or is a backfill's and now waits."""
     schedule, view, tx = draft.schedule, draft.view, draft.tx
+    writes: tuple[Write, ...] = ()
     if not schedule.last_is_backfill:
         writes = holders.drop_late(view, tx, holder)
-    elif writes := holders.set_aside(view, tx, holder) if REPLAY_7 in tx.features else ():
+    elif REPLAY_7 in tx.features and (writes := holders.set_aside(view, tx, holder)):
         draft.update(yielded_id=holder.execution_id)
     elif FLOW_CONTROL in tx.features:
         draft.others += holders.lift(view, tx, holder, schedule.start.priority or 0)

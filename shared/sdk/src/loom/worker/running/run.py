@@ -245,7 +245,7 @@ class Run:
     async def _leave_to_deadline(self) -> RunResult | None:
         """Release a new execution that was given no time, so that it does nothing until a sweep has cancelled it."""
         head = self._head
-        has_no_time = head.link == head.last_seq == 1 and head.deadline_at == head.created_at
+        has_no_time = late_starts.has_only_started(head) and head.deadline_at == head.created_at
         if not has_no_time or self._log.has_unseen_cancel():
             return None
         await self._log.release(delay_ms=DEADLINE_DELAY_MS)
