@@ -20,7 +20,7 @@ def list_commands():
 
 def test_every_command_of_the_page_prints_what_it_shows(tmp_path):
     """I67. The plan is applied twice, as after an interruption, and reruns nothing twice."""
-    (tmp_path / "shop.py").write_text(re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)[0])
+    (tmp_path / "shop.py").write_text(re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)[-1])
     with loom_dev(tmp_path, "shop.py", "--port", "0") as (_, started):
         for (program, *words), shown in list_commands():
             if program == "loom":
@@ -30,7 +30,8 @@ def test_every_command_of_the_page_prints_what_it_shows(tmp_path):
                     done.stdout,
                     done.stderr,
                 )
-                assert done.returncode == 0 or words[0] in ("start", "why"), (words, done.stderr)
+                is_blocked = words == ["result", "may"] and not shown
+                assert done.returncode == 5 * is_blocked or words[0] in ("start", "why"), (words, done.stderr)
             else:
                 {"touch": Path.touch, "rm": Path.unlink}[program](tmp_path / words[0])
 

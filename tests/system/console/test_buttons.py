@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.raw_json import RawJson
 from loom_event_store.console import listing
-from loom_event_store.console.actions import action, bulk, form, routes, schedules
+from loom_event_store.console.actions import bulk, form, routes, schedules
 from loom_servicekit.access import gate
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_forms import browse, make_app, open_sheet, write_keys
@@ -332,7 +332,7 @@ async def test_a_portion_that_is_sent_again_sends_no_message_twice(desk):
 
 
 async def test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcome(desk):
-    """The parent's rerun starts them anew, so their work would be done twice."""
+    """The parent may have tried again, and its own rerun takes them along."""
     parent = desk.harness.start_owned(id="parent")
     child = parent.start_child("k")
     child.fail()
@@ -341,7 +341,7 @@ async def test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcom
     sheet = await ask_group(desk.ada, "rerun", status="failed", scope="all")
 
     assert [shlex.split(line)[2] for line in sheet.commands] == ["parent"]
-    assert "its parent parent no longer waits for it" in sheet.text
+    assert "its parent parent has gone on without it" in sheet.text
 
 
 async def test_a_group_needs_a_status(desk):
@@ -591,7 +591,7 @@ MUTANTS = {
         test_a_large_group_is_done_in_portions_as_it_was_when_asked,
     ),
     "children without a parent": (
-        patch_function("explain_served", no_op, action),
+        patch_function("_require_sure", lambda preview: preview, bulk),
         test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcome,
     ),
 }

@@ -1,4 +1,4 @@
-"""Decisions and requests of real workflows across reruns, on virtual time (I65, I66)."""
+"""Decisions, requests and readers of real workflows across reruns, on virtual time (I65, I66)."""
 
 import asyncio
 
@@ -156,6 +156,44 @@ async def test_request_with_an_id_is_listed_and_answered(env, client):
     assert [each.id for each in (await client.rerun("x")).preview.unread] == ["sell"]
 
     assert await client.ask("x", "sell", "first", id="r") == "sell first"
+
+
+@loom.workflow
+async def album(ctx):
+    """Fail at the first item, so that the others lie behind the cut."""
+    await ctx.emit("began")
+    await ctx.map(call, ["first", "second", "third"], limit=1, on_error="collect")
+
+
+@scenario(album, down=["first"])
+async def test_reader_of_all_runs_gets_each_kept_result_once(env, client):
+    """A reader of the newest run alone gets them all."""
+    await fail(env, album, status="completed")
+    await client.rerun("x")
+    await client.result("x")
+
+    events = [event async for event in client.events("x", all_runs=True)]
+    updates = [(each.run, each.result) async for each in client.follow("x", all_runs=True)]
+
+    results = [
+        event.payload["result"]
+        for event in events
+        if event.kind == "STEP_COMPLETED" and event.payload["type"] == "step"
+    ]
+    assert results == ["second", "third", "first"]
+    assert [event.kind for event in events if event.kind in ("began", "EXECUTION_STARTED", "EXECUTION_KEPT")] == [
+        "EXECUTION_STARTED",
+        "began",
+    ]
+    assert updates == [(1, None), (1, "second"), (1, "third"), (2, "first")]
+    assert [each.result async for each in client.follow("x")] == ["first", "second", "third"]
+
+
+def test_reader_that_repeats_kept_results_is_noticed(monkeypatch):
+    """A mutant."""
+    monkeypatch.setattr("loom.client.runs._MAY_BE_KEPT", ())
+    with pytest.raises(AssertionError):
+        test_reader_of_all_runs_gets_each_kept_result_once()
 
 
 def never_withdraw(store, call, timeout_ms, *, withdraws):

@@ -212,6 +212,27 @@ async def a_rerun_child_shares_only_the_slot_of_a_parent_that_waits(harness: Har
 
 
 @SUITE.case
+async def a_rerun_parent_shares_its_slot_with_a_child_that_was_rerun_first(harness: Harness) -> None:
+    """Otherwise it would wait for ever for a child that waits for its slot."""
+    await _limit(harness, open=1)
+    parent = await harness.start_owned(group=TENANT)
+    child = await parent.start_child("kid", priority=-1)
+    await child.fail()
+    await parent.fail()
+    for execution in (child, parent):
+        await harness.store.ask(c.Rerun(**execution.seen, batch_id=mint()))
+    (parent,) = await check_polled(harness, parent)
+    seq = next(each.seq for each in await parent.log() if each.kind == "EXECUTION_KEPT")
+
+    kept = c.OldChild(seq=seq, item="kid", child_id=child.ref.execution_id)
+    await harness.store.ask(
+        c.StartChild(**parent.as_owner, batch_id=mint(), child_key="kid", workflow=WORKFLOW, kept=kept)
+    )
+
+    await check_polled(harness, child)
+
+
+@SUITE.case
 async def a_rerun_needs_an_open_slot(harness: Harness) -> None:
     """The failed run has given its slot away."""
     await _limit(harness, open=1)

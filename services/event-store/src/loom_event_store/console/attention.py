@@ -11,7 +11,7 @@ from loom.ids import ExecutionRef, Instant
 from loom.kernel import calls as c
 from loom.kernel.failures.queries import make_need
 from loom.kernel.failures.text import format_count
-from loom_event_store.console.buttons import RERUN, RESUME, Buttons
+from loom_event_store.console.buttons import ANSWER, RERUN, RESUME, Buttons
 from loom_event_store.console.links import (
     APPROVALS,
     SCHEDULES,
@@ -115,7 +115,7 @@ def _locate(need: c.Need) -> str:
 def _show_buttons(visit: Visit, need: c.Need) -> Node:
     buttons = Buttons(visit.request)
     if need.failure and not need.failure.is_child:
-        verb = RESUME if need.code == "blocked" else RERUN
+        verb = RERUN if need.code == "failed" else ANSWER if need.key else RESUME
         if need.count == 1:
             return buttons.link(verb, need.namespace, id=need.oldest[0].execution_id)
         group = urlencode({"cause": need.failure.cause, "status": need.failure.status})

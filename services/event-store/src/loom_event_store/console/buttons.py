@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import urlencode
@@ -12,6 +12,7 @@ from starlette.requests import Request
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
+from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns.rules import why_not_rerunnable
 from loom.wire.paths import BY_CALL
 from loom.wire.scopes import Scope
@@ -45,6 +46,8 @@ SEND = Verb("send", "Send a message", c.Send)
 DECIDE = Verb("decide", "Decide", c.Decide)
 RERUN = Verb("rerun", "Rerun", c.Rerun, "primary")
 RESUME = Verb("resume", "Resume", c.Resume, "primary")
+CHOOSE = replace(RERUN, label="Choose a rerun", look="")
+ANSWER = replace(RESUME, label="Keep or repeat")
 CANCEL = Verb("cancel", "Cancel", c.Cancel)
 TERMINATE = Verb("terminate", "Terminate", c.Terminate, "danger")
 PAUSE_QUEUE = Verb("pause-queue", "Pause", c.PauseQueue)
@@ -71,9 +74,9 @@ class Buttons:
 
     request: Request
 
-    def for_execution(self, head: Head, reasons: Iterable[c.Reason] = ()) -> Node:
+    def for_execution(self, head: Head, reasons: Sequence[c.Reason] = ()) -> Node:
         """Return the buttons that fit the execution's status, after those that answer its `reasons`."""
-        return show_row(*self._list_answers(head, reasons), *self._list_changes(head))
+        return show_row(*self._list_answers(head, reasons), *self._list_changes(head, reasons))
 
     def for_list(self, namespace: str, query: Mapping[str, str | None]) -> Node:
         """Return the buttons for the executions that the list shows with these filters. They must include a status."""
@@ -95,7 +98,7 @@ class Buttons:
             return None
         return a(class_=["button", verb.look], href=verb.address_in(namespace, **query))[label or verb.label]
 
-    def _list_answers(self, head: Head, reasons: Iterable[c.Reason]) -> Iterator[Element | None]:
+    def _list_answers(self, head: Head, reasons: Sequence[c.Reason]) -> Iterator[Element | None]:
         for reason in [each for each in reasons if each.code in ("approval", "message")][:REASONS_MAX]:
             place = {"id": head.execution_id, "key": reason.key}
             if reason.code == "approval":
@@ -103,13 +106,14 @@ class Buttons:
             else:
                 yield self.link(SEND, head.namespace, f"Send {reason.message}", **place, name=reason.message)
 
-    def _list_changes(self, head: Head) -> Iterator[Element | None]:
+    def _list_changes(self, head: Head, reasons: Sequence[c.Reason]) -> Iterator[Element | None]:
         fitting = {
-            RESUME: head.display_status == "blocked",
-            RERUN: why_not_rerunnable(head) is None,
+            ANSWER if locate_question(head.waits) else RESUME: head.display_status == "blocked",
+            CHOOSE if any(reason.after for reason in reasons) else RERUN: why_not_rerunnable(head) is None,
             **dict.fromkeys(_FOR_OPEN, not head.ended),
         }
-        verbs = (replace(verb, look="") if head.status == "completed" else verb for verb in fitting if fitting[verb])
+        is_calm = head.status == "completed" or ANSWER in fitting  # a rerun isn't the next thing to do
+        verbs = (replace(verb, look="") if is_calm and verb is RERUN else verb for verb in fitting if fitting[verb])
         return (self.link(verb, head.namespace, id=head.execution_id) for verb in verbs)
 
 

@@ -70,8 +70,8 @@ def _format_why(why: c.Why, kept: RetentionState, commands: Commands) -> Iterato
         tuple((name, text) for name, text in (("why", why.sentence), *kept.fields, ("next", why.next)) if text)
     )
     way, reason = locate_culprit(why.explained)
-    if command := commands.format_remedy(way[-1].head, reason, way[-1].head.queue):
-        yield TextBlock(f"      {command}")
+    if lines := commands.list_remedies(way[-1].head, reason, way[-1].head.queue):
+        yield TextBlock("\n".join(f"      {line}" for line in lines))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

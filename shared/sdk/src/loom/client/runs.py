@@ -223,4 +223,4 @@ def _is_repeated(event: Event, origin: dict[str, Any]) -> bool:
         return event.seq not in origin.get("news", ())
     if event.kind in _MAY_BE_KEPT and '"kept":' in event.payload:
         return split_members(event.payload)["kept"] != "null"
-    return event.kind == "EXECUTION_KEPT"
+    return event.kind == EventKind.EXECUTION_KEPT

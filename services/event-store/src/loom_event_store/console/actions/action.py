@@ -1,28 +1,24 @@
-"""The actions that apply to one execution and to a list of them alike: send, cancel, terminate, resume and rerun."""
+"""The actions that apply to one execution and to a list of them alike: send, cancel and terminate, and their base."""
 
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any, ClassVar
 
-from htpy import Node, p
+from htpy import Node
 
 from loom.client.values import Values
 from loom.errors import IllegalTransition
 from loom.ids import ExecutionId, Incarnation, Sequence, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.raw_json import NULL
-from loom.kernel.reruns import text as rerun_text
-from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.form import Form
-from loom_event_store.console.actions.questions import READABLE, show_rows
+from loom_event_store.console.actions.questions import READABLE
 from loom_event_store.console.forms.fields import Field
 from loom_event_store.console.forms.typed import locate_value, read_value
-from loom_servicekit.pages.parts import show_facts, show_status
 
 REASON = Field(name="reason", label="Reason", kind="line", hint="The event log keeps it.")
 NAME = Field(name="name", label="Name", kind="line", is_required=True, hint="As in ctx.receive.")
@@ -32,26 +28,37 @@ PAYLOAD = Field(name="payload", label="Payload", kind="json", hint='Such as {"pa
 
 @lenient_dataclass
 class Seen:
-    """A run as a page has shown it. `seq`: its park for a resume, and its last event for a rerun."""
+    """A run as a page has shown it. `seq`: its park for a resume, and its last event for a rerun.
+
+    `start_at`: the step that the reader has chosen for a rerun. `asks`: the names that they may keep or repeat.
+    """
 
     execution_id: ExecutionId
     incarnation: Incarnation
     seq: Sequence | None = None
     wait: str | None = None
     cut: Sequence | None = None
+    start_at: str | None = None
+    asks: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Preview:
     """The consequences for one run: in `cells` for a list, and in `details` for itself.
 
-    `doubt`: why it shouldn't be included as one of many.
+    `doubt`: why it shouldn't be included as one of many. `choice`: links, one of which the reader must follow before
+    there is anything to confirm. `text` replaces that of the action, and `fields` are added to its own.
+    `warnings`: the sentences with which a list begins.
     """
 
     seen: Seen
     cells: tuple[Node, ...] = ()
     details: Node = None
     doubt: str | None = None
+    choice: Node = None
+    warnings: tuple[str, ...] = ()
+    text: str | None = None
+    fields: tuple[Field, ...] = ()
 
 
 class Action(ABC):
@@ -81,7 +88,7 @@ class Action(ABC):
         """Make the call. It fails if the id has another run by now, and a repeat has no second effect."""
 
     @abstractmethod
-    def format_command(self, form: Form, execution_id: str) -> str:
+    def format_command(self, form: Form, seen: Seen) -> str:
         """Return the `loom` command, with the values that were typed so far."""
 
 
@@ -102,9 +109,9 @@ class Send(Action):
         )
         await form.ask(call)
 
-    def format_command(self, form: Form, execution_id: str) -> str:
+    def format_command(self, form: Form, seen: Seen) -> str:
         words = _read_text(form, NAME) or "NAME", *filter(None, [locate_value(PAYLOAD, form.data)])
-        return form.commands.format("send", execution_id, *words, key=_read_text(form, KEY))
+        return form.commands.format("send", seen.execution_id, *words, key=_read_text(form, KEY))
 
 
 class Cancel(Action):
@@ -117,8 +124,8 @@ class Cancel(Action):
         reason = _read_text(form, REASON)
         await form.ask(c.Cancel(**_address(form, seen), chain=head.chain, reason=reason, batch_id=form.idempotency_key))
 
-    def format_command(self, form: Form, execution_id: str) -> str:
-        return form.commands.format("cancel", execution_id, reason=_read_text(form, REASON))
+    def format_command(self, form: Form, seen: Seen) -> str:
+        return form.commands.format("cancel", seen.execution_id, reason=_read_text(form, REASON))
 
 
 class Terminate(Action):
@@ -127,81 +134,21 @@ class Terminate(Action):
     fields = (REASON,)
 
     async def apply(self, form: Form, seen: Seen) -> None:
-        await form.ask(c.Terminate(**_address_run(form, seen), reason=_read_text(form, REASON)))
+        await form.ask(c.Terminate(**address_run(form, seen), reason=_read_text(form, REASON)))
 
-    def format_command(self, form: Form, execution_id: str) -> str:
-        return form.commands.format("terminate", execution_id, reason=_read_text(form, REASON))
+    def format_command(self, form: Form, seen: Seen) -> str:
+        return form.commands.format("terminate", seen.execution_id, reason=_read_text(form, REASON))
 
-
-class Resume(Action):
-    verb, title, done = buttons.RESUME, "Resume {}", "Resumed {}"
-    text = "A worker tries again. Deploy your fix first, or the execution will be blocked again."
-    columns = ("blocked because",)
-
-    async def preview(self, form: Form, head: Head) -> Preview:
-        wait = next((each.id for each in head.waits if isinstance(each, OperatorWait)), None)
-        if wait is None:
-            raise IllegalTransition(f"{head.execution_id} is {head.display_status}, not blocked")
-        seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation, seq=head.park_seq, wait=wait)
-        return Preview(seen, (why_blocked(head.waits),), p(".notice.tone-wanted")[why_blocked(head.waits)])
-
-    async def apply(self, form: Form, seen: Seen) -> None:
-        await form.ask(c.Resume(**_address_run(form, seen), park_seq=seen.seq or Sequence(0), wait=seen.wait))
-
-    def format_command(self, form: Form, execution_id: str) -> str:
-        return form.commands.format("resume", execution_id)
-
-
-class Rerun(Action):
-    verb, title, done = buttons.RERUN, "Rerun {}", "Reran {}"
-    text = "A new run keeps the results before the cut, and goes on from there. Loom undoes nothing behind the cut."
-    note = "To start at another step, or to keep results behind the cut, use the command with --from or --code."
-    columns = rerun_text.SUMMARY_COLUMNS
-
-    async def preview(self, form: Form, head: Head) -> Preview:
-        seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation)
-        result = await form.ask(c.Rerun(**_address(form, seen), incarnation=seen.incarnation, dry_run=True))
-        preview = result.preview
-        assert preview is not None, "a dry run has a preview"
-        return Preview(
-            replace(seen, seq=result.last_seq, cut=result.cut),
-            rerun_text.summarize_rerun(result, preview),
-            _show_preview(result, preview),
-            preview.handled,
-        )
-
-    async def apply(self, form: Form, seen: Seen) -> None:
-        await form.ask(c.Rerun(**_address_run(form, seen), last_seq=seen.seq, cut=seen.cut))
-
-    def format_command(self, form: Form, execution_id: str) -> str:
-        return form.commands.format("rerun", execution_id, yes=True)
-
-    def format_other_command(self, form: Form, execution_id: str) -> str:
-        return form.commands.format("rerun", execution_id, **{"from": "STEP"})
-
-
-ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun())
 
 _ID_CHARS = 200
-_TONES = {"kept": "good", "again": "again", "behind": "wanted"}
-
-
-def _show_preview(result: c.RerunResult, preview: c.RerunPreview) -> Node:
-    rows: list[tuple[Node, ...]] = [
-        (show_status(group, _TONES[group]), *others) for group, *others in rerun_text.list_effects(preview)
-    ]
-    return (
-        show_facts({"Starts at": rerun_text.format_start(result), "Effects": rerun_text.format_counts(preview)}),
-        [p(".notice.tone-wanted")[f"Note: {note}."] for note in preview.notes],
-        rows and show_rows("Effects", rerun_text.EFFECT_COLUMNS, rows),
-    )
 
 
 def _address(form: Form, seen: Seen) -> dict[str, Any]:
     return {"namespace": form.namespace, "execution_id": seen.execution_id}
 
 
-def _address_run(form: Form, seen: Seen) -> dict[str, Any]:
+def address_run(form: Form, seen: Seen) -> dict[str, Any]:
+    """Return the members of a call that only applies to this run, and only once."""
     return {**_address(form, seen), "incarnation": seen.incarnation, "batch_id": form.idempotency_key}
 
 

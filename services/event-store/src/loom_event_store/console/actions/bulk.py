@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from urllib.parse import parse_qsl, urlencode
 
-from htpy import Node, a, button
+from htpy import Node, a, button, p
 from htpy import form as form_element
 from starlette.responses import Response
 
@@ -29,6 +29,7 @@ from loom_event_store.console.listing import Filter, read_listing
 AT, CURSOR, EXTENT, DONE = (f"{SEEN}-{name}" for name in ("at", "cursor", "extent", "done"))
 """The fields with the time of the question, the next portion, the reader's choice, and the count so far."""
 ALL, REST = "all", "rest"  # the extents beyond the ticked runs: those and the older ones, or only the older ones
+WARNINGS_MAX = 5
 
 
 async def ask(action: Action, form: Form) -> Question:
@@ -36,21 +37,35 @@ async def ask(action: Action, form: Form) -> Question:
     now = (await form.ask(c.ReadStore())).now or Instant(0)
     heads, cursor = await _read_portion(form, form.query.get("cursor"))
     report, found = Report(), list[tuple[Head, Preview]]()
+    choices: dict[str | None, Node] = {}  # one for all executions with the same doubt
     for head in heads:
         with report.count(head.execution_id):
-            found.append((head, await _preview(action, form, head)))
+            preview = await action.preview(form, head)
+            choices.setdefault(preview.doubt, preview.choice)
+            found.append((head, _require_sure(preview)))
+    warnings = list(dict.fromkeys(warning for _, preview in found for warning in preview.warnings))
+    count = format_count(len(found)) + " or more" * bool(cursor) if found or not any(choices.values()) else "this group"
+    asked = {field.name: field for _, preview in found for field in preview.fields}
+    text = next((preview.text for _, preview in found if preview.text), action.text)
     filters = ", ".join(
         "same cause" if name == "cause" else f"{name} {value}" for name, value in _read_filters(form).items()
     )
     return Question(
-        title=action.title.format(format_count(len(found)) + " or more" * bool(cursor)),
-        text=f"{action.text} This group has the {filters}." if heads else f"No execution has the {filters}.",
+        title=action.title.format(count),
+        text=f"{text} This group has the {filters}." if heads else f"No execution has the {filters}.",
         back=_address_list(form),
-        shown=(_show_portion(action, form, found), show_left(form, report), pin(str(now), AT), _pin_next(cursor)),
-        fields=action.fields if found or cursor else (),
+        shown=(
+            [p(".notice.tone-bad")[warning] for warning in warnings[:WARNINGS_MAX]],
+            list(choices.values()),
+            _show_portion(action, form, found),
+            show_left(form, report),
+            pin(str(now), AT),
+            _pin_next(cursor),
+        ),
+        fields=(*action.fields, *asked.values()) if found or cursor else (),
         note=cursor and _explain_rest(form, now),
         choices=_list_choices(action, form, has_some=bool(found), has_more=cursor is not None),
-        commands=[action.format_command(form, head.execution_id) for head, _ in found],
+        commands=[action.format_command(form, preview.seen) for _, preview in found],
     )
 
 
@@ -94,7 +109,7 @@ async def act(action: Action, form: Form, ticked: Sequence[Seen]) -> Response:
         for head in heads:
             with report.count(head.execution_id):
                 _check_unchanged(head, _read_number(form, AT))
-                await action.apply(form, (await _preview(action, form, head)).seen)
+                await action.apply(form, _require_sure(await action.preview(form, head)).seen)
     for seen in ticked:
         with report.count(seen.execution_id):
             await action.apply(form, seen)
@@ -110,15 +125,14 @@ def _check_unchanged(head: Head, asked_at: int) -> None:
 def _show_rest(action: Action, form: Form, cursor: str, done: int) -> Node:
     """Return the form of the next portion, which the script sends by itself, or else the link to its question."""
     if EXTENT not in form.data:
-        address = action.verb.address_in(form.namespace, group=form.query["group"], cursor=cursor)
+        address = action.verb.address_in(form.namespace, **{**form.query, "cursor": cursor})
         return a(".button.primary", href=address)["Review the older ones"]
     carried = {**form.data, EXTENT: REST, CURSOR: cursor, DONE: str(done)}
     hidden = [pin(value, name) for name, value in carried.items() if name != SEEN]
     return form_element("#portion", method="post")[hidden, button(".primary")["Continue with the older ones"]]
 
 
-async def _preview(action: Action, form: Form, head: Head) -> Preview:
-    preview = await action.preview(form, head)
+def _require_sure(preview: Preview) -> Preview:
     if preview.doubt:
         raise IllegalTransition(preview.doubt)
     return preview

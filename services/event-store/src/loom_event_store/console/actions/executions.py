@@ -12,10 +12,11 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_event_store.console.actions import bulk
-from loom_event_store.console.actions.action import ACTIONS, Action, Seen, Send
+from loom_event_store.console.actions.action import Action, Cancel, Seen, Send, Terminate
 from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin
 from loom_event_store.console.actions.reports import Report, show_report
+from loom_event_store.console.actions.reruns import Rerun, Resume
 from loom_event_store.console.forms.typed import read_value
 from loom_event_store.console.links import address_of, link_to
 from loom_servicekit.pages.parts import show_status
@@ -35,15 +36,18 @@ async def _ask(action: Action, form: Form) -> Question:
             raise
         text = f"{error.detail}. Use the command below."
         return Question(title=title, text=text, back=back, shown=_show_subject(head), commands=(command,))
+    if preview.choice:
+        shown = _show_subject(head), preview.choice
+        return Question(title=title, text="Choose where to start. You get a preview first.", back=back, shown=shown)
     return Question(
         title=title,
-        text=action.text,
+        text=preview.text or action.text,
         back=back,
         shown=(_show_subject(head), preview.details, pin(encode(preview.seen))),
-        fields=action.fields,
+        fields=(*action.fields, *preview.fields),
         note=action.note,
         choices=(Choice(f"{action.verb.name.capitalize()} it", action.look),),
-        commands=(action.format_command(form, head.execution_id),),
+        commands=(action.format_command(form, preview.seen),),
     )
 
 
@@ -66,4 +70,5 @@ async def _act(action: Action, form: Form) -> Response:
     return form.go_to(back)
 
 
+ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun())
 DIALOGS = tuple(Dialog(each.verb, partial(_ask, each), partial(_act, each)) for each in ACTIONS)

@@ -91,7 +91,7 @@ def _culprit(culprit: c.Cause, buttons: Buttons) -> Element:
 def _list_commands(culprit: c.Cause, server: str) -> Iterator[str]:
     """Yield the commands that end the wait of the execution that blocks the others."""
     head, commands = culprit.head, commands_for(server, culprit.head)
-    return filter(None, (commands.format_remedy(head, reason, head.queue) for reason in culprit.reasons))
+    return (line for reason in culprit.reasons for line in commands.list_remedies(head, reason, head.queue))
 
 
 def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:

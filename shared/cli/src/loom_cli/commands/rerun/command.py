@@ -9,7 +9,7 @@ from loom.client.payloads.converter import Packed
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
 from loom.client.values import Values
 from loom.errors import Invalid
-from loom.kernel.reruns.text import EFFECT_COLUMNS, format_counts, format_start, list_effects
+from loom.kernel.reruns.text import EFFECT_COLUMNS, list_effects, summarize
 from loom.reruns import DryReplay
 from loom.stores.event_store import EventStore
 from loom_cli.commands.rerun import plans
@@ -134,24 +134,19 @@ def _load_code(targets: Sequence[str], output: Output) -> DryReplay:
 
 
 def _format_preview(planned: Planned) -> Iterator[Block]:
-    call, result, preview = planned.call, planned.result, planned.preview
-    fields = (
-        ("rerun", call.execution_id + (f", as the fork {call.new_id}" if call.new_id else "")),
-        ("starts at", format_start(result)),
-        ("effects", format_counts(preview)),
-        *(("note", note) for note in preview.notes),
-    )
-    yield FieldsBlock(fields)
-    if rows := tuple(list_effects(preview, keeps_children=call.keep_children)):
+    call, preview = planned.call, planned.preview
+    title = call.execution_id + (f", as the fork {call.new_id}" if call.new_id else "")
+    yield FieldsBlock((("rerun", title), *summarize(preview)))
+    if rows := tuple(row.cells for row in list_effects(preview)):
         yield TableBlock(EFFECT_COLUMNS, rows)
 
 
 def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
     preview = plan[-1].preview
-    if not args.code and any(effect.status == "completed" for effect in preview.behind):
-        output.note("with --code FILE, Loom keeps the results behind the cut that don't depend on it")
-    if not plan[-1].call.keep_children and not args.new_id and any(each.type == "child" for each in preview.again):
-        output.note("with --with-children, failed children are rerun, and keep their own results")
+    if preview.asks:
+        output.note("to answer now, add --keep NAME or --repeat NAME")
+    if args.start_at and not args.new_id and any(each.type == "child" for each in preview.twice):
+        output.note("with --with-children and --keep NAME, children keep their results")
     output.note("this is a preview, and nothing has changed; add --yes to apply it")
 
 

@@ -13,13 +13,13 @@ from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
-from loom.kernel.reruns.text import SUMMARY_COLUMNS, summarize_rerun
+from loom.kernel.reruns.text import SUMMARY_COLUMNS, summarize_many, summarize_rerun
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom_cli.commands.list import iterate_heads
 from loom_cli.exits import Exit
 from loom_cli.frame.inputs import read_file
-from loom_cli.frame.output import Output, TableBlock
+from loom_cli.frame.output import FieldsBlock, Output, TableBlock
 
 BAR_CHARS = 30
 
@@ -78,9 +78,12 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
 
     if args.plan is not None:
         write_plan(args.plan, families, output)
+    dangers = tuple(summarize_many([each.preview for family in families for each in family]))
     if args.yes:
+        for heading, sentence in dangers:
+            output.note(f"{heading}: {sentence}")
         return max(await apply_many(planner.store, families, args.rate, output), exit)
-    output.result({"reruns": families}, _tabulate(families))
+    output.result({"reruns": families}, FieldsBlock(dangers), _tabulate(families))
     output.note(f"this is a preview of {len(planned)} reruns, and nothing has changed; add --yes to apply them")
     return exit
 
@@ -103,9 +106,7 @@ async def _list_failed(store: EventStore, args: Namespace) -> list[Head]:
 
 
 def _tabulate(families: Sequence[Family]) -> TableBlock:
-    rows = tuple(
-        (each.call.execution_id, *summarize_rerun(each.result, each.preview)) for family in families for each in family
-    )
+    rows = tuple((each.call.execution_id, *summarize_rerun(each.preview)) for family in families for each in family)
     return TableBlock(("execution", *SUMMARY_COLUMNS), rows)
 
 

@@ -27,7 +27,7 @@ class Need:
     workflow: str | None = None
     queue: str | None = None
     message: str | None = None
-    key: str | None = None  # of the approval that the first of `oldest` waits for
+    key: str | None = None  # of the approval that the first of `oldest` waits for, or the name that a rerun asks about
     schedule: str | None = None
     count: int
     more: bool

@@ -66,6 +66,8 @@ class Reason:
 
     `text` is the reason in words, without its subject: "sleeps for another 3m04s". `execution` is the child that the
     execution waits for. With `no-worker`, `count` is the number of workers that are too old for its replay rules.
+    With `blocked`, `key` is the name that a rerun asks about. With `failed` or `cancelled`, `after` names the steps
+    that the run began after its failure or its cancel request.
     """
 
     code: str
@@ -80,6 +82,7 @@ class Reason:
     count: int | None = None  # of `total`, if there is one
     total: int | None = None
     pollers: int | None = None  # workers that ask for quarantined executions like this one
+    after: str | None = None
 
 
 @lenient_dataclass

@@ -27,6 +27,8 @@ class PastEffect:
     `keeps_key`: it runs again with its old idempotency key, unless its arguments have changed. `is_rerun`: it is a
     child that goes on from its own log. `name`: the name for `keep_names` and `repeat_names`. `label`: a step's label.
     `is_undone`: its undo has run, so it runs again with a new key.
+    `child`: the id of the child that has had the effect, if it isn't the old run's own. `is_replaced`: it
+    gets a result from `results`.
     """
 
     id: str
@@ -37,12 +39,15 @@ class PastEffect:
     is_undone: bool = False
     name: str = ""
     label: str | None = None
+    child: ExecutionId | None = None
+    is_replaced: bool = False
 
 
 @lenient_dataclass
 class RerunPreview:
     """The consequences of a rerun.
 
+    `summary`: all that matters in sentences, the dangerous things first. `start`: where the new run starts, in words.
     `kept`: the effects that the new run takes over. `again`: those that it is meant to run again. `behind`: all
     others that the old run had after the cut. Nothing undoes them.
     `asks`: those of `behind` before which the new run blocks. `twice`: those of `again` and `behind` that have
@@ -53,6 +58,8 @@ class RerunPreview:
     `handled`: why a rerun of many leaves this child out. Its parent has dealt with its failure.
     """
 
+    summary: tuple[str, ...] = ()
+    start: str = ""
     kept: tuple[PastEffect, ...]
     again: tuple[PastEffect, ...]
     behind: tuple[PastEffect, ...]

@@ -17,11 +17,15 @@ from loom.kernel.calls import Origin
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
+from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.store.view import View
 from loom.kernel.text.events import format_block, shorten
 
 FAILURES_READ, EVENTS_SEARCHED = 10, 1_000
 """The step or child that ended an execution is looked for in this many failures, among this many last events."""
+
+QUESTION = "Keep or repeat"
+"""The error of a rerun that is blocked with a question. No exception has such a name."""
 
 DEPTH_MAX = 5  # of children whose logs are read
 NAME_CHARS_MAX, MESSAGE_CHARS_MAX = 120, 300
@@ -143,6 +147,8 @@ def _locate_frame(traceback: str) -> tuple[str, ...] | None:
 
 
 def _read_block(wait: OperatorWait) -> Origin:
+    if name := locate_question([wait]):
+        return _make_origin(QUESTION, describe_question([wait]) or "", None, (name,))
     reason = format_block(wait.operator)
     if found := _BLOCK.fullmatch(reason):
         name, error, *frame, message = found.groups("")

@@ -17,6 +17,8 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.records import Meta
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.reruns.aftermath import Aftermath
+from loom.kernel.reruns.text import format_names
 from loom.kernel.rules.awaited import read_all_awaited
 from loom.kernel.rules.cancel_deadlines import cancel_ends_at
 from loom.kernel.rules.deadlocks import locate_way
@@ -31,6 +33,7 @@ DEPTH_MAX = 8
 CAUSES_MAX = 40
 CHILDREN_MAX = 100
 ERROR_CHARS = 300
+AFTERMATH_BYTES = 1 << 20
 EVENTS_READ = 200  # to find the running steps of a cancelled execution
 
 
@@ -39,7 +42,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
     now = view.now()
     head = require_found(view.head_named(call.namespace, call.execution_id), call.execution_id)
     events = view.last_events(head.row_id, map_progress.EVENTS_READ) if head.status in LIVE else ()
-    first = _cause(view, 0, head, now, limits, events)
+    first = _cause(view, 0, head, now, limits, events, view.once(_read_after_failure, head))
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
     last = way[-1].head
@@ -76,7 +79,13 @@ def explain_alone(view: OriginView, head: Head, limits: Limits) -> c.Reason:
 
 
 def _cause(
-    view: OriginView, depth: int, head: Head, now: Instant, limits: Limits, events: tuple[Event, ...] = ()
+    view: OriginView,
+    depth: int,
+    head: Head,
+    now: Instant,
+    limits: Limits,
+    events: tuple[Event, ...] = (),
+    after_failure: str | None = None,
 ) -> c.Cause:
     """Explain one execution. Only with its last `events`, also mention its maps and the messages that it has missed."""
     is_owned = head.status is Status.RUNNING and head.holds_lease(now)
@@ -96,6 +105,7 @@ def _cause(
         maps=map_progress.list_progress(events, has_blocked_steps=bool(blocked)),
         missed=(*list_missed(view, head, head.waits or noted, events), *(() if depth else list_left(view, head))),
         error=_read_error(view, head),
+        after_failure=after_failure,
         limited=why_limited(view, head, now),
         pins=view.pins(head.row_id),
         approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
@@ -118,6 +128,14 @@ def _read_error(view: OriginView, head: Head) -> str | None:
     if origin.error == "failed":  # the failure isn't an exception
         return _read_end(view, head)
     return shorten(": ".join(filter(None, (" › ".join(origin.through), format_origin(origin)))), ERROR_CHARS)
+
+
+def _read_after_failure(view: OriginView, head: Head) -> str | None:
+    """Name the steps that a rerun wouldn't undo. Only its preview looks at long logs and at many children."""
+    if head.status not in (Status.FAILED, Status.CANCELLED) or not head.is_rerunnable:
+        return None
+    aftermath = Aftermath(CHILDREN_SHOWN, AFTERMATH_BYTES).read(view, [head])
+    return format_names(aftermath.list_effects([head.execution_id], own=head.execution_id)) or None
 
 
 def _read_end(view: OriginView, head: Head) -> str | None:

@@ -154,6 +154,8 @@ def _format_end(status: str) -> str:
 def format_next(head: Head, reason: Reason, now: Instant) -> str:
     """Describe how the execution continues, or what you have to do. Empty if nothing is left to do."""
     match reason.code:
+        case "blocked" if reason.key:
+            return f"Keep the old result of {reason.key} if it is still right. Otherwise repeat the work."
         case "blocked" if head.cancel_seq is not None:
             return "It was cancelled, but can't clean up while it is blocked. Resume, fail or terminate it."
         case "blocked":
@@ -187,6 +189,11 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return "Loom won't repair it, and keeps it until you correct it or accept the finding."
         case "finding":
             return "Repair it from its event log. Until then it isn't deleted."
+        case "failed" if head.is_rerunnable and reason.after:
+            return (
+                f"It ran {reason.after} after its failure. If that has undone a step, rerun it from that step. "
+                "Otherwise rerun it from the failure. Both commands show a preview first."
+            )
         case "failed" if head.is_rerunnable:
             return "You can run it again from the step that failed. The command shows a preview first."
         case "unknown-tail":

@@ -24,6 +24,7 @@ from loom.kernel.model.parks import (
     is_for_cancelled,
 )
 from loom.kernel.model.pins import AUDIT_OWNER
+from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.model.store_limits import Limits, filling_of
 from loom.kernel.store.flow_control import Waiter
 from loom.kernel.store.rates import list_holds
@@ -97,6 +98,7 @@ class Diagnostics:
     noted: tuple[Wait, ...] = ()
     blocked_steps: tuple[Reason, ...] = ()
     error: str | None = None  # with which it has failed, or the cause of its cancellation
+    after_failure: str | None = None  # the names of the steps that it began afterwards
     limited: Reason | None = None  # the pause or the limit that holds it
 
 
@@ -116,7 +118,9 @@ def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         case Status.DELETED:
             yield Reason(code="deleted", since=head.status_at, detail=head.final_status)
         case ended:
-            yield Reason(code=str(ended), since=head.ended_at, detail=diagnostics.error)
+            yield Reason(
+                code=str(ended), since=head.ended_at, detail=diagnostics.error, after=diagnostics.after_failure
+            )
     yield from map(explain_approval, diagnostics.approvals)
     yield from _why_beside(head, diagnostics)
 
@@ -152,7 +156,8 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
         case MessageWait(message=message) if message.name != DECISION:
             yield Reason(code="message", since=head.status_at, message=message.name, key=message.key)
         case OperatorWait(operator=operator):
-            yield Reason(code="blocked", since=head.status_at, detail=format_block(operator))
+            detail = describe_question([wait]) or format_block(operator)
+            yield Reason(code="blocked", since=head.status_at, key=locate_question([wait]), detail=detail)
         case ChildWait() | GroupWait():
             yield from _why_waiting_for_children(wait, diagnostics)
 

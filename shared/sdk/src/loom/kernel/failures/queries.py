@@ -6,6 +6,7 @@ from typing import TypeVar
 
 from loom.ids import ExecutionRef, Namespace
 from loom.kernel import calls as c
+from loom.kernel.explain.origins import QUESTION
 from loom.kernel.failures.rows import SORTED_AT_ONCE, FailureView, Sorted, TroubleGroup, sort_troubles
 from loom.kernel.failures.text import format_failures
 from loom.kernel.model.store_limits import Limits
@@ -54,6 +55,7 @@ def make_need(group: c.FailureGroup) -> c.Need:
         text=group.text,
         namespace=group.namespace,
         workflow=group.workflow,
+        key=group.through[0] if group.status == "blocked" and group.error == QUESTION else None,
         count=group.count,
         more=group.more,
         since=group.first_at,

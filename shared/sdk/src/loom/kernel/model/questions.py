@@ -17,6 +17,14 @@ def locate_question(waits: Iterable[Wait]) -> str | None:
     return asked and asked.partition("/")[2].rpartition("/")[0]
 
 
+def describe_question(waits: Iterable[Wait]) -> str | None:
+    """Return why a blocked rerun asks, with the command's name and without the flags that answer it, or None."""
+    for wait in waits:
+        if isinstance(wait, OperatorWait) and (name := locate_question([wait])):
+            return wait.operator.reason.partition(": resume with --keep")[0].replace(wait.operator.at or name, name, 1)
+    return None
+
+
 def check_answers(keep: Collection[str], repeat: Collection[str]) -> None:
     """Raise Invalid if a name has both answers."""
     if both := set(keep) & set(repeat):

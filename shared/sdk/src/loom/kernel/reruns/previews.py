@@ -63,13 +63,15 @@ def sort_effects(
     """
     copied, reopened = set(selection.copied), set(selection.reopened)
     replaced = {entry.command for entry in selection.copied if "replaced" in entry.form}
+    closed = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
     keeps_keys = not call.new_keys and call.new_id is None
     groups: dict[str, list[PastEffect]] = {name: [] for name in ("kept", "again", "behind", "asks", "twice")}
     for entry, effect in _list_effects(log, children):
         if entry in shelving.items:
             continue
-        if entry in copied:
-            groups["kept"].append(replace(effect, status="completed") if entry.command in replaced else effect)
+        if entry in copied and not _has_lost_decision(effect, closed):
+            is_replaced = entry.command in replaced
+            groups["kept"].append(replace(effect, status="completed", is_replaced=True) if is_replaced else effect)
             continue
         if effect.is_undone:
             groups["again"].append(effect)
@@ -77,13 +79,17 @@ def sort_effects(
         effect = replace(effect, keeps_key=keeps_keys and entry.command in shelving.keys)
         is_meant = entry in reopened or entry in shelving.independent or (effect.type == "child" and effect.id in anew)
         groups["again" if is_meant else "behind"].append(effect)
-        if effect.type in (*KEYED, "child") and (effect.status == "completed" or effect.type == "child"):
+        if effect.type == "child" or (effect.type in (*KEYED, "emit") and effect.status == "completed"):
             groups["twice"].append(effect)
     for entry, item in shelving.items.items():
         _add_item(groups, item, call, is_meant=entry in copied or entry in shelving.independent or item.id in anew)
     for item in shelving.carried:
         _add_item(groups, item, call, is_meant=True)
     return {name: tuple(effects) for name, effects in groups.items()}
+
+
+def _has_lost_decision(effect: PastEffect, closed: Collection[str]) -> bool:
+    return effect.type == "approval" and effect.status == "completed" and effect.id not in closed
 
 
 def _add_item(groups: dict[str, list[PastEffect]], item: Item, call: Rerun, *, is_meant: bool) -> None:

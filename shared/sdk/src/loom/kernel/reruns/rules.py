@@ -17,7 +17,8 @@ from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.questions import check_answers
 from loom.kernel.model.raw_json import encode
-from loom.kernel.reruns import copies, inbox, slots
+from loom.kernel.reruns import copies, inbox, slots, text
+from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
 from loom.kernel.reruns.copies import LOG_BYTES_MAX
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
 from loom.kernel.reruns.effects import Effects
@@ -43,6 +44,8 @@ from loom.kernel.store.change import Change, TxContext, UseValues, WriteEdge, Wr
 from loom.kernel.store.digests import chain_id, digest_of, ended_link_id
 from loom.kernel.store.shelves import write_items
 from loom.kernel.store.view import View
+
+CHILDREN_READ = 500  # failed ones, whose logs a preview checks for steps after their failure
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,13 +83,15 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
 
     # Postgres begins again after each read, so all come before the work.
     relatives, messages, meta = read_relatives(view, old), view.messages(old.row_id), view.meta(old.row_id)
+    failed = (child.newest for child in relatives.children.values() if call.dry_run)
+    aftermath = Aftermath(CHILDREN_READ, LOG_BYTES_MAX).read(view, failed)
     new = None if call.dry_run else _make_head(old, call, tx)
     plan = _make_plan(call, old, read_entries(view.whole_logs((old.row_id,))[old.row_id]), relatives)
     plan = replace(plan, messages=messages)
     _check_gate(plan, tx)
     result = c.RerunResult(of=old.ref, last_seq=old.last_seq, cut=Sequence(plan.cut.seq), start_at=plan.cut.start_at)
     if new is None:
-        return Change((), replace(result, preview=_make_preview(plan)))
+        return Change((), replace(result, preview=_make_preview(plan, aftermath)))
 
     result = replace(result, of=replace(old.ref, execution_id=ExecutionId(new.rerun_of or "")))
     following = ChangeBuilder(view, tx, slots.place_run(view, new, old, relatives))
@@ -210,26 +215,29 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
         raise Invalid(f"the step {min(missing)} {UNREACHED}")
 
 
-def _make_preview(plan: _Plan) -> c.RerunPreview:
+def _make_preview(plan: _Plan, aftermath: Aftermath) -> c.RerunPreview:
     statuses = {key: child.status for key, child in plan.relatives.children.items()}
     anew = plan.lost | {plan.cut.start_at or ""}
     groups = sort_effects(plan.log, plan.selection, plan.shelving, statuses, anew, plan.call)
     consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
     waited = [child for key, child in plan.children.items() if key not in consumed]
     waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
-    children = (chain_id(each.now.child) for each in waited if not each.is_sound and each.now.status != "removed")
-    return c.RerunPreview(
+    stopped = (each for each in waited if not each.is_sound and each.now.status != "removed")
+    children = tuple(dict.fromkeys(chain_id(each.now.child) for each in stopped))
+    preview = c.RerunPreview(
+        start=text.format_start(plan.old, plan.cut.start_at, groups["kept"], groups["again"] + groups["behind"]),
         kept=groups["kept"],
         again=groups["again"],
         behind=groups["behind"],
         asks=groups["asks"],
         twice=groups["twice"],
-        after_failure=list_after_failure(plan.old, plan.log, statuses),
-        children=tuple(dict.fromkeys(children)),
-        notes=tuple(_list_notes(plan)),
+        after_failure=(*list_after_failure(plan.old, plan.log, statuses), *aftermath.list_effects(children)),
+        children=children,
+        notes=(*_list_notes(plan), *[UNCHECKED] * aftermath.is_partial),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
         handled=why_handled(plan.old, plan.relatives),
     )
+    return replace(preview, summary=tuple(sentence for _, sentence in text.summarize(preview)))
 
 
 def _list_notes(plan: _Plan) -> Iterator[str]:
@@ -240,7 +248,7 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
     if plan.cut.start_at is None and (
         failed := next(filter(lambda each: each.is_failure, plan.selection.copied), None)
     ):
-        yield f"the failure of {failed.command or failed.child} is kept: start at it to try it again"
+        yield f"the failure of {failed.name} is kept: start at {failed.command or failed.child} to try it again"
     yield from inbox.explain_late_withdrawals(plan.selection, plan.messages)
     if plan.call.new_id is not None:
         return
@@ -333,7 +341,7 @@ def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:
         edge = replace(edge, consumed_at_seq=consumed.get(key), ignored=edge.ignored and key not in started)
         edges.append(edge if plan.call.new_id is None else replace(edge, on_parent_close="abandon"))
         following.write_edge(edges[-1])
-    digests = list_digests(text for edge in edges for text in (edge.outcome, edge.types))
+    digests = list_digests(value for edge in edges for value in (edge.outcome, edge.types))
     if stored := digests and following.view.stored_values(new.namespace, digests):
         following.write(UseValues(new.row_id, new.namespace, stored))
 

@@ -20,6 +20,7 @@ from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import KEYED, Entry, branch_in
 from loom.kernel.reruns.failed_children import can_go_on, is_rerun_in_place
 from loom.kernel.reruns.relatives import Child
+from loom.kernel.reruns.slots import needs_adoption
 from loom.kernel.store.shelves import MEMBER, Item, KeptChild, read_items
 
 
@@ -63,6 +64,7 @@ class Shelver:
         items = {_first(effect): item for effect, item in made if item is not None and self._is_wanted(item)}
         if is_guarded and not self.call.keep_children:
             items |= dict(self._list_started())
+        items |= dict(self._list_held())
         failed = (each.start for each in left if each.start.type in KEYED and not _has_completed(each) and is_guarded)
         starts = [each for each in (*self.selection.reopened, *failed) if each not in items]
         keys = copies.list_keys(self.old, (each for each in starts if each.command not in self.undone))
@@ -130,6 +132,15 @@ class Shelver:
             if child and not child.is_sound and key not in consumed and is_rerun_in_place(self.call, self.old, child):
                 name = entry.form.get("workflow") or (child.edge.workflow or entry.name).partition("@")[0]
                 item = Item(id="", type="child", name=name, branch="", digest="")
+                yield entry, self._add_child(item, child, is_started=True)
+
+    def _list_held(self) -> Iterator[tuple[Entry, Item]]:
+        """Yield the children that were rerun first, and wait for an open slot. The new run may get the last one."""
+        consumed = self.selection.number(K.CHILD_OUTCOME, "key")
+        for entry in self.selection.list_kind(K.CHILD_STARTED) if self.call.new_id is None else ():
+            child = None if entry.child in consumed else self.children.get(entry.child or "")
+            if child and child.is_sound and child.newest and needs_adoption(child.newest, self.old):
+                item = Item(id="", type="child", name=entry.form["workflow"], branch="", digest="")
                 yield entry, self._add_child(item, child, is_started=True)
 
     def _list_carried(self, rerun: Entry) -> Iterator[Item]:

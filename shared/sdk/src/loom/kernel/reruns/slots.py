@@ -6,7 +6,9 @@ from dataclasses import replace
 
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns.relatives import Relatives
-from loom.kernel.store.flow_control import place_child
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.store.change import TxContext, Write
+from loom.kernel.store.flow_control import is_new, place_child
 from loom.kernel.store.view import View
 
 
@@ -22,3 +24,22 @@ def place_run(view: View, new: Head, old: Head, relatives: Relatives) -> Head:
         if parent is not None and parent.root == old.root and not parent.ended:
             return place_child(new, parent, edge.on_parent_close)
     return new
+
+
+def needs_adoption(child: Head, parent: Head) -> bool:
+    """Return whether a rerun of this child waits for a slot that its parent could take, and would then never free."""
+    is_beside = child.group is not None and (child.root, child.group, child.queue) == (
+        parent.root,
+        parent.group,
+        parent.queue,
+    )
+    return is_beside and child.rerun_of is not None and child.replay >= 7 and not child.ended and is_new(child)
+
+
+def adopt(view: View, tx: TxContext, child: Head, parent: Head, on_parent_close: str) -> tuple[Write, ...]:
+    """Return the writes that let such a child begin beside its parent."""
+    if not needs_adoption(child, parent):
+        return ()
+    changes = ChangeBuilder(view, tx, place_child(child, parent, on_parent_close))
+    changes.hint_runnable("admitted")
+    return changes.writes

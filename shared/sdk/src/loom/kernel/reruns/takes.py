@@ -10,6 +10,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import EDGE_STATUS, Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.reruns import slots
 from loom.kernel.reruns.rules import rerun
 from loom.kernel.rules import children
 from loom.kernel.rules.change_builder import ChangeBuilder
@@ -45,6 +46,7 @@ def _take_child(view: View, call: c.StartChild, old: c.OldChild, tx: TxContext) 
         return Change((), c.ChildStarted(child=child.ref, seq=None, created=False))
     else:
         edge = _follow(view, edge, child, parent)
+        writes = slots.adopt(view, tx, child, parent, edge.on_parent_close)
 
     changes = ChangeBuilder(view, tx, parent).with_idempotency_key(call.batch_id, digest_of(call))
     form = {"key": call.child_key, "child": edge.child, "workflow": item.name, "attached": False, MEMBER: item.id}

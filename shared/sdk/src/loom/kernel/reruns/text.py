@@ -1,57 +1,239 @@
-"""The preview of a rerun in words, for `loom rerun` and the console."""
+"""The preview of a rerun in words, for `loom rerun`, REST and the console."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
 
 from loom.kernel import calls as c
+from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.entries import name_in
+from loom.kernel.text.events import shorten
 
-SHOWN_MAX = 20  # effects of each group
-EFFECT_COLUMNS = ("rerun", "what", "old run", "new run")
-SUMMARY_COLUMNS = ("starts at", "kept", "again", "behind the cut")
+ROWS_MAX = 20  # for each fate
+ALIKE_MAX = 3  # more effects with the same name and future share a row
+NAMES_MAX = 5  # in a sentence
+LABEL_CHARS = 60
+EFFECT_COLUMNS = ("what", "old run", "new run")
+SUMMARY_COLUMNS = ("after its failure", "twice", "asks first", "runs again", "kept", "unread")
+
+_KEEPS = "If that has undone a step which the rerun keeps, start at that step with new keys."
+_CHILDREN_KEEP = "If that has undone their steps, first rerun each child from there with new keys."
+_Effects = Sequence[c.PastEffect]
+_NOUNS = {"emit": "event", "reply": "reply to"}
+_STATES = {("message", "completed"): "received", ("approval", "completed"): "decided"}
 
 
-def format_start(result: c.RerunResult) -> str:
-    """Return the place at which the new run starts."""
-    return f"{result.start_at or 'the end'} (cut at event {result.cut} of {result.last_seq})"
+class Row(NamedTuple):
+    """Effects in the table of a preview. `fate` is `twice`, `asks`, `again`, `behind` or `kept`."""
+
+    fate: str
+    cells: tuple[str, str, str]
 
 
-def format_counts(preview: c.RerunPreview) -> str:
-    """Return the number of effects in each group."""
-    return f"{len(preview.kept)} kept, {len(preview.again)} again, {len(preview.behind)} behind the cut"
+def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
+    """Yield the consequences as sentences, each with its heading. The dangerous ones come first."""
+    if own := [effect for effect in preview.after_failure if effect.child is None]:
+        yield "careful", f"The old run ran {format_names(own)} after its failure or cancel request. {_KEEPS}"
+    if theirs := [effect for effect in preview.after_failure if effect.child is not None]:
+        names = format_names(replace(effect, child=None) for effect in theirs)
+        children = _join(list(dict.fromkeys(str(effect.child) for effect in theirs)))
+        yield "careful", f"Children ran {names} after their failure: {children}. {_CHILDREN_KEEP}"
+    yield from _describe_repeats(preview.again, preview.twice, preview.asks)
+    if preview.start:
+        yield "starts", f"The new run starts {preview.start}."
+    if preview.unread:
+        yield "unread", f"The new run gets these messages: {format_names(preview.unread)}."
+    yield from (("note", f"{note[:1].upper()}{note[1:]}.") for note in preview.notes)
 
 
-def summarize_rerun(result: c.RerunResult, preview: c.RerunPreview) -> tuple[str, ...]:
+def _describe_repeats(again: _Effects, twice: _Effects, asks: _Effects) -> Iterator[tuple[str, str]]:
+    if undone := [effect for effect in again if effect.is_undone]:
+        yield "undone", f"This was undone, so it runs again with a new idempotency key: {format_names(undone)}."
+    if twice:
+        yield (
+            "twice",
+            f"This happens a second time if the workflow gets there: {format_names(twice)}.",
+        )
+    else:
+        other, unless = " else" * bool(undone), " unless you say so" * bool(asks)
+        yield "twice", f"Nothing{other} that has completed happens a second time{unless}."
+    if asks:
+        yield "asks", f"If the workflow gets to {format_names(asks)}, it blocks and asks you to keep or repeat that."
+
+
+def format_start(old: Head, start_at: str | None, kept: _Effects, others: _Effects) -> str:
+    """Return the place at which the new run starts, after the word "starts"."""
+    if replaced := [each for each in kept if each.is_replaced]:
+        return f"with your result for {format_names(replaced)}"
+    if start_at is not None:
+        effect = next((each for each in (*others, *kept) if each.id == start_at), None)
+        return f"at the {_format_effect(effect)}" if effect else f"at {_format_wait(name_in(start_at))}"
+    match old.status:
+        case Status.CANCELLED:
+            return "where the old run was when it was cancelled, and without the cancel request"
+        case Status.COMPLETED:
+            return "at the end of the old log"
+        case Status.FAILED:
+            return "where the workflow function raised its error, so deploy your fix first"
+    return "where the old run is blocked"
+
+
+def _format_wait(name: str) -> str:
+    if name.endswith("~timeout"):
+        return f"the wait for {name.removesuffix('~timeout')}, whose timeout begins anew"
+    return {"timeout": "the timeout, which begins anew", "sleep": "a sleep"}.get(name, name)
+
+
+def format_names(effects: Iterable[c.PastEffect]) -> str:
+    """Name effects in a sentence: `charge (3 times) and refund (failed)`."""
+    counts = Counter(
+        (_name_in_sentence(effect), effect.status in ("failed", "cancelled") and effect.status) for effect in effects
+    )
+    remarks = {
+        key: ", ".join(filter(None, (count > 1 and f"{count:,} times", key[1]))) for key, count in counts.items()
+    }
+    return _join([f"{name} ({remark})" if remark else name for (name, _), remark in remarks.items()])
+
+
+def _name_in_sentence(effect: c.PastEffect) -> str:
+    name = f"the {_format_kind(effect)}" if effect.type in _NOUNS else name_effect(effect)
+    return name if effect.child is None else f"{name} in a child"
+
+
+def _join(names: Sequence[str]) -> str:
+    shown = [*names[:NAMES_MAX], *([f"{len(names) - NAMES_MAX:,} more"] if names[NAMES_MAX:] else [])]
+    return " and ".join(filter(None, (", ".join(shown[:-1]), *shown[-1:])))
+
+
+def name_effect(effect: c.PastEffect) -> str:
+    """Return the name by which commands refer to an effect."""
+    return effect.name or name_in(effect.id)
+
+
+def summarize_many(previews: Sequence[c.RerunPreview]) -> Iterator[tuple[str, str]]:
+    """Yield the dangers of many reruns, like `summarize`."""
+    if after := [each for preview in previews for each in preview.after_failure]:
+        count = sum(bool(preview.after_failure) for preview in previews)
+        yield "careful", f"{count:,} of these ran {format_names(after)} after their failure. {_KEEPS}"
+    groups = ([each for one in previews for each in getattr(one, name)] for name in ("again", "twice", "asks"))
+    yield from _describe_repeats(*groups)
+
+
+def summarize_rerun(preview: c.RerunPreview) -> tuple[str, ...]:
     """Return the SUMMARY_COLUMNS of one rerun among many."""
-    counts = Counter(name_in(effect.id) for effect in preview.behind)
-    behind = ", ".join(name if count == 1 else f"{count:,} of {name}" for name, count in counts.items())
-    return result.start_at or "the end", str(len(preview.kept)), str(len(preview.again)), behind or "-"
+    again = [effect for effect in preview.again if effect not in preview.twice]
+    *named, unread = (
+        _count_names(effects) for effects in (preview.after_failure, preview.twice, preview.asks, again, preview.unread)
+    )
+    return *named, f"{len(preview.kept):,}", unread
 
 
-def list_effects(preview: c.RerunPreview, *, keeps_children: bool = False) -> Iterator[tuple[str, ...]]:
-    """Yield the EFFECT_COLUMNS of the first effects in each group."""
-    for group, effects in (("kept", preview.kept), ("again", preview.again), ("behind", preview.behind)):
-        yield from _list_group(group, effects, keeps_children)
+def _count_names(effects: Iterable[c.PastEffect]) -> str:
+    counts = Counter(map(_name_in_sentence, effects))
+    return _join([name if count == 1 else f"{name} ({count:,} times)" for name, count in counts.items()]) or "-"
 
 
-def _list_group(group: str, effects: Sequence[c.PastEffect], keeps_children: bool) -> Iterator[tuple[str, ...]]:
-    for effect in effects[:SHOWN_MAX]:
-        yield group, f"{effect.type} {effect.id}", effect.status, _format_future(group, effect, keeps_children)
-    if len(effects) > SHOWN_MAX:
-        yield group, f"{len(effects) - SHOWN_MAX:,} more", "", ""
+def list_effects(preview: c.RerunPreview) -> Iterator[Row]:
+    """Yield the rows of the table, those that happen twice first."""
+    twice, asks = (set(map(_identify, effects)) for effects in (preview.twice, preview.asks))
+    fates: dict[str, list[c.PastEffect]] = {"twice": [*preview.twice], "asks": [*preview.asks]}
+    for fate, effects in (("again", preview.again), ("behind", preview.behind)):
+        fates[fate] = [each for each in effects if _identify(each) not in twice and _identify(each) not in asks]
+    fates["kept"] = [*preview.kept]
+    counts = Counter(map(name_effect, (*preview.kept, *preview.again, *preview.behind)))
+    for fate, listed in fates.items():
+        rows = list(_list_rows(fate, listed, counts, preview))
+        yield from rows[:ROWS_MAX]
+        if rows[ROWS_MAX:]:
+            yield Row(fate, (f"{len(rows) - ROWS_MAX:,} more rows", "", ""))
 
 
-def _format_future(group: str, effect: c.PastEffect, keeps_children: bool) -> str:
-    if group == "kept" and effect.type == "child" and effect.status in ("failed", "cancelled") and keeps_children:
-        return "isn't started anew"
-    if group == "kept":
-        return "doesn't happen again"
-    if effect.type == "message":
-        return "is unread again"
-    if group == "behind":
-        return "isn't undone, and happens again if the workflow gets there"
-    if effect.type == "child":
-        return "starts anew"
-    return f"runs again, with {'its old' if effect.keeps_key else 'a new'} idempotency key"
+def _identify(effect: c.PastEffect) -> tuple[str, str]:
+    return effect.type, effect.id
+
+
+def _list_rows(
+    fate: str, effects: Iterable[c.PastEffect], counts: Counter[str], preview: c.RerunPreview
+) -> Iterator[Row]:
+    unread, behind = {effect.id for effect in preview.unread}, set(map(_identify, preview.behind))
+    groups: defaultdict[tuple[str, ...], list[c.PastEffect]] = defaultdict(list)
+    for effect in effects:
+        is_rerun = effect.type == "child" and bool(preview.children)
+        future = (
+            _format_kept(effect, is_rerun=is_rerun)
+            if fate == "kept"
+            else _format_future(fate, effect, effect.id in unread)
+        )
+        if fate == "twice" and _identify(effect) in behind:
+            future = future.replace("a second time", "a second time if reached")
+        groups[effect.type, name_effect(effect), _format_past(effect), future].append(effect)
+    for (_, name, state, future), alike in groups.items():
+        if len(alike) > ALIKE_MAX:
+            yield Row(fate, (_format_many(alike), state, future))
+        else:
+            yield from (
+                Row(fate, (_format_effect(each, has_namesake=counts[name] > 1), state, future)) for each in alike
+            )
+
+
+def _format_effect(effect: c.PastEffect, *, has_namesake: bool = False) -> str:
+    """Only an effect that neither its name nor a label identifies gets its id, which `--from` takes."""
+    text, label = _format_kind(effect), _read_label(effect)
+    return f"{text}: {label}" if label else f"{text} ({effect.id})" if has_namesake and "/" in effect.id else text
+
+
+def _format_many(alike: _Effects) -> str:
+    labels = [label for effect in alike[:ALIKE_MAX] if (label := _read_label(effect))]
+    return f"{_format_kind(alike[0])}, {len(alike):,} times" + (f": {', '.join(labels)}, …" if labels else "")
+
+
+def _format_kind(effect: c.PastEffect) -> str:
+    noun = _NOUNS.get(effect.type, effect.type)
+    return f"{noun} {name_effect(effect).removeprefix(f'{effect.type} ')}"
+
+
+def _read_label(effect: c.PastEffect) -> str:
+    """A key that the workflow has chosen is the label of a child."""
+    is_keyed = effect.type == "child" and "/" not in effect.id and effect.id != name_effect(effect)
+    return shorten(" ".join((effect.label or effect.id * is_keyed).split()), LABEL_CHARS)
+
+
+def _format_past(effect: c.PastEffect) -> str:
+    if effect.is_replaced:
+        return "-"
+    return "undone" if effect.is_undone else _STATES.get((effect.type, effect.status), effect.status)
+
+
+def _format_kept(effect: c.PastEffect, *, is_rerun: bool) -> str:
+    match effect.type, effect.status:
+        case "approval", "unfinished":
+            return "keeps its key"
+        case "child", "unfinished":
+            return "goes on"
+        case _, "completed":
+            return "gets your result" if effect.is_replaced else "is kept"
+    return "goes on from its own log" if is_rerun else "is kept as it is"
+
+
+def _format_future(fate: str, effect: c.PastEffect, is_unread: bool) -> str:
+    if fate == "asks":
+        return "asks you first"
+    match effect.type:
+        case "message":
+            return "is unread again" if is_unread else "was withdrawn"
+        case "approval":
+            return "is asked for again"
+        case "child" if effect.is_rerun:
+            return "goes on from its own log"
+        case "child":
+            return "starts a second time" if fate == "twice" else "starts anew"
+        case "step" | "send":
+            key = "its old idempotency key" if effect.keeps_key else "a new idempotency key"
+            verb = {"twice": "runs a second time", "again": "runs again"}.get(fate, "may run again")
+            return f"{verb}, with {key}"
+        case "reply":
+            return "is given anew"
+    return "happens a second time"

@@ -36,6 +36,17 @@ class Commands:
         """Return the commands for a namespace of the same server."""
         return self if namespace == (self.namespace or "default") else replace(self, namespace=namespace)
 
+    def list_remedies(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> list[str]:
+        """Return the commands that end the execution's wait. If there are several, their reader must choose one."""
+        commands, id = self.within(execution.namespace), execution.execution_id
+        if reason.code == "blocked" and reason.key:
+            return [commands.format("resume", id, **{answer: reason.key}) for answer in ("keep", "repeat")]
+        plain = self.format_remedy(execution, reason, queue)
+        if plain and isinstance(execution, Head) and isinstance(reason, Reason) and reason.after:
+            options: dict[str, Option] = {"from": "STEP", "new_keys": True}
+            return [commands.format("rerun", id, **options, with_parent=execution.parent_key is not None), plain]
+        return [plain] if plain else []
+
     def format_remedy(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> str | None:
         """Return the command that ends the execution's wait, or None if there is none."""
         commands = self.within(execution.namespace)
@@ -80,7 +91,7 @@ class Commands:
             return (commands.format("queues", "resume", need.queue or ""),)
         first = need.oldest[0]
         check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
-        lines = commands.format("why", first.execution_id), self.format_remedy(first, need, need.queue), check
+        lines = commands.format("why", first.execution_id), *self.list_remedies(first, need, need.queue), check
         return tuple(filter(None, lines))
 
 

@@ -1,0 +1,196 @@
+"""Rerun and resume, which may need the reader's word first: where to start, and whether to keep or repeat a step."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from typing import Any
+from urllib.parse import quote
+
+from htpy import Node, a, div, li, p, strong, ul
+
+from loom.errors import IllegalTransition
+from loom.ids import Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import OperatorWait
+from loom.kernel.model.questions import describe_question, locate_question
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.reruns import text as words
+from loom.kernel.reruns.aftermath import UNCHECKED
+from loom.kernel.text.events import why_blocked
+from loom_event_store.console import buttons
+from loom_event_store.console.actions.action import Action, Preview, Seen, address_run
+from loom_event_store.console.actions.form import Form
+from loom_event_store.console.actions.questions import show_rows
+from loom_event_store.console.forms.fields import Field
+from loom_event_store.console.forms.typed import locate_value, read_value
+from loom_servicekit.pages.parts import show_status
+
+AFTER, FROM = "after", "from"
+"""In the address: the steps after the failure for which the reader has chosen, and the step at which to start then."""
+
+STARTS_MAX = 10  # the last names before the failure are offered
+KEEP, REPEAT = RawJson.of("keep"), RawJson.of("repeat")
+
+_ANSWERS = "With keep, the new run takes the old result. With repeat, it does the work a second time."
+_TONES = {"twice": "bad", "asks": "wanted", "again": "again", "behind": "stopped", "kept": "good"}
+
+
+class Resume(Action):
+    verb, title, done = buttons.RESUME, "Resume {}", "Resumed {}"
+    text = "A worker tries again. Deploy your fix first, or the execution will be blocked again."
+    columns = ("blocked because",)
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        wait = next((each.id for each in head.waits if isinstance(each, OperatorWait)), None)
+        if wait is None:
+            raise IllegalTransition(f"{head.execution_id} is {head.display_status}, not blocked")
+        seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation, seq=head.park_seq, wait=wait)
+        if (name := locate_question(head.waits)) is None:
+            return Preview(seen, (why_blocked(head.waits),), p(".notice.tone-wanted")[why_blocked(head.waits)])
+        reason = f"The {describe_question(head.waits)}."
+        return Preview(
+            replace(seen, asks=(name,)),
+            (reason,),
+            p(".notice.tone-wanted")[reason],
+            text="The execution goes on when you have answered. Your answer counts for all calls with this name.",
+            fields=(_make_question(name, is_required=True),),
+        )
+
+    async def apply(self, form: Form, seen: Seen) -> None:
+        for name in seen.asks:
+            read_value(_make_question(name, is_required=True), form.data)
+        keep, repeat = _read_answers(form, seen)
+        call = c.Resume(**address_run(form, seen), park_seq=seen.seq or Sequence(0), wait=seen.wait)
+        await form.ask(replace(call, keep_names=keep, repeat_names=repeat))
+
+    def format_command(self, form: Form, seen: Seen) -> str:
+        keep, repeat = _read_answers(form, seen)
+        return form.commands.format("resume", seen.execution_id, keep=keep, repeat=repeat)
+
+
+class Rerun(Action):
+    verb, title, done = buttons.RERUN, "Rerun {}", "Reran {}"
+    text = "A new run takes over the work that has completed, and tries the rest again. It undoes nothing."
+    note = "To start at another step, or to replace a result, use the command with --from or --result."
+    columns = words.SUMMARY_COLUMNS
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation)
+        result, preview = await _try_rerun(form, seen)
+        after = words.format_names(preview.after_failure)
+        if after and not _has_chosen(form, after):
+            choice = None if preview.handled and "group" in form.query else _show_starts(form, head, preview)
+            doubt = f"it ran {after} after its failure, so choose where to start"
+            return Preview(seen, doubt=preview.handled or doubt, choice=choice)
+        if after and form.query.get(FROM):
+            seen = replace(seen, start_at=form.query[FROM])
+            result, preview = await _try_rerun(form, seen)
+        asks = tuple(dict.fromkeys(map(words.name_effect, preview.asks)))
+        return Preview(
+            replace(seen, seq=result.last_seq, cut=result.cut, asks=asks),
+            words.summarize_rerun(preview),
+            (_show_summary(preview), _show_effects(preview)),
+            preview.handled or (UNCHECKED if UNCHECKED in preview.notes else None),
+            warnings=_list_warnings(preview),
+            fields=tuple(_make_question(name, is_required=False) for name in asks),
+        )
+
+    async def apply(self, form: Form, seen: Seen) -> None:
+        keep, repeat = _read_answers(form, seen)
+        await form.ask(replace(_make_rerun(form, seen), keep_names=keep, repeat_names=repeat))
+
+    def format_command(self, form: Form, seen: Seen) -> str:
+        keep, repeat = _read_answers(form, seen)
+        start: dict[str, Any] = {"from": seen.start_at, "new_keys": seen.start_at is not None}
+        return form.commands.format("rerun", seen.execution_id, **start, keep=keep, repeat=repeat, yes=True)
+
+    def format_other_command(self, form: Form, execution_id: str) -> str:
+        return form.commands.format("rerun", execution_id, **{"from": "STEP"})
+
+
+def _has_chosen(form: Form, after: str) -> bool:
+    """A choice for a refund must not charge those again who only got an apology."""
+    return form.query.get(AFTER) == after
+
+
+def _make_rerun(form: Form, seen: Seen) -> c.Rerun:
+    """A step that was undone needs a new key. With its old one, the other service would only repeat its response."""
+    call = c.Rerun(**address_run(form, seen), last_seq=seen.seq, cut=seen.cut)
+    return replace(call, start_at=seen.start_at, new_keys=seen.start_at is not None)
+
+
+async def _try_rerun(form: Form, seen: Seen) -> tuple[c.RerunResult, c.RerunPreview]:
+    result = await form.ask(replace(_make_rerun(form, seen), dry_run=True, batch_id=None))
+    assert result.preview is not None, "a dry run has a preview"
+    return result, result.preview
+
+
+def _make_question(name: str, *, is_required: bool) -> Field:
+    return Field(
+        name=f"answer-{quote(name, safe='', errors='replace')}",
+        label=f"Keep or repeat {name}?",
+        kind="choice",
+        hint=_ANSWERS + " By default it blocks there and asks." * (not is_required),
+        is_required=is_required,
+        choices=(KEEP, REPEAT),
+    )
+
+
+def _read_answers(form: Form, seen: Seen) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Return the names to keep, and those to repeat."""
+    answers = {name: locate_value(_make_question(name, is_required=False), form.data) for name in seen.asks}
+    keep, repeat = (tuple(name for name in answers if answers[name] == answer) for answer in (KEEP, REPEAT))
+    return keep, repeat
+
+
+def _list_warnings(preview: c.RerunPreview) -> tuple[str, ...]:
+    dangers = ("careful", "twice") if preview.twice else ("careful",)
+    return tuple(sentence for heading, sentence in words.summarize(preview) if heading in dangers)
+
+
+def _show_summary(preview: c.RerunPreview) -> Node:
+    warnings = _list_warnings(preview)
+    return [
+        p(class_={"notice tone-bad": sentence in warnings, "notice tone-wanted": heading == "note"})[sentence]
+        for heading, sentence in words.summarize(preview)
+    ]
+
+
+def _show_effects(preview: c.RerunPreview) -> Node:
+    rows: list[tuple[Node, ...]] = [
+        (what, past, future and show_status(future, _TONES[fate]))
+        for fate, (what, past, future) in words.list_effects(preview)
+    ]
+    return rows and show_rows("Effects", words.EFFECT_COLUMNS, rows)
+
+
+def _show_starts(form: Form, head: Head, preview: c.RerunPreview) -> Node:
+    """Return links to the previews of all places to start at. None of them is the default."""
+    after = words.format_names(preview.after_failure)
+    items = (
+        li[a(".button", href=address)[label], p[about]] for label, address, about in _list_starts(form, head, preview)
+    )
+    warnings = [p(".notice.tone-bad")[text] for heading, text in words.summarize(preview) if heading == "careful"]
+    return warnings, div(".starts")[p[strong[f"What has {after} undone?"]], ul[items]]
+
+
+def _list_starts(form: Form, head: Head, preview: c.RerunPreview) -> Iterator[tuple[str, str, str]]:
+    """Yield the label, the address and the explanation of each."""
+    query = {**form.query, AFTER: words.format_names(preview.after_failure)}
+    address = buttons.RERUN.address_in(form.namespace, **query | {FROM: None})
+    place = "the cancel request" if head.status is Status.CANCELLED else "the failure"
+    yield f"Start at {place}", address, f"Nothing. The new run keeps all results before {place}."
+    for name in _list_undoable(preview.kept) if any(each.child is None for each in preview.after_failure) else ():
+        address = buttons.RERUN.address_in(form.namespace, **query | {FROM: name})
+        yield f"Start at {name}", address, f"The new run does {name} and all that follows a second time."
+    children = list(dict.fromkeys(each.child for each in preview.after_failure if each.child))
+    for child in children[:STARTS_MAX] if "id" in form.query else ():
+        address = buttons.RERUN.address_in(form.namespace, id=child)
+        yield "Choose for a child first", address, f"A step of {child}. Rerun that child, and then come back."
+
+
+def _list_undoable(kept: Iterable[c.PastEffect]) -> list[str]:
+    done = (each for each in kept if each.type in ("step", "child", "send") and each.status == "completed")
+    return list(dict.fromkeys(map(words.name_effect, done)))[-STARTS_MAX:]

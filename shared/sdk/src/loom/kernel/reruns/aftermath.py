@@ -1,0 +1,84 @@
+"""The steps that a run and its failed children began after their failures. A rerun doesn't undo them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+
+from loom.errors import IllegalTransition
+from loom.kernel.calls import PastEffect
+from loom.kernel.model.events import Event
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import Edge
+from loom.kernel.reruns.cuts import locate_failure
+from loom.kernel.reruns.effects import Effects
+from loom.kernel.reruns.entries import read_entries
+from loom.kernel.reruns.previews import list_after_failure
+from loom.kernel.store.digests import chain_id
+from loom.kernel.store.view import View
+
+DEPTH_MAX = 5  # generations
+
+UNCHECKED = "it has too many failed children to check them all for steps after their failure: preview them alone"
+"""The note about children whose logs weren't read."""
+
+
+@dataclass(slots=True)
+class Aftermath:
+    """The logs of some runs that have failed or were cancelled, and of their descendants that have, too.
+
+    It reads at most `runs_left` logs with `bytes_left` together. `is_partial`: there are more.
+    """
+
+    runs_left: int
+    bytes_left: int
+    is_partial: bool = False
+    _runs: dict[str, tuple[Head, list[Event], list[Edge]]] = field(default_factory=dict)
+
+    def read(self, view: View, heads: Iterable[Head | None], depth: int = DEPTH_MAX) -> Aftermath:
+        """Read the runs among these heads, generation by generation. Parse nothing, because Postgres begins again."""
+        chosen = [head for head in heads if head is not None and _has_stopped(head) and self._has_room(head, depth)]
+        if not chosen:
+            return self
+        rows = tuple(head.row_id for head in chosen)
+        logs, edges = view.whole_logs(rows), view.whole_edges(rows)
+        names = []
+        for head in chosen:
+            below = [edge for edge in edges.get(head.row_id, ()) if edge.status != "completed"]
+            self._runs[head.execution_id] = head, logs.get(head.row_id, []), below
+            names += (chain_id(edge.child) for edge in below)
+        self.is_partial |= len(names) > self.runs_left
+        children = view.heads_named(chosen[0].namespace, names[: self.runs_left])
+        return self.read(view, (each for each in children.values() if each and each.parent_key), depth - 1)
+
+    def _has_room(self, head: Head, depth: int) -> bool:
+        if depth == 0 or self.runs_left == 0 or head.log_bytes > self.bytes_left:
+            self.is_partial = True
+            return False
+        self.runs_left, self.bytes_left = self.runs_left - 1, self.bytes_left - head.log_bytes
+        return True
+
+    def list_effects(self, ids: Iterable[str], own: str | None = None) -> Iterator[PastEffect]:
+        """Yield the effects of these runs and their descendants, once. Those of all but `own` name their child."""
+        for id in ids:
+            if id in self._runs:
+                head, events, edges = self._runs.pop(id)
+                with suppress(IllegalTransition):  # the log of another engine
+                    effects, children = _examine(head, events, edges)
+                    yield from (each if id == own else replace(each, child=head.execution_id) for each in effects)
+                    yield from self.list_effects(children)
+
+
+def _has_stopped(head: Head) -> bool:
+    return head.status in (Status.FAILED, Status.CANCELLED) or (head.cancel_seq is not None and not head.ended)
+
+
+def _examine(head: Head, events: list[Event], edges: Sequence[Edge]) -> tuple[Sequence[PastEffect], list[str]]:
+    """Return the run's own effects, and the children whose outcomes it hadn't dealt with before its failure."""
+    if len(events) != head.last_seq:  # the audit reports it
+        return (), []
+    log = read_entries(events)
+    failure = locate_failure(head, log, Effects(log)) or len(log)
+    children = [chain_id(edge.child) for edge in edges if (edge.consumed_at_seq or failure) >= failure]
+    return list_after_failure(head, log), children

@@ -1,0 +1,164 @@
+"""The console's pages for reruns of real workflows. A ledger outside Loom shows what each button has done."""
+
+import pytest
+from playwright.async_api import expect
+
+import loom
+from loom.kernel import calls as c
+from loom.stores.memory import MemoryEventStore
+from loom.testing import Loom, run_virtually
+from loom_event_store.console.actions import reruns
+from tests.fixtures.console_forms import browse, make_app, open_sheet
+from tests.fixtures.sdk.rerun_shop import WORKFLOWS, cart, month, order, read_ledger, run_during_outage
+from tests.fixtures.served_store import run_worker, serve_store
+from tests.system.console.test_morning import WITHIN_MS, check_page, press
+
+ACTIONS = "/console/actions/default"
+
+
+def in_shop(**starts):
+    """Run the test with a client of the console, after these executions have ended during an outage."""
+
+    def decorate(test):
+        async def main():
+            async with Loom() as env, browse(make_app(env.memory)) as http:
+                env.work(*WORKFLOWS)
+                await run_during_outage(env.client, **starts)
+                await test(env, http)
+
+        return lambda: run_virtually(main)
+
+    return decorate
+
+
+@in_shop(a=(order, "a", "refund"), b=(order, "b", "apologize"))
+async def test_a_run_that_went_on_after_its_failure_has_no_plain_rerun(env, http):
+    """Each choice leads to its own preview, whose command does the same."""
+    for id, start in (("a", "Start at charge"), ("b", "Start at the failure")):
+        page = await open_sheet(http, f"/console/executions/default/{id}")
+        assert page.links.keys() == {"Choose a rerun"}
+        choice = await page.follow("Choose a rerun")
+        assert (choice.buttons, list(choice.links)[1:]) == ({}, ["Start at the failure", "Start at charge"])
+
+        preview = await choice.follow(start)
+        await preview.press()
+        await env.client.result(id)
+
+        assert ("--from charge --new-keys" in preview.commands[0]) == (id == "a")
+    assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
+    assert read_ledger("b") == ["charge", "apologize", "ship"]
+
+
+@in_shop(a=(order, "a", "refund"), b=(order, "b", "apologize"), c=(order, "c"))
+async def test_a_choice_for_many_only_applies_to_those_with_the_same_steps(env, http):
+    """Otherwise a customer who got no refund would pay twice."""
+    sheet = await open_sheet(http, f"{ACTIONS}/rerun", group="status=failed")
+    assert [line.split()[2] for line in sheet.commands] == ["c"]
+    assert "it ran refund after its failure, so choose where to start" in sheet.text
+
+    sheet = await sheet.follow("Start at charge")  # the last such link, which is that of the oldest execution
+    await sheet.press()
+
+    assert sheet.text.index("happens a second time if the workflow gets there: charge") < sheet.text.index("Include")
+    for id in ("a", "c"):
+        await env.client.result(id)
+    assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
+    assert (read_ledger("b"), read_ledger("c")) == (["charge", "apologize"], ["charge", "ship"])
+
+
+@in_shop(x=(cart,))
+async def test_a_parent_leads_to_its_child_that_has_refunded(env, http):
+    """Afterwards the parent has a plain rerun, which takes the child's new outcome."""
+    choice = await open_sheet(http, f"{ACTIONS}/rerun", id="x")
+    assert choice.buttons == {}
+
+    child = await choice.follow("Choose for a child first")
+    await (await child.follow("Start at charge")).press()
+    await (await open_sheet(http, f"{ACTIONS}/rerun", id="x")).press()
+
+    await env.client.result("x")
+    assert read_ledger("mug") == ["charge", "refund", "charge", "ship"]
+
+
+@in_shop(may=(month, "may"), june=(month, "june"))
+async def test_a_question_is_answered_in_the_preview(env, http):
+    """The run never blocks."""
+    for id, answer in (("may", '"keep"'), ("june", '"repeat"')):
+        await (await open_sheet(http, f"{ACTIONS}/rerun", id=id)).press(typed={"answer-close_books": answer})
+        await env.client.result(id, timeout=3600)
+
+    assert (read_ledger("may"), read_ledger("june")) == (["close"], ["close", "close"])
+
+
+@in_shop(may=(month, "may"), june=(month, "june"), july=(month, "july"))
+async def test_blocked_runs_need_an_answer_alone_or_together(env, http):
+    """There is no default."""
+    for id in ("may", "june", "july"):
+        await env.client.rerun(id)
+        await env.until(id, "blocked")
+    sheet = await (await open_sheet(http, "/console/executions/default/may")).follow("Keep or repeat")
+
+    assert "correct the marked field" in (await sheet.press()).text
+    await sheet.press(typed={"answer-close_books": '"keep"'})
+    await env.client.result("may")
+    group = await (await open_sheet(http, "/console")).follow("Keep or repeat all")
+    assert "Resumed 2 executions" in (await group.press(typed={"answer-close_books": '"repeat"'})).text
+
+    for id in ("june", "july"):
+        await env.client.result(id)
+    assert [len(read_ledger(id)) for id in ("may", "june", "july")] == [1, 2, 2]
+
+
+async def test_an_operator_chooses_and_answers_in_a_browser(page):
+    """By keyboard, and with pages that pass the checks of axe."""
+    store = MemoryEventStore()
+    page.set_default_timeout(WITHIN_MS)
+    async with serve_store(store) as server, loom.Client(server.url) as client, run_worker(client, WORKFLOWS):
+        await run_during_outage(client, a=(order, "a", "refund"), may=(month, "may"))
+
+        await page.goto(f"{server.url}/console/executions/default/a")
+        await press(page, "link", "Choose a rerun")
+        await check_page(page)
+        await press(page, "link", "Start at charge")
+        await press(page, "button", "Rerun it")
+        await client.result("a")
+
+        await page.goto(f"{server.url}{ACTIONS}/rerun?id=may")
+        await check_page(page)
+        await press(page, "button", "Rerun it")
+        await expect(page.get_by_role("link", name="Keep or repeat")).to_be_visible(timeout=WITHIN_MS)
+        await press(page, "link", "Keep or repeat")
+        await page.get_by_label("Keep or repeat close_books?").select_option(label="repeat")
+        await expect(page.locator("#commands")).to_contain_text("loom resume may --repeat close_books")
+        await press(page, "button", "Resume it")
+        await client.result("may")
+
+    assert (read_ledger("a"), read_ledger("may")) == (["charge", "refund", "charge", "ship"], ["close", "close"])
+
+
+def keep_old_keys(form, seen):
+    """Start at the chosen step, but with its old key."""
+    return c.Rerun(**reruns.address_run(form, seen), start_at=seen.start_at)
+
+
+MUTANTS = {
+    "old keys": (reruns, "_make_rerun", keep_old_keys, test_a_run_that_went_on_after_its_failure_has_no_plain_rerun),
+    "no choice": (reruns, "_has_chosen", lambda *_: True, test_a_run_that_went_on_after_its_failure_has_no_plain_rerun),
+    "any choice": (
+        reruns,
+        "_has_chosen",
+        lambda form, after: reruns.AFTER in form.query,
+        test_a_choice_for_many_only_applies_to_those_with_the_same_steps,
+    ),
+    "no answer": (reruns, "read_value", lambda *_: None, test_blocked_runs_need_an_answer_alone_or_together),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+def test_a_broken_guard_is_noticed(name, monkeypatch):
+    """The test of the guard fails."""
+    *change, test = MUTANTS[name]
+    monkeypatch.setattr(*change)
+
+    with pytest.raises(AssertionError):
+        test()

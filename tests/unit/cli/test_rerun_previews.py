@@ -1,0 +1,180 @@
+"""The words of `loom rerun`, `loom why` and `loom needs` about reruns of real workflows. Mutants are at the end."""
+
+import asyncio
+import shlex
+
+import pytest
+
+from loom.kernel.explain import queries
+from loom.kernel.reruns import rules
+from loom.kernel.text.commands import Commands
+from loom.testing import Loom, run_virtually
+from tests.fixtures.cli.shell import Shell
+from tests.fixtures.sdk.rerun_shop import WORKFLOWS, cart, month, order, quote, read_ledger, run_during_outage, trip
+
+
+def in_shop(**starts):
+    """Run the test with a shell, after these executions have ended during an outage."""
+
+    def decorate(test):
+        async def main():
+            async with Loom() as env:
+                env.work(*WORKFLOWS)
+                await run_during_outage(env.client, **starts)
+                shell = Shell()
+                shell.store = env.memory
+                await test(env, shell)
+
+        return lambda: run_virtually(main)
+
+    return decorate
+
+
+def list_lines(result):
+    """Return the lines of the output, with single spaces."""
+    return [" ".join(line.split()) for line in result.out.splitlines() if line]
+
+
+def list_commands(result):
+    """Return the words of each suggested command, without the program."""
+    words = (shlex.split(line) for line in result.out.splitlines() if line.startswith(" ") and "loom " in line)
+    return [each[each.index("loom") + 1 :] for each in words]
+
+
+@in_shop(a=(order, "a", "refund"), b=(order, "b"))
+async def test_every_preview_begins_with_the_refund(env, shell):
+    """One, many, and the summary that REST returns."""
+    one, many = await shell("rerun", "a"), await shell("rerun", "--failed")
+    summary = (await env.client.rerun("a", dry_run=True)).preview.summary
+
+    assert list_lines(one)[1] == f"careful {summary[0]}"
+    assert summary[0].startswith("The old run ran refund after its failure")
+    assert list_lines(many)[0].startswith("careful 1 of these ran refund after their failure")
+    assert list_lines(many)[-2:] == ["a refund - refund ship 1 -", "b - - - ship 1 -"]
+    assert "careful" not in (await shell("rerun", "b")).out
+    assert "careful: 1 of these ran refund" in (await shell("rerun", "--failed", "--yes")).err
+
+
+@in_shop(t=(trip,))
+async def test_an_undo_needs_no_choice(env, shell):
+    """Loom knows what it has undone."""
+    assert list_lines(await shell("rerun", "t"))[1:3] == [
+        "undone This was undone, so it runs again with a new idempotency key: charge.",
+        "twice Nothing else that has completed happens a second time.",
+    ]
+    assert "step charge undone runs again, with a new idempotency key" in list_lines(await shell("rerun", "t"))
+    assert list_commands(await shell("why", "t")) == [["rerun", "t"]]
+
+
+@in_shop(x=(cart,))
+async def test_preview_of_a_parent_begins_with_the_refund_of_its_child(env, shell):
+    """The child goes on from its own log, and would ship for free."""
+    lines = list_lines(await shell("rerun", "x"))
+
+    assert lines[1].startswith("careful Children ran refund after their failure: x~c")
+    assert "child order: mug failed goes on from its own log" in lines
+    assert "refund in a child" in (await shell("why", "x")).out
+
+
+@in_shop(a=(order, "a", "refund"))
+async def test_why_offers_a_choice_whose_first_command_charges_again(env, shell):
+    """With its old key, the charge would have no effect."""
+    why = await shell("why", "a")
+    assert len(list_commands(why)) == 2
+    undone, plain = list_commands(why)
+
+    preview = await shell(*(word.replace("STEP", "charge") for word in undone), "--yes")
+    await env.client.result("a")
+
+    assert ("It ran refund after its failure" in why.out, plain) == (True, ["rerun", "a"])
+    assert "twice This happens a second time if the workflow gets there: charge and refund." in list_lines(preview)
+    assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
+
+
+@in_shop(may=(month, "may"))
+async def test_preview_has_labels_and_begins_with_what_happens_twice(env, shell):
+    """Alike steps share a row."""
+    assert list_lines(await shell("rerun", "may")) == [
+        "rerun may",
+        "twice This happens a second time if the workflow gets there: the event closed.",
+        "asks If the workflow gets to close_books, it blocks and asks you to keep or repeat that.",
+        "starts The new run starts at the step ship: abroad.",
+        "WHAT OLD RUN NEW RUN",
+        "event closed completed happens a second time if reached",
+        "step close_books completed asks you first",
+        "step ship: abroad failed runs again, with its old idempotency key",
+        "step ship, 6 times: local 0, local 1, local 2, … completed is kept",
+    ]
+
+
+@in_shop(may=(month, "may"), june=(month, "june"))
+async def test_why_and_needs_explain_a_question_with_commands_that_answer_it(env, shell):
+    """Both runs ask the same, so they are one need."""
+    for id in ("may", "june"):
+        await env.client.rerun(id)
+        await env.until(id, "blocked")
+    needs, why = await shell("needs"), await shell("why", "june")
+
+    assert "2 executions of month are blocked: Keep or repeat: step close_books has completed" in needs.out
+    assert "step close_books has completed in the old run, but may depend on what the rerun changes." in why.out
+    assert [words[2:] for words in list_commands(why)] == [["--keep", "close_books"], ["--repeat", "close_books"]]
+    await shell(*list_commands(needs)[1])
+    await shell(*list_commands(why)[1])
+    await asyncio.gather(env.client.result("may"), env.client.result("june"))
+    assert (read_ledger("may"), read_ledger("june")) == (["close"], ["close", "close"])
+
+
+@in_shop()
+async def test_preview_of_a_cancelled_execution_says_where_it_starts_and_what_it_gets(env, shell):
+    """A decision behind the cut isn't shown as kept."""
+    await env.client.start(quote.options(id="q"))
+    await env.client.send("q", "note")
+    await env.until("q", "parked")
+    await env.client.decide("q", "pay", True)
+    await asyncio.sleep(60)
+    await env.client.cancel("q")
+    await env.until("q", "cancelled")
+
+    assert list_lines(await shell("rerun", "q"))[2:4] == [
+        "starts The new run starts where the old run was when it was cancelled, and without the cancel request.",
+        "unread The new run gets these messages: note.",
+    ]
+    assert "approval pay decided is kept" in list_lines(await shell("rerun", "q"))
+    assert "approval pay decided is asked for again" in list_lines(await shell("rerun", "q", "--from", "decision pay"))
+
+
+def only_plain(self, *given):
+    """Offer no choice."""
+    return [self.format_remedy(*given)] * 2
+
+
+MUTANTS = {
+    "children aren't read": (
+        rules,
+        "CHILDREN_READ",
+        0,
+        test_preview_of_a_parent_begins_with_the_refund_of_its_child,
+    ),
+    "why reads no log": (
+        queries,
+        "_read_after_failure",
+        lambda *_: None,
+        test_why_offers_a_choice_whose_first_command_charges_again,
+    ),
+    "a question has a plain resume": (
+        Commands,
+        "list_remedies",
+        only_plain,
+        test_why_and_needs_explain_a_question_with_commands_that_answer_it,
+    ),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+def test_a_mutant_is_noticed(name, monkeypatch):
+    """The same tests pass without the fault."""
+    *change, test = MUTANTS[name]
+    monkeypatch.setattr(*change)
+
+    with pytest.raises(AssertionError):
+        test()
