@@ -9,7 +9,7 @@ from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom_event_store.console.actions import reruns
 from tests.fixtures.console_forms import browse, make_app, open_sheet
-from tests.fixtures.sdk.rerun_shop import WORKFLOWS, cart, month, order, read_ledger, run_during_outage
+from tests.fixtures.sdk.rerun_shop import WORKFLOWS, cart, month, order, read_ledger, run_during_outage, trip
 from tests.fixtures.served_store import run_worker, serve_store
 from tests.system.console.test_morning import WITHIN_MS, check_page, press
 
@@ -64,6 +64,19 @@ async def test_a_choice_for_many_only_applies_to_those_with_the_same_steps(env, 
         await env.client.result(id)
     assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
     assert (read_ledger("b"), read_ledger("c")) == (["charge", "apologize"], ["charge", "ship"])
+
+
+@in_shop(t=(trip,))
+async def test_previews_of_one_and_of_many_name_the_undone_steps(env, http):
+    """An undo needs no choice."""
+    for query in ({"id": "t"}, {"group": "status=failed"}):
+        sheet = await open_sheet(http, f"{ACTIONS}/rerun", **query)
+        assert "This was undone, so it runs again with a new idempotency key: charge." in sheet.text
+
+    await sheet.press()
+
+    await env.client.result("t")
+    assert read_ledger("trip") == ["charge", "refund", "charge", "ship"]
 
 
 @in_shop(x=(cart,))

@@ -138,7 +138,7 @@ def check_steps(preview, old_log, log):
     assert all(ends[0][step].get("result") == ends[1][step].get("result") for step in kept)
     ran = {step for step, form in list_steps(log[place:], "STEP_STARTED").items() if "kept" not in form}
     assert began & ran == (again | behind) - {effect.id for effect in preview.asks}
-    assert preview.twice == ()
+    assert preview.twice == tuple(effect for effect in (*preview.again, *preview.behind) if effect.type == "emit")
 
 
 def check_keys(calls, before, down, *, is_fork):

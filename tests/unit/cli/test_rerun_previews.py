@@ -6,11 +6,21 @@ import shlex
 import pytest
 
 from loom.kernel.explain import queries
-from loom.kernel.reruns import rules
+from loom.kernel.reruns import aftermath, rules
 from loom.kernel.text.commands import Commands
 from loom.testing import Loom, run_virtually
 from tests.fixtures.cli.shell import Shell
-from tests.fixtures.sdk.rerun_shop import WORKFLOWS, cart, month, order, quote, read_ledger, run_during_outage, trip
+from tests.fixtures.sdk.rerun_shop import (
+    WORKFLOWS,
+    cart,
+    month,
+    order,
+    quote,
+    read_ledger,
+    run_during_outage,
+    tour,
+    trip,
+)
 
 
 def in_shop(**starts):
@@ -49,7 +59,7 @@ async def test_every_preview_begins_with_the_refund(env, shell):
 
     assert list_lines(one)[1] == f"careful {summary[0]}"
     assert summary[0].startswith("The old run ran refund after its failure")
-    assert list_lines(many)[0].startswith("careful 1 of these ran refund after their failure")
+    assert list_lines(many)[0].startswith("careful 1 of these ran refund after the failure")
     assert list_lines(many)[-2:] == ["a refund - refund ship 1 -", "b - - - ship 1 -"]
     assert "careful" not in (await shell("rerun", "b")).out
     assert "careful: 1 of these ran refund" in (await shell("rerun", "--failed", "--yes")).err
@@ -64,6 +74,39 @@ async def test_an_undo_needs_no_choice(env, shell):
     ]
     assert "step charge undone runs again, with a new idempotency key" in list_lines(await shell("rerun", "t"))
     assert list_commands(await shell("why", "t")) == [["rerun", "t"]]
+
+
+@in_shop(t=(trip,))
+async def test_preview_warns_of_a_result_for_an_undone_step(env, shell):
+    """The money is back, and nothing charges it again."""
+    lines = list_lines(await shell("rerun", "t", "--result", "charge=null"))
+
+    assert lines[1] == "careful This was undone, but gets your result and doesn't run again: charge."
+    assert "step charge undone gets your result" in lines
+
+
+@in_shop(x=(tour,))
+async def test_preview_of_a_parent_begins_with_the_undone_steps_of_its_child(env, shell):
+    """The child charges again, and needs no choice either."""
+    undone = "undone This was undone, so it runs again with a new idempotency key: charge in a child."
+    one, many, why = await shell("rerun", "x"), await shell("rerun", "--failed"), await shell("why", "x")
+    await shell("rerun", "x", "--yes")
+    await env.client.result("x")
+
+    assert (list_lines(one)[1], list_lines(many)[0]) == (undone, undone)
+    assert list_lines(one)[3].startswith("children These go on from their own logs, and may ask you too: x~c")
+    assert len(list_commands(why)) == 1
+    assert read_ledger("trip") == ["charge", "refund", "charge", "ship"]
+
+
+@in_shop(x=(tour,))
+async def test_preview_advises_how_to_keep_a_child_that_would_start_anew(env, shell):
+    """An explicit start repeats children, too."""
+    plain, kept = [await shell("rerun", "x", "--from", "apologize", *more) for more in ((), ("--keep", "trip"))]
+
+    assert ("child trip failed starts a second time" in list_lines(plain), "--keep NAME" in plain.err) == (True, True)
+    assert "child trip failed goes on from its own log" in list_lines(kept)
+    assert "--keep" not in (await shell("rerun", "x", "--from", "trip")).err
 
 
 @in_shop(x=(cart,))
@@ -154,6 +197,12 @@ MUTANTS = {
         "CHILDREN_READ",
         0,
         test_preview_of_a_parent_begins_with_the_refund_of_its_child,
+    ),
+    "undos of children aren't read": (
+        aftermath,
+        "list_undone_steps",
+        lambda _: (),
+        test_preview_of_a_parent_begins_with_the_undone_steps_of_its_child,
     ),
     "why reads no log": (
         queries,

@@ -406,6 +406,7 @@ async def test_child_is_rerun_with_its_parent_and_cancelled_siblings(env, client
     planner = Planner(store=client.store, namespace=client.namespace, values=Values(client.store.ask, client.namespace))
     plan = await replace(planner, with_parent=True).plan(child.execution_id, Wish())
     assert [planned.preview.notes for planned in plan] == [()] * 5
+    assert "no longer waits" not in " ".join(plan[0].preview.summary)
     await client.rerun(child.execution_id, with_parent=True)
 
     assert await client.result("x") == 33

@@ -18,6 +18,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.previews import UNREACHED, explain_served
+from loom.kernel.reruns.text import add_summary
 from loom.kernel.store.digests import chain_id
 from loom.stores.event_store import EventStore
 
@@ -164,7 +165,7 @@ class Planner:
 
 def _drop_notes(planned: Planned, void: Collection[str]) -> Planned:
     preview = replace(planned.preview, notes=tuple(note for note in planned.preview.notes if note not in void))
-    return replace(planned, result=replace(planned.result, preview=preview))
+    return replace(planned, result=replace(planned.result, preview=add_summary(preview)))
 
 
 async def apply_plan(store: EventStore, plan: Sequence[Planned]) -> c.RerunResult:

@@ -146,7 +146,7 @@ def _read_answers(form: Form, seen: Seen) -> tuple[tuple[str, ...], tuple[str, .
 
 
 def _list_warnings(preview: c.RerunPreview) -> tuple[str, ...]:
-    dangers = ("careful", "twice") if preview.twice else ("careful",)
+    dangers = ("careful", "undone", "twice") if preview.twice else ("careful", "undone")
     return tuple(sentence for heading, sentence in words.summarize(preview) if heading in dangers)
 
 

@@ -39,12 +39,18 @@ def _declare(parser: ArgumentParser) -> None:
     add = parser.add_argument
     add("execution", metavar="ID", nargs="?", help="execution ID")
     add("-y", "--yes", action="store_true", help="apply the rerun; without this, only preview it")
-    add("--from", dest="start_at", type=filled_text, metavar="STEP", help="step, wait, child or event to start at")
+    add(
+        "--from",
+        dest="start_at",
+        type=filled_text,
+        metavar="STEP",
+        help="step, wait, child or event from which on all runs again",
+    )
     add("--as", dest="new_id", type=filled_text, metavar="NEW_ID", help="fork under this ID, and leave the original")
     add("--result", action="append", type=_result, metavar="STEP=JSON", help="replace a step's result; repeatable")
     add("--new-keys", action="store_true", help="give new idempotency keys to the steps that run again")
     declare_answers(parser)
-    add("--code", action="append", metavar="FILE", help="your workflows, to keep later results too; repeatable")
+    add("--code", action="append", metavar="FILE", help="your workflows, to keep more without asking; repeatable")
     add("--with-children", action="store_true", help="rerun failed children first, also with --from or --code")
     add("--with-parent", action="store_true", help="rerun the child's parents too, with their other failed children")
     add("--failed", action="store_true", help="rerun all failed executions instead of one")
@@ -145,10 +151,14 @@ def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
     preview = plan[-1].preview
     if preview.asks:
         output.note("to answer now, add --keep NAME or --repeat NAME")
-    if args.start_at and not args.new_id and any(each.type == "child" for each in preview.twice):
-        output.note("with --with-children and --keep NAME, children keep their results")
+    others = (each for each in preview.twice if each.id != plan[-1].result.start_at)
+    if args.start_at and not args.new_id and any(each.type == "child" for each in others):
+        output.note("with --keep NAME, the children of this workflow keep their results")
     output.note("this is a preview, and nothing has changed; add --yes to apply it")
 
 
-DETAILS = "The execution may also be cancelled, blocked or completed. Without --yes you get a preview."
+DETAILS = """The execution may also be cancelled, blocked or completed. Without --yes you get a preview.
+
+The new run keeps the work that has completed, and failed children go on from their own logs. If a result may depend on
+the failure, the new run blocks until you answer with --keep or --repeat. Behind --from, it repeats without asking."""
 COMMAND = Command("rerun", "run a failed execution again, from the step that failed", _declare, _rerun, details=DETAILS)

@@ -66,8 +66,8 @@ class Reason:
 
     `text` is the reason in words, without its subject: "sleeps for another 3m04s". `execution` is the child that the
     execution waits for. With `no-worker`, `count` is the number of workers that are too old for its replay rules.
-    With `blocked`, `key` is the name that a rerun asks about. With `failed` or `cancelled`, `after` names the steps
-    that the run began after its failure or its cancel request.
+    With `blocked`, `key` is the name that a rerun asks about.
+    `after`: the steps that a failed or cancelled run began after its failure or its cancel request.
     """
 
     code: str

@@ -53,6 +53,7 @@ class RerunPreview:
     `asks`: those of `behind` before which the new run blocks. `twice`: those of `again` and `behind` that have
     completed, and happen again if the workflow reaches them. `after_failure`: the steps, sends and children that the
     old run began after its failure or its cancel request, such as a refund.
+    `undone`: the steps whose undo has run, also those of `children`. They run again, unless they get a result.
     `children`: the children that have failed or were cancelled, and go on from their own logs.
     `notes`: further consequences, in words. `unread`: the messages that wait in the new run's inbox.
     `handled`: why a rerun of many leaves this child out. Its parent has dealt with its failure.
@@ -68,6 +69,7 @@ class RerunPreview:
     asks: tuple[PastEffect, ...] = ()
     twice: tuple[PastEffect, ...] = ()
     after_failure: tuple[PastEffect, ...] = ()
+    undone: tuple[PastEffect, ...] = ()
     unread: tuple[PastEffect, ...] = ()
     handled: str | None = None
 

@@ -135,7 +135,8 @@ def _read_after_failure(view: OriginView, head: Head) -> str | None:
     if head.status not in (Status.FAILED, Status.CANCELLED) or not head.is_rerunnable:
         return None
     aftermath = Aftermath(CHILDREN_SHOWN, AFTERMATH_BYTES).read(view, [head])
-    return format_names(aftermath.list_effects([head.execution_id], own=head.execution_id)) or None
+    effects = aftermath.list_effects([head.execution_id], own=head.execution_id)
+    return format_names(effect for effect in effects if not effect.is_undone) or None
 
 
 def _read_end(view: OriginView, head: Head) -> str | None:

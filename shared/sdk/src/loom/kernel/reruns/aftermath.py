@@ -1,4 +1,4 @@
-"""The steps that a run and its failed children began after their failures. A rerun doesn't undo them."""
+"""The steps that a run and its failed children began after their failures, and those that they have undone."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from loom.errors import IllegalTransition
+from loom.ids import ExecutionId
 from loom.kernel.calls import PastEffect
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
@@ -14,7 +15,7 @@ from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.cuts import locate_failure
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import read_entries
-from loom.kernel.reruns.previews import list_after_failure
+from loom.kernel.reruns.previews import list_after_failure, list_undone_steps
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.view import View
 
@@ -43,7 +44,7 @@ class Aftermath:
             return self
         rows = tuple(head.row_id for head in chosen)
         logs, edges = view.whole_logs(rows), view.whole_edges(rows)
-        names = []
+        names: list[ExecutionId] = []
         for head in chosen:
             below = [edge for edge in edges.get(head.row_id, ()) if edge.status != "completed"]
             self._runs[head.execution_id] = head, logs.get(head.row_id, []), below
@@ -74,11 +75,11 @@ def _has_stopped(head: Head) -> bool:
     return head.status in (Status.FAILED, Status.CANCELLED) or (head.cancel_seq is not None and not head.ended)
 
 
-def _examine(head: Head, events: list[Event], edges: Sequence[Edge]) -> tuple[Sequence[PastEffect], list[str]]:
+def _examine(head: Head, events: list[Event], edges: Sequence[Edge]) -> tuple[Sequence[PastEffect], Sequence[str]]:
     """Return the run's own effects, and the children whose outcomes it hadn't dealt with before its failure."""
     if len(events) != head.last_seq:  # the audit reports it
         return (), []
     log = read_entries(events)
     failure = locate_failure(head, log, Effects(log)) or len(log)
     children = [chain_id(edge.child) for edge in edges if (edge.consumed_at_seq or failure) >= failure]
-    return list_after_failure(head, log), children
+    return (*list_after_failure(head, log), *list_undone_steps(log)), children

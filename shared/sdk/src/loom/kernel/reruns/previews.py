@@ -121,6 +121,11 @@ def list_after_failure(
     return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
 
 
+def list_undone_steps(log: Sequence[Entry]) -> tuple[PastEffect, ...]:
+    """Return the steps whose undo has ended."""
+    return tuple(effect for _, effect in _list_effects(log, {}) if effect.is_undone)
+
+
 def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator[tuple[Entry, PastEffect]]:
     """Yield each effect with the entry that begins it. An undo that has ended only shows in its step."""
     undone = list_undone(log)

@@ -224,6 +224,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath) -> c.RerunPreview:
     waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
     stopped = (each for each in waited if not each.is_sound and each.now.status != "removed")
     children = tuple(dict.fromkeys(chain_id(each.now.child) for each in stopped))
+    theirs = tuple(aftermath.list_effects(children))
     preview = c.RerunPreview(
         start=text.format_start(plan.old, plan.cut.start_at, groups["kept"], groups["again"] + groups["behind"]),
         kept=groups["kept"],
@@ -231,13 +232,17 @@ def _make_preview(plan: _Plan, aftermath: Aftermath) -> c.RerunPreview:
         behind=groups["behind"],
         asks=groups["asks"],
         twice=groups["twice"],
-        after_failure=(*list_after_failure(plan.old, plan.log, statuses), *aftermath.list_effects(children)),
+        after_failure=(
+            *list_after_failure(plan.old, plan.log, statuses),
+            *(each for each in theirs if not each.is_undone),
+        ),
+        undone=tuple(each for each in (*groups["kept"], *groups["again"], *theirs) if each.is_undone),
         children=children,
         notes=(*_list_notes(plan), *[UNCHECKED] * aftermath.is_partial),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
         handled=why_handled(plan.old, plan.relatives),
     )
-    return replace(preview, summary=tuple(sentence for _, sentence in text.summarize(preview)))
+    return text.add_summary(preview)
 
 
 def _list_notes(plan: _Plan) -> Iterator[str]:

@@ -33,6 +33,11 @@ class Row(NamedTuple):
     cells: tuple[str, str, str]
 
 
+def add_summary(preview: c.RerunPreview) -> c.RerunPreview:
+    """Return the preview with a `summary` of its other members."""
+    return replace(preview, summary=tuple(sentence for _, sentence in summarize(preview)))
+
+
 def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
     """Yield the consequences as sentences, each with its heading. The dangerous ones come first."""
     if own := [effect for effect in preview.after_failure if effect.child is None]:
@@ -41,7 +46,9 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
         names = format_names(replace(effect, child=None) for effect in theirs)
         children = _join(list(dict.fromkeys(str(effect.child) for effect in theirs)))
         yield "careful", f"Children ran {names} after their failure: {children}. {_CHILDREN_KEEP}"
-    yield from _describe_repeats(preview.again, preview.twice, preview.asks)
+    yield from _describe_repeats(preview.undone, preview.twice, preview.asks)
+    if preview.children:
+        yield "children", f"These go on from their own logs, and may ask you too: {_join(preview.children)}."
     if preview.start:
         yield "starts", f"The new run starts {preview.start}."
     if preview.unread:
@@ -49,16 +56,15 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
     yield from (("note", f"{note[:1].upper()}{note[1:]}.") for note in preview.notes)
 
 
-def _describe_repeats(again: _Effects, twice: _Effects, asks: _Effects) -> Iterator[tuple[str, str]]:
-    if undone := [effect for effect in again if effect.is_undone]:
-        yield "undone", f"This was undone, so it runs again with a new idempotency key: {format_names(undone)}."
+def _describe_repeats(undone: _Effects, twice: _Effects, asks: _Effects) -> Iterator[tuple[str, str]]:
+    if replaced := [effect for effect in undone if effect.is_replaced]:
+        yield "careful", f"This was undone, but gets your result and doesn't run again: {format_names(replaced)}."
+    if again := [effect for effect in undone if not effect.is_replaced]:
+        yield "undone", f"This was undone, so it runs again with a new idempotency key: {format_names(again)}."
     if twice:
-        yield (
-            "twice",
-            f"This happens a second time if the workflow gets there: {format_names(twice)}.",
-        )
+        yield "twice", f"This happens a second time if the workflow gets there: {format_names(twice)}."
     else:
-        other, unless = " else" * bool(undone), " unless you say so" * bool(asks)
+        other, unless = " else" * bool(again), " unless you say so" * bool(asks)
         yield "twice", f"Nothing{other} that has completed happens a second time{unless}."
     if asks:
         yield "asks", f"If the workflow gets to {format_names(asks)}, it blocks and asks you to keep or repeat that."
@@ -90,10 +96,10 @@ def _format_wait(name: str) -> str:
 def format_names(effects: Iterable[c.PastEffect]) -> str:
     """Name effects in a sentence: `charge (3 times) and refund (failed)`."""
     counts = Counter(
-        (_name_in_sentence(effect), effect.status in ("failed", "cancelled") and effect.status) for effect in effects
+        (_name_in_sentence(effect), effect.status * (effect.status in ("failed", "cancelled"))) for effect in effects
     )
     remarks = {
-        key: ", ".join(filter(None, (count > 1 and f"{count:,} times", key[1]))) for key, count in counts.items()
+        key: ", ".join(filter(None, (f"{count:,} times" * (count > 1), key[1]))) for key, count in counts.items()
     }
     return _join([f"{name} ({remark})" if remark else name for (name, _), remark in remarks.items()])
 
@@ -117,8 +123,8 @@ def summarize_many(previews: Sequence[c.RerunPreview]) -> Iterator[tuple[str, st
     """Yield the dangers of many reruns, like `summarize`."""
     if after := [each for preview in previews for each in preview.after_failure]:
         count = sum(bool(preview.after_failure) for preview in previews)
-        yield "careful", f"{count:,} of these ran {format_names(after)} after their failure. {_KEEPS}"
-    groups = ([each for one in previews for each in getattr(one, name)] for name in ("again", "twice", "asks"))
+        yield "careful", f"{count:,} of these ran {format_names(after)} after the failure. {_KEEPS}"
+    groups = ([each for one in previews for each in getattr(one, name)] for name in ("undone", "twice", "asks"))
     yield from _describe_repeats(*groups)
 
 
@@ -202,9 +208,9 @@ def _read_label(effect: c.PastEffect) -> str:
 
 
 def _format_past(effect: c.PastEffect) -> str:
-    if effect.is_replaced:
-        return "-"
-    return "undone" if effect.is_undone else _STATES.get((effect.type, effect.status), effect.status)
+    if effect.is_undone:
+        return "undone"
+    return "-" if effect.is_replaced else _STATES.get((effect.type, effect.status), effect.status)
 
 
 def _format_kept(effect: c.PastEffect, *, is_rerun: bool) -> str:
