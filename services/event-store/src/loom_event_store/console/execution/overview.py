@@ -108,7 +108,7 @@ def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:
         "Id": code[head.execution_id] if name_of(head) != head.execution_id else None,
         "Workflow": a(href=workflow_of(head.namespace, head.workflow))[head.workflow_key],
         "Queue": head.queue and a(href=queue_of(head.namespace, head.queue))[head.queue],
-        "RowGroup": head.group and a(href=listing_of(head.namespace, group=head.group))[head.group],
+        "Group": head.group and a(href=listing_of(head.namespace, group=head.group))[head.group],
         "Priority": head.priority and str(head.priority),
         "Started": show_time(head.created_at, now),
         "Lasted": None if head.ended_at is None else show_duration(max(0, head.ended_at - head.created_at)),

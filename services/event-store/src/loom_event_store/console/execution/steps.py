@@ -59,7 +59,7 @@ def _matches(row: Row, filters: dict[str, str]) -> bool:
 def _form(address: str, filters: dict[str, str]) -> Element:
     return form(".filters", action=address)[
         label["Text", input(name="q", value=filters.get("q"), placeholder="name, label or result")],
-        label["RowGroup", input(name="group", value=filters.get("group"), placeholder="the name of a step")],
+        label["Group", input(name="group", value=filters.get("group"), placeholder="the name of a step")],
         show_choice("Type", "type", get_args(Kind), filters.get("type")),
         show_choice("State", "state", get_args(State), filters.get("state")),
         button["Filter"],
