@@ -6,6 +6,7 @@ import httpx
 import pytest
 
 from loom.kernel import calls as c
+from loom.kernel.failures import attention
 from loom.kernel.failures.attention import LOOKED_MAX
 from loom_conformance.failures import failure
 from loom_conformance.harness import WORKFLOW, Harness, mint_grant_secret
@@ -68,6 +69,34 @@ async def test_home_lists_the_failed_and_not_the_healthy(shop):
     assert "cancel" not in text
     assert re.search("code has changed.*Declined.*shop.py:12 in charge.*nightly@0 has no worker.*woken up", text)
     assert re.findall(r"<strong>(\d+)</strong><span", page) == ["13", "1", "1", "1"]
+
+
+async def test_home_shows_failed_children_beside_another_failure_on_their_line(shop):
+    """Their parent has completed, so nothing else on the page stands for them."""
+    parent, http = await shop.start_owned(workflow="billing"), browse(shop)
+    for number in range(6):
+        await (await parent.start_child(f"i{number}", workflow="invoice")).end("EXECUTION_FAILED", failure())
+    await parent.end()
+    assert "All is well" not in words(await read(http, "/console"))
+    await fail(shop, failure())
+
+    text = words(await read(http, "/console"))
+
+    assert "6 children have failed (invoice)." in text
+    assert re.search(r"Failures of children \(6\).*invoice", text)
+    own = words(await read(http, f"/console/executions/{shop.namespace}/{parent.ref.execution_id}"))
+    assert "has 6 failed children" in own
+
+
+async def test_home_says_if_it_leaves_out_causes(shop, monkeypatch):
+    """Those of children are the first to be left out."""
+    monkeypatch.setattr(attention, "GROUPS_MAX", 2)
+    said = []
+    for line in range(3):
+        await fail(shop, failure(line=line))
+        said.append("more than these 2 causes" in words(await read(browse(shop), "/console")))
+
+    assert said == [False, False, True]
 
 
 def test_home_reads_a_limited_number_of_executions(harness):

@@ -13,7 +13,7 @@ from loom_conformance.approvals import FOR_DECISION, requested
 from loom_conformance.auditing import damage, repair
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal
-from loom_conformance.harness import Execution, Harness, event, mint
+from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint
 from loom_conformance.waits import child, message, timer
 
 SUITE = Suite("failures")
@@ -175,6 +175,54 @@ async def a_parent_fails_with_the_cause_of_its_child(harness: Harness) -> None:
     check_equal((own.error, own.place, own.through), ("Declined", "shop.py:12 in charge", ("pay", "charge")))
     check_equal((own.oldest, abandoned.oldest, passed.oldest), ((parent.ref,), (alone.ref,), (paying.ref,)))
     check_equal((passed.error, passed.place, passed.is_child), (own.error, own.place, True))
+
+
+async def _complete_with_failed_children(harness: Harness, *keys: str) -> tuple[Execution, list[Execution]]:
+    parent = await harness.start_owned()
+    await (await parent.start_child("paid")).end()
+    children = [await parent.start_child(key) for key in keys]
+    for each in children:
+        await each.end(FAILED, failure())
+    await parent.end()
+    return parent, children
+
+
+async def _why(execution: Execution) -> c.Why:
+    ref = execution.ref
+    return await execution.harness.store.ask(c.ReadWhy(namespace=ref.namespace, execution_id=ref.execution_id))
+
+
+@SUITE.case
+async def a_completed_parent_names_its_failed_children(harness: Harness) -> None:
+    """A child no longer counts when it is rerun or deleted."""
+    _isolate(harness)
+    parent, children = await _complete_with_failed_children(harness, *"abcd")
+    id = parent.ref.execution_id
+
+    why = await _why(parent)
+
+    check_equal([(each.code, each.count) for each in why.reasons[:2]], [("completed", None), ("failed-children", 4)])
+    check(why.sentence.endswith(f" {id} has 4 failed children: a, b, c and others."), why.sentence)
+    for each in children[:3]:
+        await harness.store.ask(c.Rerun(**each.seen, batch_id=mint()))
+    check((await _why(parent)).sentence.endswith(f" {id} has 1 failed child: d."), "only one child is left")
+    await children[3].delete()
+    check("failed-children" not in [each.code for each in (await _why(parent)).reasons], "no child is left")
+
+
+@SUITE.case
+async def the_needs_count_recent_failures_of_children(harness: Harness) -> None:
+    """They are no need, and another failure on the same line doesn't stand for them."""
+    _isolate(harness)
+    await _complete_with_failed_children(harness, "a", "b")
+    await _fail(harness, workflow="other")
+
+    needs = await _needs(harness)
+    await harness.pass_days(4)
+
+    check_equal(([need.count for need in needs.items], [each.count for each in needs.other_failures]), ([1], [2]))
+    check_equal(needs.others, f"No other executions are in progress. 2 children have failed ({WORKFLOW}).")
+    check_equal((await _needs(harness)).others, "No other executions are in progress.")
 
 
 @SUITE.case

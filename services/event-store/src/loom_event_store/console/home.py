@@ -9,7 +9,7 @@ from htpy import Node, details, div, h2, p, section, summary
 
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.failures.text import PARTIAL, format_headline
+from loom.kernel.failures.text import PARTIAL, format_count, format_headline
 from loom.wire.scopes import Scope
 from loom_event_store.console import charts
 from loom_event_store.console.attention import show_failures, show_needs
@@ -42,6 +42,7 @@ async def make_home(visit: Visit) -> Page:
     found = [await visit.store.ask(call) for call in calls[:NEAR_MAX]]
     items = tuple(need for each in found for need in each.items)
     title, now = format_headline(items), found[0].now if found else Instant(0)
+    folded = [group for each in found for group in each.other_failures]
     others = [each.others for each in found]
     if namespaces and len(namespaces) > 1:
         others = [f"In {namespace}: {text} " for namespace, text in zip(namespaces, others, strict=False)]
@@ -49,8 +50,9 @@ async def make_home(visit: Visit) -> Page:
         show_header(title, about=others),
         len(calls) > NEAR_MAX and p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."],
         any(each.is_partial for each in found) and p(".quiet")[PARTIAL],
-        _show_sections(visit, items, now) or show_card(None, show_empty("All is well", _ADVICE, icon="good")),
-        _show_other_failures(visit, [group for each in found for group in each.other_failures], items, now),
+        _show_sections(visit, items, now),
+        not items and not folded and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
+        _show_other_failures(visit, folded, now),
         await _show_charts(visit, [ALL] if namespaces is None else namespaces[:NEAR_MAX], now),
     )
     return Page(title=title, main=main, here=HOME, live=True)
@@ -75,21 +77,23 @@ def _show_sections(visit: Visit, needs: Sequence[c.Need], now: Instant) -> Node:
     return sections and div("#needs.card")[sections]
 
 
-def _show_other_failures(visit: Visit, groups: Sequence[c.FailureGroup], needs: Sequence[c.Need], now: Instant) -> Node:
-    """Fold the groups that need nobody. Leave out children whose error the page already shows for their parents."""
-    shown = {(each.failure.namespace, each.failure.error, each.failure.place) for each in needs if each.failure}
-    handled = [each for each in groups if each.is_child and (each.namespace, each.error, each.place) not in shown]
+def _show_other_failures(visit: Visit, groups: Sequence[c.FailureGroup], now: Instant) -> Node:
+    """Fold the groups that are no needs. Leave none out: other executions may have failed on the same line."""
     folds = (
-        ("children", "Failures of children that their parents received", handled),
+        ("children", "Failures of children", [group for group in groups if group.is_child]),
         ("earlier", "Failures that last happened more than three days ago", [g for g in groups if not g.is_child]),
     )
     return [
         details(".card.needs-fold", id=f"failures-{name}")[
-            summary[f"{text} ({len(some)})"], show_failures(visit, some, now)
+            summary[f"{text} ({_count(some)})"], show_failures(visit, some, now)
         ]
         for name, text, some in folds
         if some
     ]
+
+
+def _count(groups: Sequence[c.FailureGroup]) -> str:
+    return format_count(sum(group.count for group in groups), any(group.more for group in groups))
 
 
 async def _show_charts(visit: Visit, namespaces: Sequence[str], now: Instant) -> Node:

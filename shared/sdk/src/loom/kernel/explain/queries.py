@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.explain.failed_children import list_failed_children
 from loom.kernel.explain.missed_messages import list_left, list_missed
 from loom.kernel.explain.origins import OriginView, trace_origins
 from loom.kernel.explain.ownership import list_token_records
@@ -104,6 +105,7 @@ def _cause(
         running_steps=_read_running_steps(view, head),
         maps=map_progress.list_progress(events, has_blocked_steps=bool(blocked)),
         missed=(*list_missed(view, head, head.waits or noted, events), *(() if depth else list_left(view, head))),
+        failed_children=() if depth else tuple(list_failed_children(view, head)),
         error=_read_error(view, head),
         after_failure=after_failure,
         limited=why_limited(view, head, now),

@@ -45,6 +45,9 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"waits for {reason.count} of {reason.total} children to end"
         case "child":
             return f"waits for its child {reason.key}"
+        case "failed-children":
+            children = "1 failed child" if reason.count == 1 else f"{reason.count} failed children"
+            return f"has {'' if reason.total else 'over '}{children}: {reason.detail}"
         case "map":
             return f"has finished {reason.count} of {reason.total} items of its map of {reason.detail}"
         case "unread":
@@ -239,7 +242,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """
     keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
     through = f"waits for its child {keys}, which " if keys else ""
-    own = ("cancelled-children", "map", "unread", "set-aside", *LEFT_AT_END)
+    own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", *LEFT_AT_END)
     beside = [(way[0], each) for each in way[0].reasons if each.code in own]
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")

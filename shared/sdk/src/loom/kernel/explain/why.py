@@ -91,6 +91,7 @@ class Diagnostics:
     running_steps: tuple[str, ...]
     maps: tuple[Reason, ...] = ()
     missed: tuple[Reason, ...] = ()  # messages that haven't ended its wait, or that it has left at its end
+    failed_children: tuple[Reason, ...] = ()
     pins: tuple[Pin, ...]
     limits: Limits
     now: Instant
@@ -204,7 +205,7 @@ def _why_unclaimed(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         yield Reason(code="not-before", until=head.not_before)
     since = claimable_since(head)
     is_late = diagnostics.now - since > TAKEN_MS
-    if is_late and diagnostics.busy:
+    if diagnostics.busy and (is_late or not diagnostics.pollers):
         yield Reason(code="workers-full", since=since, count=diagnostics.busy)
     elif diagnostics.pollers and not is_late:
         yield Reason(code="runnable", since=since, count=diagnostics.pollers)
@@ -240,6 +241,7 @@ def _why_quarantined(head: Head, diagnostics: Diagnostics) -> Reason:
 
 def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
     yield from diagnostics.maps
+    yield from diagnostics.failed_children
     yield from diagnostics.missed
     if head.failure and head.status is Status.RUNNING and head.quarantined_at is None:  # a quarantine names it itself
         yield Reason(code="worker-failed", detail=head.failure)

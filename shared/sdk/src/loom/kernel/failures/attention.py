@@ -14,7 +14,14 @@ from loom.kernel.explain.queries import POLL_SEEN_MS, count_outdated
 from loom.kernel.explain.why import explain_approval
 from loom.kernel.failures.queries import OLDEST_SHOWN, add_sorted, make_need, read_failures
 from loom.kernel.failures.rows import FailureView, InProgress, Sorted, is_troubled
-from loom.kernel.failures.text import format_holds, format_need, format_others, format_paused
+from loom.kernel.failures.text import (
+    format_children,
+    format_cut,
+    format_holds,
+    format_need,
+    format_others,
+    format_paused,
+)
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait
@@ -72,11 +79,11 @@ def list_needs(
     troubles += list_schedule_needs(view, namespace, now)
     troubles += _list_paused(view, namespace, now)
     items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
-    holds = _describe_holds(view, namespace, now, seen)
+    notes = *_describe_holds(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
     needs = c.Needs(
         now=now,
         items=items,
-        others=" ".join((format_others(_count_others(view, namespace, now, seen, items)), *holds)),
+        others=" ".join((format_others(_count_others(view, namespace, now, seen, items)), *notes)),
         other_failures=tuple(group for group in failures.items if not _is_need(group, now)),
         is_partial=failures.is_partial,
     )
@@ -96,7 +103,19 @@ def _find(view: AttentionView, finder: Finder, namespace: Namespace | None, now:
 
 
 def _is_need(group: c.FailureGroup, now: Instant) -> bool:
-    return group.status == "blocked" or (not group.is_child and now - group.last_at < FAILURE_NEEDS_MS)
+    return group.status == "blocked" or (not group.is_child and _is_recent(group, now))
+
+
+def _describe_unlisted(view: AttentionView, namespace: Namespace | None, failures: c.Failures) -> Iterator[str]:
+    """Yield sentences about the recent failures that are no needs: those of children, and those beyond the limit."""
+    if children := [each for each in failures.items if each.is_child and _is_recent(each, failures.now)]:
+        yield format_children(children)
+    if len(failures.items) == GROUPS_MAX and len(view.trouble_groups(namespace, None, 1, GROUPS_MAX + 1)) > GROUPS_MAX:
+        yield format_cut(GROUPS_MAX)
+
+
+def _is_recent(group: c.FailureGroup, now: Instant) -> bool:
+    return now - group.last_at < FAILURE_NEEDS_MS
 
 
 def _list_paused(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[c.Need]:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from loom.ids import Instant
-from loom.kernel.calls import Need, Origin, QueueState, Reason
+from loom.kernel.calls import FailureGroup, Need, Origin, QueueState, Reason
 from loom.kernel.explain.text import format_origin, format_outdated
 from loom.kernel.model.heads import Head
 from loom.kernel.text.times import show_second
@@ -14,6 +14,7 @@ from loom.kernel.text.times import show_second
 PARTIAL = "Loom is still finding the causes of some failures, so these numbers may grow."
 
 RATES_SHOWN = 5
+WORKFLOWS_SHOWN = 3
 
 _IN_PROGRESS = {
     "queued": "running or next in a queue",
@@ -35,6 +36,19 @@ def format_failures(workflow: str, status: str, origin: Origin, *, count: int, m
     """Describe the executions that have the same cause."""
     verb = "failed" if status == "failed" else "is blocked" if count == 1 and not more else "are blocked"
     return f"{_format_executions(count, more)} of {workflow} {verb}: {format_origin(origin)}"
+
+
+def format_children(groups: Sequence[FailureGroup]) -> str:
+    """Count the failed children in these groups, and name their workflows."""
+    count, more = sum(group.count for group in groups), any(group.more for group in groups)
+    workflows = list(dict.fromkeys(group.workflow for group in groups))
+    names = ", ".join(workflows[:WORKFLOWS_SHOWN]) + ", …" * (len(workflows) > WORKFLOWS_SHOWN)
+    return f"{format_count(count, more)} {'child has' if count == 1 else 'children have'} failed ({names})."
+
+
+def format_cut(causes: int) -> str:
+    """Say that the list lacks some causes of failure."""
+    return f"There are more than these {causes} causes of failure. The console's page of a workflow lists its own."
 
 
 def format_holds(holds: Iterable[Reason], *, more: bool) -> list[str]:

@@ -1,0 +1,44 @@
+"""The failed children of a parent that has ended well. Its status alone would say that all work is done."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from loom.ids import ExecutionId, Incarnation
+from loom.kernel.calls import Reason
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.store.view import View
+
+COUNTED_MAX, NAMED_MAX = 100, 3
+RUNS_MAX = 10  # earlier runs whose children a rerun may have taken over
+
+
+def list_failed_children(view: View, head: Head) -> Iterator[Reason]:
+    """Yield a reason if the execution has completed or continued, and has children that failed and weren't rerun."""
+    if head.status not in (Status.COMPLETED, Status.CONTINUED):
+        return
+    found = view.newest_children(head.namespace, tuple(_list_runs(view, head)), (Status.FAILED,), COUNTED_MAX + 1)
+    if failed := sorted(_choose_own(view, head, found), key=lambda child: child.row_id):
+        keys = [child.parent_key or child.execution_id for child in failed]
+        names = ", ".join(keys[:NAMED_MAX]) + " and others" * (len(keys) > NAMED_MAX)
+        total = len(failed) if len(failed) <= COUNTED_MAX else None
+        yield Reason(code="failed-children", count=min(len(failed), COUNTED_MAX), total=total, detail=names)
+
+
+def _list_runs(view: View, head: Head) -> Iterator[Incarnation]:
+    """Yield this run and those before it. A child's head names the run that has started it."""
+    run: Head | None = head
+    for _ in range(1 + RUNS_MAX):
+        if run is None:
+            return
+        yield run.incarnation
+        run = view.head_named(head.namespace, ExecutionId(run.rerun_of)) if run.rerun_of else None
+
+
+def _choose_own(view: View, head: Head, children: tuple[Head, ...]) -> Iterator[Head]:
+    """Leave out the children of earlier runs that this one hasn't taken over."""
+    earlier = [child for child in children if child.parent_incarnation != head.incarnation]
+    ties = view.ties(earlier) if earlier else {}
+    for child in children:
+        if child.row_id not in ties or any(edge.parent == head.ref for edge in ties[child.row_id].as_child):
+            yield child
