@@ -203,6 +203,7 @@ SCANNED = {
     "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day
     **dict.fromkeys(("tally_cursor", "move_tally_cursor", "add_tally"), ("tally_cursor",)),  # one row
     "trouble_groups": ("found", "newest", "shown"),
+    "workers": ("owned", "polled", "busy", "busy LEFT-JOIN"),  # rows that another step has found
     "workflows": ("page", "ranked"),
 }
 

@@ -10,6 +10,7 @@ from loom_conformance.checks import check_equal
 from loom_conformance.harness import Harness, mint_grant_secret
 
 SUITE = Suite("workers")
+HOUR_MS = 3_600_000
 
 
 async def _poll(harness: Harness, owner: str, *workflows: str, queue: str | None = None) -> None:
@@ -45,3 +46,32 @@ async def a_worker_that_has_stopped_polling_is_not_listed(harness: Harness) -> N
     await _poll(harness, "new", "order@1")
 
     check_equal(await _list(harness), ([("new", 1)], False))
+
+
+@SUITE.case
+async def a_full_worker_is_listed_while_it_holds_a_lease(harness: Harness) -> None:
+    """It doesn't poll for hours. A workflow that its last poll left out isn't among its own."""
+    await _poll(harness, "full", "order@1")
+    await harness.pass_days(1)
+    for owner in ("full", "stopped"):
+        await _poll(harness, owner, "order@2", "refund@2")
+    held = [await harness.start() for _ in range(2)]
+    for execution in held:
+        await execution.claim(HOUR_MS, owner="full")
+
+    for _ in range(3):
+        await harness.turn_clock(HOUR_MS - 1_000)
+        for execution in held:
+            await execution.renew(HOUR_MS)
+    await _poll(harness, "idle", "order@2")
+
+    found = await harness.store.ask(c.ListWorkers(namespace=harness.namespace, queue=harness.queue))
+    check_equal([(each.owner, each.workflows, each.running) for each in found.items], [("full", 2, 2), ("idle", 1, 0)])
+    check_equal(await _list(harness, workflow_key="refund@2"), ([("full", 1)], False))
+    waiting = await harness.start(workflow="refund", code_version="2")
+    why = await harness.store.ask(c.ReadWhy(namespace=harness.namespace, execution_id=waiting.ref.execution_id))
+    check_equal(why.reasons[0].code, "workers-full")
+
+    await harness.turn_clock(HOUR_MS)
+
+    check_equal(await _list(harness), ([], False))

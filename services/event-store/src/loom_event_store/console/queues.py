@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from dataclasses import replace
 
 from htpy import Element, Node, a, div, p, td, tr
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.explain.queries import POLL_SEEN_MS
 from loom.kernel.store.flow_control import EVERY_GROUP
 from loom.kernel.text.flow_control import format_pause, format_setter
 from loom_event_store.console.buttons import PAUSE_QUEUE, RESUME_QUEUE, Buttons, show_row
 from loom_event_store.console.links import QUEUES, link_to, listing_of, queue_of, section_of, show_lines, workflow_of
 from loom_event_store.console.visit import Visit
+from loom_event_store.console.workers import drop_gone, is_polling, judge, read_workers, show_best, show_state
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import (
     show_card,
@@ -26,17 +26,16 @@ from loom_servicekit.pages.parts import (
     show_time,
 )
 
-WORKERS_COUNTED = 1_000
+WORKERS_SHOWN = 100
 
 
 async def make_list(visit: Visit) -> Page:
     """Return the namespace's queues that have workers, open work or a pause."""
     backlogs, now = await _read_backlogs(visit)
-    found = await visit.store.ask(c.ListWorkers(namespace=visit.namespace, limit=WORKERS_COUNTED))
-    workers = Counter(each.queue for each in found.items)
+    found = await read_workers(visit)
     rows = [
-        _show_row(visit, backlogs.get(name) or _make_idle(visit, name), _format_count(workers[name], found.more), now)
-        for name in sorted({*backlogs, *workers})
+        _show_row(visit, backlogs.get(name) or _make_idle(visit, name), await _choose_workers(visit, found, name), now)
+        for name in sorted({*backlogs, *(each.queue for each in drop_gone(found).items)})
     ]
     columns = ["Queue", "Status", ">Workers", ">Wait for a worker", ">Held back", "Longest wait"]
     columns += [">Actions"] * visit.allows(PAUSE_QUEUE.scope)
@@ -44,17 +43,25 @@ async def make_list(visit: Visit) -> Page:
     main = (
         show_header("Queues", about="Executions wait here for a worker, unless a limit or a pause holds them back."),
         show_card(None, show_table("Queues", columns, rows) if rows else empty),
+        found.more and p(".quiet")["This namespace has so many workers that the list may lack idle queues."],
         show_lines("queues", visit.commands.format("queues")),
     )
     return Page(title="Queues", main=main, here=QUEUES, live=True)
 
 
-def _show_row(visit: Visit, backlog: c.Backlog, workers: str, now: Instant) -> Element:
+async def _choose_workers(visit: Visit, found: c.Workers, queue: str) -> c.Workers:
+    """Return the queue's workers that are there. `found` has those of the namespace, unless they are too many."""
+    if found.more:
+        return drop_gone(await read_workers(visit, queue))
+    return drop_gone(replace(found, items=tuple(each for each in found.items if each.queue == queue)))
+
+
+def _show_row(visit: Visit, backlog: c.Backlog, workers: c.Workers, now: Instant) -> Element:
     button = _show_button(visit, backlog)
     return tr[
         td[a(href=queue_of(backlog.namespace, backlog.queue))[backlog.queue]],
-        td[_show_state(backlog, has_workers=workers != "0")],
-        td(".number")[workers],
+        td[_show_state(backlog, workers)],
+        td(".number")[_format_count(len(workers.items), workers.more)],
         td(".number")[_format_count(backlog.waiting, backlog.more)],
         td(".number")[_format_count(backlog.limited, backlog.more_limited)],
         td[p[_show_cause(backlog, now) or "-"]],
@@ -65,13 +72,13 @@ def _show_row(visit: Visit, backlog: c.Backlog, workers: str, now: Instant) -> E
 async def make_page(visit: Visit) -> Page:
     """Return the queue that the query names. Any name is a queue, although it may be unused."""
     namespace, name, cursor = visit.namespace, visit.query.get("name", ""), visit.query.get("cursor") or None
-    workers = await visit.store.ask(c.ListWorkers(namespace=namespace, queue=name))
+    workers = await read_workers(visit, name)
     workflows = await visit.store.ask(c.ListWorkflows(namespace=namespace, queue=name))
     limits = await visit.store.ask(c.ListLimits(namespace=namespace, queue=name, cursor=cursor))
     backlogs, now = await _read_backlogs(visit)
     backlog, own = backlogs.get(name) or _make_idle(visit, name), queue_of(namespace, name)
     counts = {
-        "Workers": _format_count(len(workers.items), workers.more),
+        "Workers": _format_count(len(drop_gone(workers).items), workers.more),
         "Wait for a worker": _format_count(backlog.waiting, backlog.more),
         "Held back": _format_count(backlog.limited, backlog.more_limited),
     }
@@ -79,14 +86,15 @@ async def make_page(visit: Visit) -> Page:
         show_header(
             name,
             trail=[a(href=section_of(QUEUES, namespace))["Queues"]],
-            badge=_show_state(backlog, has_workers=bool(workers.items)),
+            badge=_show_state(backlog, workers),
             about=_show_cause(backlog, now),
             actions=_show_button(visit, backlog),
         ),
         show_card(None, div(".counts")[show_facts(counts)]),
         bool(backlog.held) and show_card("Held back by a limit", _show_held(visit, backlog)),
         div(".columns")[
-            show_card("Workers", _show_workers(workers)), show_card("Workflows", _show_workflows(visit, workflows))
+            show_card("Workers", _show_workers(workers)),
+            show_card("Workflows", _show_workflows(visit, workflows, workers)),
         ],
         show_card("Limits of groups", _show_limits(visit, limits)),
         show_pager({"First limits": cursor and own, "More limits": limits.cursor and f"{own}&cursor={limits.cursor}"}),
@@ -106,12 +114,10 @@ def _make_idle(visit: Visit, queue: str) -> c.Backlog:
     return c.Backlog(namespace=visit.namespace, queue=queue, waiting=0, more=False)
 
 
-def _show_state(backlog: c.Backlog, *, has_workers: bool) -> Element:
+def _show_state(backlog: c.Backlog, workers: c.Workers) -> Element:
     if backlog.paused_at is not None:
         return show_status("paused")
-    if not has_workers:  # those whose slots are all taken don't poll
-        return show_status("not polled", "wanted" if backlog.waiting else "stopped")
-    return show_status("active")
+    return show_best((judge(each, workers.now) for each in workers.items), is_needed=backlog.waiting > 0)
 
 
 def _show_cause(backlog: c.Backlog, now: Instant) -> Node:
@@ -141,21 +147,31 @@ def _show_numbers(*numbers: int | None) -> Node:
     return [td(".number")["-" if number is None else f"{number:,}"] for number in numbers]
 
 
-def _show_workers(workers: c.Workers) -> Element:
+def _show_workers(workers: c.Workers) -> Node:
+    ordered = sorted(workers.items, key=lambda each: judge(each, workers.now) == "gone")
     rows = [
-        tr[td(".mono")[each.owner], td(".number")[f"{each.workflows:,}"], _show_poll(each.polled_at, workers.now)]
-        for each in workers.items
+        tr[
+            td(".mono")[each.owner],
+            _show_numbers(each.workflows),
+            td(".number")[show_time(each.polled_at, workers.now)],
+            _show_numbers(each.running),
+            td[show_state(judge(each, workers.now))],
+        ]
+        for each in ordered[:WORKERS_SHOWN]
     ]
-    none = p(".quiet")["None has polled in the last ten minutes. A worker doesn't poll while all its slots are taken."]
-    return show_table("Workers", ["Worker", ">Workflows", ">Last poll"], rows) if rows else none
+    table = show_table("Workers", ["Worker", ">Workflows", ">Last poll", ">Runs", "Status"], rows)
+    more = len(ordered) > len(rows) and p(".quiet")[f"These are the first {len(rows)}."]
+    return (table, more) if rows else p(".quiet")["None runs an execution, or has polled in the last ten minutes."]
 
 
-def _show_workflows(visit: Visit, workflows: c.Workflows) -> Node:
+def _show_workflows(visit: Visit, workflows: c.Workflows, workers: c.Workers) -> Node:
+    """Mark those for which nobody polls. A full worker still serves those of its last poll."""
+    expected_at = min([workflows.now, *(each.polled_at for each in workers.items if each.running)])
     rows = [
         tr[
             td[a(href=workflow_of(visit.namespace, each.workflow))[each.workflow]],
             td[each.code_version],
-            _show_poll(each.polled_at, workflows.now),
+            _show_poll(each.polled_at, workflows.now, is_late=not is_polling(each.polled_at, expected_at)),
         ]
         for each in workflows.items
     ]
@@ -164,8 +180,7 @@ def _show_workflows(visit: Visit, workflows: c.Workflows) -> Node:
     return (table, more) if rows else p(".quiet")["No worker has ever polled this queue."]
 
 
-def _show_poll(at: Instant | None, now: Instant) -> Element:
-    is_late = at is None or at < now - POLL_SEEN_MS
+def _show_poll(at: Instant | None, now: Instant, *, is_late: bool) -> Element:
     return td(class_=["number", {"marked tone-wanted": is_late}])["long ago" if at is None else show_time(at, now)]
 
 

@@ -13,7 +13,6 @@ from loom.errors import Invalid
 from loom.ids import Instant, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.failures.text import PARTIAL, format_count
-from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.store.argument_check import format_parameters
 from loom.kernel.text.events import shorten
 from loom_event_store.console import charts
@@ -21,6 +20,7 @@ from loom_event_store.console.attention import show_failures
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
 from loom_event_store.console.visit import Visit
+from loom_event_store.console.workers import drop_gone, is_polling, judge, read_workers, show_best
 from loom_event_store.storage.stats import DAY, Tally
 from loom_event_store.storage.store import locate_stats
 from loom_servicekit.pages.frame import Page
@@ -29,7 +29,6 @@ from loom_servicekit.pages.parts import (
     show_command,
     show_empty,
     show_header,
-    show_status,
     show_table,
     show_time,
     tone_of,
@@ -52,7 +51,8 @@ async def make_workflows(visit: Visit) -> Page:
         totals[tally.workflow].append(tally)
     failures = await visit.store.ask(c.ListFailures(namespace=visit.namespace, limit=CAUSES_MAX))
     names = sorted({*versions, *totals, *(group.workflow for group in failures.items)})
-    rows = [_show_row(visit, name, versions[name], totals[name], failures) for name in names]
+    workers = await read_workers(visit)
+    rows = [await _show_row(visit, name, versions[name], totals[name], failures, workers) for name in names]
     columns = ("Workflow", "Workers", "Queue", "Unresolved", ">Started", ">Completed", ">Failed", ">Median duration")
     empty = show_empty("No workflows yet", "Start a worker:", _show_run(visit), icon="Workflows")
     main = (
@@ -79,8 +79,9 @@ async def make_workflow(visit: Visit) -> Page:
         Buttons(visit.request).to_start(visit.namespace, name, newest.queue if newest else None),
     )
     trail = [a(href=section_of(WORKFLOWS, visit.namespace))["Workflows"]]
+    badge = await _show_workers(visit, known.items, await read_workers(visit))
     main = (
-        show_header(name, trail=trail, badge=_show_workers(known.items, known.now), about=summary, actions=actions),
+        show_header(name, trail=trail, badge=badge, about=summary, actions=actions),
         rest and show_card(None, div(".docstring")[rest], id="docstring"),
         await _show_charts(visit, name, known.now),
         _show_causes(visit, failures),
@@ -98,8 +99,13 @@ async def _read_versions(visit: Visit, workflow: str | None) -> c.Workflows:
     return found
 
 
-def _show_row(
-    visit: Visit, name: str, versions: Sequence[c.KnownWorkflow], totals: Sequence[Tally], failures: c.Failures
+async def _show_row(
+    visit: Visit,
+    name: str,
+    versions: Sequence[c.KnownWorkflow],
+    totals: Sequence[Tally],
+    failures: c.Failures,
+    workers: c.Workers,
 ) -> Element:
     started, completed, failed = (
         sum(tally.number for tally in totals if tally.measure == measure)
@@ -111,7 +117,7 @@ def _show_row(
         td(".workflow-name")[
             a(href=workflow_of(visit.namespace, name))[name], div(".quiet")[shorten(summary, SUMMARY_CHARS_MAX)]
         ],
-        td[_show_workers(versions, failures.now)],
+        td[await _show_workers(visit, versions, workers)],
         td[[(", " if n else "", a(href=queue_of(visit.namespace, queue))[queue]) for n, queue in enumerate(queues)]],
         td[list(_show_unresolved(visit, name, failures))],
         td(".number")[f"{started:,}"],
@@ -131,10 +137,17 @@ def _show_unresolved(visit: Visit, name: str, failures: c.Failures) -> Iterator[
             yield div[a(class_=f"marked nowrap tone-{tone_of(status)}", href=address)[f"{count} {status}"]]
 
 
-def _show_workers(versions: Sequence[c.KnownWorkflow], now: Instant) -> Element:
-    """Look back ten minutes, because a worker doesn't poll while it is full."""
-    is_polled = any(item.polled_at is not None and now - item.polled_at < VERSION_SEEN_MS for item in versions)
-    return show_status("active") if is_polled else show_status("no worker", "wanted")
+async def _show_workers(visit: Visit, versions: Sequence[c.KnownWorkflow], workers: c.Workers) -> Element:
+    """`workers`: those of the namespace. Only a queue with a busy one can have a worker that doesn't poll."""
+    if any(is_polling(item.polled_at, workers.now) for item in versions):
+        return show_best(["active"])
+    queues = {each.queue for each in workers.items if judge(each, workers.now) == "busy"}
+    found = [await _read_own(visit, item) for item in versions[:VERSIONS_SHOWN] if workers.more or item.queue in queues]
+    return show_best(judge(each, own.now) for own in found for each in own.items)
+
+
+async def _read_own(visit: Visit, item: c.KnownWorkflow) -> c.Workers:
+    return drop_gone(await read_workers(visit, item.queue, str(WorkflowKey(item.workflow, item.code_version))))
 
 
 async def _show_charts(visit: Visit, name: str, now: Instant) -> Node:
@@ -176,8 +189,7 @@ async def _show_versions(visit: Visit, known: c.Workflows) -> Element:
 
 
 async def _name_workers(visit: Visit, item: c.KnownWorkflow) -> Node:
-    key = str(WorkflowKey(item.workflow, item.code_version))
-    found = await visit.store.ask(c.ListWorkers(namespace=visit.namespace, queue=item.queue, workflow_key=key))
+    found = await _read_own(visit, item)
     names = [div(".mono.nowrap")[shorten(worker.owner, OWNER_CHARS_MAX)] for worker in found.items[:WORKERS_NAMED]]
     others = len(found.items) - WORKERS_NAMED
     return [names or "none", others > 0 and f"and {format_count(others, found.more)} more"]

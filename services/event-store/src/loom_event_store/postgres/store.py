@@ -20,6 +20,7 @@ from loom.kernel.model.heads import RefusalRow
 from loom.kernel.model.hints import Envelope
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.park import append_stamped
+from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
 from loom_event_store.polls.waiting_claims import WaitingClaims
@@ -194,7 +195,7 @@ class PostgresEventStore(SqlEventStore):
                 workflows, versions = zip(*(WorkflowKey.parse(poll.workflow) for poll in polls), strict=True)
                 place = {"namespace": polls[0].namespace, "queue": polls[0].queue}
                 await at.run("write_versions", **place, workflows=workflows, code_versions=versions)
-            await at.run("forget_polls", kept_ms=POLLS_KEPT_MS)
+            await at.run("forget_polls", kept_ms=POLLS_KEPT_MS, span_ms=VERSION_SEEN_MS)
 
         await self._database.run(work)
 

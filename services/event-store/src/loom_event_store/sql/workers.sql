@@ -1,10 +1,23 @@
 -- Workers, as far as their polls show them.
 
 -- name: workers
-SELECT queue, worker AS owner, count(*) AS workflows, max(seen_at) AS polled_at FROM own.polls
- WHERE namespace = :namespace AND queue = coalesce(:queue, queue) AND workflow = coalesce(:workflow, workflow)
-   AND seen_at > :since
- GROUP BY queue, worker ORDER BY queue, worker LIMIT :limit;
+-- a worker that holds a lease may be too full to poll, so its last poll counts; reads up to 100000 executions
+WITH busy AS (
+    SELECT queue, owner, count(*) AS running FROM (
+        SELECT queue, owner FROM own.heads
+         WHERE namespace = :namespace AND queue = coalesce(:queue, queue) AND queue IS NOT NULL AND status = 'running'
+           AND grant_hash IS NOT NULL AND lease_until > :now
+         LIMIT 100000
+    ) AS owned GROUP BY queue, owner
+), polled AS (
+    SELECT queue, worker AS owner, workflow, seen_at, max(seen_at) OVER (PARTITION BY queue, worker) AS last_at
+      FROM own.polls WHERE namespace = :namespace AND queue = coalesce(:queue, queue) AND seen_at > 0
+)
+SELECT queue, owner, count(*) AS workflows, max(seen_at) AS polled_at, coalesce(max(running), 0) AS running
+  FROM polled LEFT JOIN busy USING (queue, owner)
+ WHERE workflow = coalesce(:workflow, workflow)
+   AND seen_at > CASE WHEN running > 0 THEN last_at ELSE :now END - :span_ms
+ GROUP BY queue, owner ORDER BY queue, owner LIMIT :limit;
 
 -- name: busy
 -- workers that know this workflow and its replay rules, and own an execution of the queue; reads up to 10000 executions
@@ -54,7 +67,24 @@ ON CONFLICT (namespace, queue, workflow, worker) DO UPDATE SET
     quarantine_seen_at = coalesce(excluded.quarantine_seen_at, there.quarantine_seen_at);
 
 -- name: forget_polls (postgres)
-DELETE FROM own.polls WHERE greatest(seen_at, quarantine_seen_at) < own.instant() - :kept_ms;
+-- keeps the last polls of an owner, which may have been full for hours. The search for its lease ends at the first one.
+DELETE FROM own.polls WHERE greatest(seen_at, quarantine_seen_at) < own.instant() - :kept_ms AND (
+    SELECT 1 FROM own.heads
+     WHERE namespace = polls.namespace AND queue = polls.queue AND owner = polls.worker AND status = 'running'
+       AND grant_hash IS NOT NULL AND lease_until > own.instant() AND NOT EXISTS (
+            SELECT 1 FROM own.polls AS later
+             WHERE later.namespace = polls.namespace AND later.queue = polls.queue AND later.worker = polls.worker
+               AND later.seen_at > polls.seen_at + :span_ms)
+     LIMIT 1
+) IS NULL;
 
 -- name: forget_polls (sqlite)
-DELETE FROM polls WHERE max(seen_at, ifnull(quarantine_seen_at, 0)) < :before;
+-- keeps the last polls of an owner, which may have been full for hours. The search for its lease ends at the first one.
+DELETE FROM polls WHERE max(seen_at, ifnull(quarantine_seen_at, 0)) < :now - :kept_ms AND NOT EXISTS (
+    SELECT 1 FROM heads INDEXED BY heads_owned
+     WHERE namespace = polls.namespace AND queue = polls.queue AND queue IS NOT NULL AND owner = polls.worker
+       AND status = 'running' AND grant_hash IS NOT NULL AND lease_until > :now AND NOT EXISTS (
+            SELECT 1 FROM polls AS later
+             WHERE later.namespace = polls.namespace AND later.queue = polls.queue AND later.worker = polls.worker
+               AND later.seen_at > polls.seen_at + :span_ms)
+);

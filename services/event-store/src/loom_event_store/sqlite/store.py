@@ -22,6 +22,7 @@ from loom.kernel.model.hints import Envelope
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.park import append_stamped
+from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
 from loom.tracing import current, current_length
@@ -150,7 +151,7 @@ class SqliteEventStore(SqlEventStore):
                 workflow, version = WorkflowKey.parse(poll.workflow)
                 place = {"namespace": poll.namespace, "queue": poll.queue}
                 at.statements.run("write_version", **place, workflow=workflow, code_version=version, seen_at=at.tx.now)
-            at.statements.run("forget_polls", before=at.tx.now - POLLS_KEPT_MS)
+            at.statements.run("forget_polls", now=at.tx.now, kept_ms=POLLS_KEPT_MS, span_ms=VERSION_SEEN_MS)
 
         await self._write(work, flush=False)
 

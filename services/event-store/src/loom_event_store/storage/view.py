@@ -351,9 +351,9 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
         wanted = {"queue": call.queue, "workflow": call.workflow, "code_version": call.code_version, "since": since}
         return self._all("workflows", _workflow_from, namespace=call.namespace, **wanted, skipped=skipped, limit=limit)
 
-    def workers(self, call: c.ListWorkers, since: Instant, limit: int) -> tuple[c.KnownWorker, ...]:
-        wanted = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow_key, "since": since}
-        return self._all("workers", _worker_from, **wanted, limit=limit)
+    def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
+        wanted = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow_key}
+        return self._all("workers", _worker_from, **wanted, now=now, span_ms=span_ms, limit=limit)
 
     def busy(self, head: Head, now: Instant) -> int:
         wanted = {"namespace": head.namespace, "queue": head.queue, "workflow": head.workflow_key}
@@ -372,7 +372,7 @@ def _workflow_from(row: Row) -> c.KnownWorkflow:
 
 
 def _worker_from(row: Row) -> c.KnownWorker:
-    return c.KnownWorker(queue=row["queue"], owner=row["owner"], workflows=row["workflows"], polled_at=row["polled_at"])
+    return c.KnownWorker(**{name: row[name] for name in ("queue", "owner", "workflows", "polled_at", "running")})
 
 
 def _instant_from(row: Row) -> Instant:

@@ -347,8 +347,9 @@ class Rows(RateRows, ScheduleRows, FailureRows):
     def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
         return list_known(self.versions, self.polls, self.descriptions, call, since)[skipped : skipped + limit]
 
-    def workers(self, call: c.ListWorkers, since: Instant, limit: int) -> tuple[c.KnownWorker, ...]:
-        return list_polling(self.polls, call, since)[:limit]
+    def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
+        owned = (head for head in self._list_queued() if head.namespace == call.namespace and head.holds_lease(now))
+        return list_polling(self.polls, owned, call, now, span_ms)[:limit]
 
     def busy(self, head: Head, now: Instant) -> int:
         place = (head.namespace, head.queue)

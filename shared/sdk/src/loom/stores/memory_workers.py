@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from itertools import groupby
 
 from loom.ids import Instant, Namespace, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.model.heads import Head
 
 Version = tuple[Namespace, str, str, str]
 """A namespace, a queue, a workflow and its version."""
@@ -34,19 +35,24 @@ def list_known(
     return tuple(_build_item(key, polled_at[key], descriptions.get(key)) for key in listed)
 
 
-def list_polling(polls: Polls, call: c.ListWorkers, since: Instant) -> tuple[c.KnownWorker, ...]:
-    """Return everything that `View.workers` has for the call."""
-    times = defaultdict[tuple[str, str], list[Instant]](list)
+def list_polling(
+    polls: Polls, owned: Iterable[Head], call: c.ListWorkers, now: Instant, span_ms: int
+) -> tuple[c.KnownWorker, ...]:
+    """Return everything that `View.workers` has for the call. `owned`: the namespace's heads with a lease."""
+    running = Counter((head.queue, head.owner) for head in owned)
+    times = defaultdict[tuple[str, str], dict[str, Instant]](dict)
     for (namespace, queue, workflow, quarantined, owner), (seen, _) in polls.items():
-        is_wanted = (
-            namespace == call.namespace and call.queue in (None, queue) and call.workflow_key in (None, workflow)
-        )
-        if is_wanted and not quarantined and seen > since:
-            times[queue, owner].append(seen)
-    return tuple(
-        c.KnownWorker(queue=queue, owner=owner, workflows=len(seen), polled_at=max(seen))
-        for (queue, owner), seen in sorted(times.items())
-    )
+        if namespace == call.namespace and call.queue in (None, queue) and not quarantined:
+            times[queue, owner][workflow] = seen
+    workers = []
+    for (queue, owner), last in sorted(times.items()):
+        count = running[queue, owner]
+        since = (max(last.values()) if count else now) - span_ms
+        if found := [at for key, at in last.items() if at > since and call.workflow_key in (None, key)]:
+            workers.append(
+                c.KnownWorker(queue=queue, owner=owner, workflows=len(found), polled_at=max(found), running=count)
+            )
+    return tuple(workers)
 
 
 def _read_last_poll(polls: Polls, version: Version) -> Instant | None:

@@ -96,13 +96,15 @@ class KnownWorker:
     """A worker that has polled a queue.
 
     `queue`: that queue. `owner`: the worker's name. `workflows`: for how many versions of workflows it has polled.
-    `polled_at`: when it last did, in milliseconds since 1970.
+    `polled_at`: when it last did, in milliseconds since 1970. `running`: how many leases it holds in the
+    queue. A worker that runs none and hasn't polled for a minute has stopped.
     """
 
     queue: str
     owner: str
     workflows: int
     polled_at: Instant
+    running: int = 0
 
 
 @lenient_dataclass
@@ -116,7 +118,7 @@ class Workers:
 
 @strict_dataclass
 class ListWorkers(Query[Workers]):
-    """List the workers that have polled in the last ten minutes. A worker doesn't poll while all its slots are taken.
+    """List the workers that have polled in the last ten minutes, or run an execution. A full worker doesn't poll.
 
     `queue`: list only the workers of this queue. `workflow_key`: list only those that have polled for this
     `name@version`.

@@ -44,5 +44,5 @@ def list_workflows(view: View, call: c.ListWorkflows, limits: Limits) -> c.Workf
 def list_workers(view: View, call: c.ListWorkers, limits: Limits) -> c.Workers:
     """Return the first `limit` workers."""
     now = view.now()
-    found = view.workers(call, Instant(now - VERSION_SEEN_MS), call.limit + 1)
+    found = view.workers(call, now, VERSION_SEEN_MS, call.limit + 1)
     return c.Workers(now=now, items=found[: call.limit], more=len(found) > call.limit)

@@ -217,8 +217,11 @@ class View(FlowControlView, Protocol):
     def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
         """Return by workflow and queue the `newest_version`, and then others for which workers have polled since."""
 
-    def workers(self, call: c.ListWorkers, since: Instant, limit: int) -> tuple[c.KnownWorker, ...]:
-        """Return the workers that have polled since, by queue and name. Quarantine polls don't count."""
+    def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
+        """Return the workers that have polled within the span, by queue and name. Quarantine polls don't count.
+
+        The span ends at `now`. If a worker holds a lease, its span ends at its last poll.
+        """
 
     def busy(self, head: Head, now: Instant) -> int:
         """Count the workers that could run this execution and own others of its queue at `now`."""
