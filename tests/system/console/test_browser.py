@@ -1,8 +1,14 @@
 from __future__ import annotations
 
+import re
+from dataclasses import dataclass
+
 from playwright.async_api import Page, Request, expect
 
+import loom
 from loom.kernel import calls as c
+from loom.worker.schemas import describe_workflow
+from loom_conformance.harness import mint_grant_secret
 from tests.fixtures.console_server import ConsoleServer
 from tests.fixtures.kernel.drivers import StoreHarness, event, message
 
@@ -65,3 +71,36 @@ async def test_a_live_update_leaves_the_reader_alone(harness, page, console_serv
     await expect(page.get_by_role("link", name="new-2")).to_be_attached()
     await page.keyboard.type("new-2\n")
     await expect(page).to_have_title("new-2 · Loom")
+
+
+@dataclass(frozen=True)
+class Options:
+    dry_run: bool = False
+    batch: int = 10
+
+
+CAREFUL = Options(dry_run=True)
+
+
+@loom.workflow
+async def purge(ctx: loom.Context, options: Options = CAREFUL) -> None:
+    """Delete nothing, unless somebody asks for it."""
+
+
+async def test_the_start_form_does_not_reset_the_other_members_of_a_default(harness, page, console_server):
+    """Another `batch` alone would turn the dry run into a real one."""
+    at = {"namespace": "shop", "queue": "default"}
+    harness.do(c.DescribeWorkflows(**at, items=(describe_workflow(purge),)))
+    harness.do(c.ClaimRunnable(**at, workflows=("purge@0",), max=1, grant_secret=mint_grant_secret(), owner="w"))
+    await page.goto(f"{console_server.url}/console/workflow/shop?name=purge")
+    await page.get_by_role("link", name="Start").click()
+    await page.get_by_label("batch").fill("500")
+
+    await page.get_by_role("button", name="Start").click()
+
+    await expect(page.locator(".fault")).to_contain_text("dry_run must be filled in too")
+    await expect(page.get_by_label("dry_run")).to_be_focused()
+    assert harness.store.rows.heads == {}
+    await page.get_by_label("dry_run").select_option("true")
+    await page.get_by_role("button", name="Start").click()
+    await expect(page.locator("#values")).to_contain_text(re.compile(r'"dry_run": ?true,\s*"batch": ?500'))

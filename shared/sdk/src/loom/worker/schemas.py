@@ -14,8 +14,17 @@ from loom.client.payloads.annotations import locate_adapter, read_annotation, re
 from loom.kernel import calls as c
 from loom.kernel.model.pages import size_of
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.store.argument_check import OTHER_NAME, OTHER_TYPE, POSITIONAL, POSITIONAL_ONLY, REST, UNCHECKED
+from loom.kernel.store.argument_check import (
+    OTHER_NAME,
+    OTHER_TYPE,
+    POSITIONAL,
+    POSITIONAL_ONLY,
+    PRESET,
+    REST,
+    UNCHECKED,
+)
 from loom.kernel.store.validation import text_form
+from loom.worker.presets import is_record, outline_default
 from loom.worker.registry import Workflow
 from loom.worker.schema_gaps import WithHiddenChoices, may_accept_more
 
@@ -50,13 +59,24 @@ def _arrange(parameters: list[Parameter], schemas: Mapping[str, Any]) -> dict[st
     only = [each.name for each in named if each.kind is each.POSITIONAL_ONLY]
     return {
         "type": "object",
-        "properties": {each.name: schemas.get(each.name, {}) for each in named},
+        "properties": {each.name: _add_preset(schemas.get(each.name, {}), each.default) for each in named},
         "required": [each.name for each in named if each.default is each.empty],
         "additionalProperties": packed.get(Parameter.VAR_KEYWORD, False),
         POSITIONAL: [each.name for each in named if each.kind is not each.KEYWORD_ONLY],
         **({POSITIONAL_ONLY: only} if only else {}),
         **({REST: packed[Parameter.VAR_POSITIONAL]} if Parameter.VAR_POSITIONAL in packed else {}),
     }
+
+
+def _add_preset(schema: dict[str, Any], default: object) -> dict[str, Any]:
+    """Name the members that a value must have, or it would silently differ from this default in them."""
+    has_members = is_record(default) or (isinstance(default, Mapping) and len(default) > 0)
+    preset = has_members and _may_have_members(schema) and outline_default(default)
+    return {**schema, PRESET: preset} if preset else schema
+
+
+def _may_have_members(schema: dict[str, Any]) -> bool:
+    return "$ref" in schema or "properties" in schema or any(map(_may_have_members, schema.get("anyOf", ())))
 
 
 def _generate(annotations: Mapping[str, Any], mode: JsonSchemaMode) -> tuple[dict[str, Any], dict[str, Any]]:
@@ -94,7 +114,11 @@ class _Generator(WithHiddenChoices):
         return {}
 
     def default_schema(self, schema: Any) -> JsonSchemaValue:
-        return self.generate_inner(schema["schema"])
+        generated, factory = self.generate_inner(schema["schema"]), schema.get("default_factory")
+        if self.mode != "validation":
+            return generated
+        is_unknown = factory is not None and not isinstance(factory, type) and _may_have_members(generated)
+        return {**generated, PRESET: True} if is_unknown else _add_preset(generated, schema.get("default"))
 
     def generate_inner(self, schema: Any) -> JsonSchemaValue:
         generated = super().generate_inner(schema)

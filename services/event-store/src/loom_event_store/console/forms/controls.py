@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -26,7 +26,7 @@ class Controls:
         """Return the field's control with its label, or for an object those of its members."""
         if field.kind == "object":
             members = [self.show(member) for member in field.members.values()]
-            hint = [p(".hint")[text] for text in (field.hint, not field.is_required and _WHOLE) if text]
+            hint = [p(".hint")[text] for text in (field.hint, _explain_empty(field)) if text]
             return members and fieldset[legend[field.label, _show_kind(field)], hint, members]
         notes = {"hint": field.hint, "fault": self.faults.get(field.name)}
         shown = {f"{kind}-{field.name}": (kind, text) for kind, text in notes.items() if text}
@@ -56,6 +56,19 @@ class Controls:
         return input(common, value=text, spellcheck="false")
 
 
+def _explain_empty(field: Field) -> str:
+    """Say what becomes of the empty members of an optional object."""
+    if withheld := ", ".join(_list_withheld(field)):
+        return f"If you fill in any of these, also fill in {withheld}. Only the code has the default values."
+    return "" if field.is_required or any(member.is_preset for member in field.members.values()) else _WHOLE
+
+
+def _list_withheld(field: Field) -> Iterator[str]:
+    for member in field.members.values():
+        if member.is_withheld:
+            yield from _list_withheld(member) if member.kind == "object" else [member.label]
+
+
 def _show_kind(field: Field) -> Node:
     is_optional = field.is_nullable or not field.is_required
     words = ", ".join(filter(None, (_KINDS.get(field.kind), "optional" * is_optional)))
@@ -69,5 +82,5 @@ def _show_choice(choice: RawJson) -> str:
 
 def _show_default(field: Field) -> str | None:
     """Only the schemas of decisions have defaults. Those of workflows leave them out, because they may be secrets."""
-    default = field.schema.get("default")
+    default = (field.preset and field.preset.parse()) if field.is_preset else field.schema.get("default")
     return str(default) if isinstance(default, str | int | float) else None

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 from urllib.parse import quote
 from uuid import UUID
 
 from loom.kernel.model.raw_json import NULL, RawJson
-from loom.kernel.store.argument_check import UNCHECKED
+from loom.kernel.store.argument_check import PRESET, UNCHECKED
 
 FIELDS_MAX = 200  # further objects are typed as JSON, because models within models multiply
 DEPTH_MAX = 8  # of objects and references
@@ -34,6 +35,9 @@ class Field:
     """A control, or with the kind `object` a group of `members`. `name` is its name in the form.
 
     `schema` has its bounds. It is empty if a validator of the workflow may accept more than the schema says.
+
+    `is_preset`: the default of the object around it gives it another value than its class does. `preset` is that value,
+    or None if the schema withholds it.
     """
 
     name: str
@@ -42,9 +46,16 @@ class Field:
     hint: str = ""
     is_required: bool = False
     is_nullable: bool = False
+    is_preset: bool = False
+    preset: RawJson | None = None
     choices: tuple[RawJson, ...] = ()
     members: Mapping[str, Field] = field(default_factory=dict)
     schema: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def is_withheld(self) -> bool:
+        """True if the field has to be filled in whenever the object around it is, or it would lose its preset."""
+        return self.is_preset and self.preset is None
 
     def walk(self) -> Iterator[Field]:
         """Yield this field and all below it."""
@@ -60,32 +71,58 @@ def make_field(name: str, label: str, schema: Any) -> Field:
     return _Maker(definitions, _drop_unchecked(definitions)).make(blank, schema)
 
 
+class _Default(NamedTuple):
+    """The default of a field. Unless `is_shown`, `value` is only its outline, as PRESET has it."""
+
+    value: Any
+    is_shown: bool
+
+    def locate_member(self, key: str, schema: Any) -> _Default | None:
+        """Return the member's value, or None if it has the default of its class."""
+        if self.value is True and not self.is_shown:
+            return self
+        if not isinstance(self.value, dict) or key not in self.value:
+            return None
+        is_usual = isinstance(schema, dict) and "default" in schema and schema["default"] == self.value[key]
+        return None if self.is_shown and is_usual else _Default(self.value[key], self.is_shown)
+
+
 @dataclass(slots=True)
 class _Maker:
     definitions: dict[str, Any]
     checked: dict[str, Any]  # the same without their unchecked parts
     count: int = 0
 
-    def make(self, blank: Field, schema: Any, within: tuple[str, ...] = (), *, is_checked: bool = True) -> Field:
+    def make(
+        self,
+        blank: Field,
+        schema: Any,
+        within: tuple[str, ...] = (),
+        default: _Default | None = None,
+        *,
+        is_checked: bool = True,
+    ) -> Field:
         """Fill in the JSON field `blank`. `within` has the references above it, and an empty text for each object."""
         self.count += 1
         if not isinstance(schema, dict) or len(within) > DEPTH_MAX:
             return blank
         blank = replace(blank, hint=blank.hint or _read(schema, "description", str))
         is_checked = is_checked and not schema.get(UNCHECKED)
+        default = default or _locate_default(schema)
         match schema:
             case {"$ref": str(reference)} if reference not in within:
                 target = self.definitions.get(reference.removeprefix("#/$defs/"))
-                return self.make(blank, target, (*within, reference), is_checked=is_checked)
+                return self.make(blank, target, (*within, reference), default, is_checked=is_checked)
             case {"anyOf": [only, {"type": "null"}] | [{"type": "null"}, only]}:
-                return self.make(replace(blank, is_nullable=True), only, (*within, ""), is_checked=is_checked)
+                return self.make(replace(blank, is_nullable=True), only, (*within, ""), default, is_checked=is_checked)
             case {"anyOf": [{"type": "number"}, {"type": "string"}, *rest]} if rest in _NULLS:
                 blank, schema = replace(blank, is_nullable=bool(rest)), _DECIMAL
             case {"type": "object", "properties": dict(members)} if self.count + len(members) <= FIELDS_MAX:
-                made = {
-                    key: self.make(_make_member(blank, key, schema), part, (*within, ""), is_checked=is_checked)
-                    for key, part in members.items()
-                }
+                made = {}
+                for key, part in members.items():
+                    preset = default.locate_member(key, part) if default else None
+                    member = _make_member(blank, key, schema)
+                    made[key] = _preset(self.make(member, part, (*within, ""), preset, is_checked=is_checked), preset)
                 return replace(blank, kind="object", members=made)
             case {"type": "array", "items": items} if not blank.hint:
                 blank = replace(blank, hint=self._describe_list(items))
@@ -102,6 +139,23 @@ class _Maker:
         required = _read(target, "required", list)
         names = [name + " (optional)" * (name not in required) for name in _read(target, "properties", dict)]
         return f"A list of objects with the members {', '.join(names[:FIELDS_MAX])}." if names else ""
+
+
+def _locate_default(schema: dict[str, Any]) -> _Default | None:
+    """The schemas of decisions show their defaults. Those of workflows only outline them."""
+    if "default" in schema:
+        return _Default(schema["default"], is_shown=True)
+    return _Default(schema[PRESET], is_shown=False) if PRESET in schema else None
+
+
+def _preset(member: Field, default: _Default | None) -> Field:
+    """A secret is shown as stars, which aren't its value."""
+    if default is None:
+        return member
+    if default.value is None or (default.is_shown and member.kind != "object" and not member.schema.get("writeOnly")):
+        with suppress(ValueError):  # a number is too large for a float
+            return replace(member, is_preset=True, preset=RawJson.of(default.value))
+    return replace(member, is_preset=True)
 
 
 def _drop_unchecked(schema: Any) -> Any:

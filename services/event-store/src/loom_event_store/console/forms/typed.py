@@ -24,6 +24,7 @@ _NUMBERS = {
     "integer": (re.compile(r"[+-]?[0-9]{1,4000}"), "a whole number, such as 12"),
     "number": (re.compile(r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([eE][+-]?[0-9]{1,3})?"), "a number, such as 12.5"),
 }
+_WITHHELD = "must be filled in too, or it would lose the default that it has in the code"
 _JSON_DEPTH_MAX = Limits().depth_carried - DEPTH_MAX
 
 
@@ -58,10 +59,8 @@ def locate_value(field: Field, typed: Mapping[str, str]) -> RawJson | None:
 
 def _read(field: Field, typed: Mapping[str, str], faults: dict[str, str]) -> RawJson | None:
     is_empty = not any(_read_text(each, typed) for each in field.walk())
-    if is_empty and not field.is_required:
-        return None
-    if is_empty and field.is_nullable:
-        return NULL
+    if is_empty and not field.is_withheld and (field.preset or field.is_nullable or not field.is_required):
+        return field.preset or (NULL if field.is_required else None)
     if field.kind == "object":
         values = {key: _read(member, typed, faults) for key, member in field.members.items()}
         return RawJson("{" + ",".join(f"{RawJson.of(key)}:{value}" for key, value in values.items() if value) + "}")
@@ -82,7 +81,7 @@ def _read_text(field: Field, typed: Mapping[str, str]) -> str:
 def _convert(field: Field, text: str) -> RawJson:
     """Raises ValueError with the rest of a sentence about the field."""
     if not text:
-        raise ValueError("is required")
+        raise ValueError(_WITHHELD if field.is_withheld else "is required")
     if field.kind == "json":
         return _check_shape(field, _check_json(text))
     if field.kind == "choice":

@@ -20,6 +20,7 @@ REST = "x-rest"  # the schema of further arguments in a list
 UNCHECKED = "x-unchecked"  # a validator may accept other values here
 OTHER_TYPE = "x-other-type"  # `object` or `array`, which a worker accepts for this single value, too
 OTHER_NAME = "x-other-name"  # of a member with an alias
+PRESET = "x-preset"  # the members in which a default differs from its class: true, null, or their own members
 
 FAULTS_MAX = 10
 SIMILAR = 0.8  # from this ratio on, an unknown member counts as a misspelling
