@@ -4,6 +4,7 @@ import asyncio
 import json
 import os
 import pickle
+import re
 import runpy
 import subprocess
 import sys
@@ -22,8 +23,10 @@ from pydantic_ai.models.function import AgentInfo, FunctionModel
 import loom
 from loom.agents import pydantic_ai as adapter
 from loom.agents.pydantic_ai import LoomDurability, read_text
+from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_2, REPLAY_3
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text import tracebacks
 from loom.testing import Loom, run_virtually
 from loom.worker.context import current_context
 from tests.fixtures.sdk import released_agent
@@ -267,3 +270,44 @@ def test_the_adapter_names_the_missing_framework(monkeypatch: pytest.MonkeyPatch
 
     with pytest.raises(ImportError, match="install pydantic-ai-slim"):
         runpy.run_path(adapter.__file__)
+
+
+def check_place_of_failed_request(caplog: pytest.LogCaptureFixture, depth: int) -> None:
+    """Let a model fail below this many frames of its installed package."""
+    vendor: dict[str, Any] = {"depth": depth}
+    source = "async def ask(*_): f(depth)\ndef f(n): g(n)\ndef g(n): f(n - 1) if n else open('/no/such/file')"
+    exec(compile(source, "/venv/site-packages/vendor/api.py", "exec"), vendor)
+    agent = Agent(FunctionModel(vendor["ask"]), name="guide", capabilities=[LoomDurability[None]()])
+
+    @loom.workflow
+    async def advise(ctx: loom.Context) -> None:
+        await agent.run("Where to?")
+
+    async def scenario() -> c.Needs:
+        async with Loom() as env:
+            env.work(advise)
+            await env.client.start(advise.options(id="advice"))
+            await env.until("advice", "failed", "blocked")
+            return await env.memory.ask(c.ListNeeds())
+
+    (need,) = run_virtually(scenario).items
+
+    assert (need.failure.error, need.failure.source) == ("FileNotFoundError", 'await agent.run("Where to?")')
+    (line,) = [record.getMessage().splitlines()[0] for record in caplog.records if record.levelname == "ERROR"]
+    assert line.startswith("advice failed: ")
+    assert line.endswith(need.failure.place)
+    assert not any("hooks.py" in record.getMessage().splitlines()[0] for record in caplog.records)
+
+
+@pytest.mark.parametrize("depth", [0, 100])
+def test_a_failed_model_request_is_placed_on_the_line_that_ran_the_agent(caplog, depth):
+    """Its step has only frames of Loom, the framework and the vendor. A deep traceback is stored without its middle."""
+    check_place_of_failed_request(caplog, depth)
+
+
+def test_a_place_in_loom_is_noticed(caplog, monkeypatch):
+    """Negative control for the test above."""
+    monkeypatch.setattr(tracebacks, "_IN_LOOM", re.compile("(.*/loom/worker/)"))
+
+    with pytest.raises(AssertionError):
+        check_place_of_failed_request(caplog, 0)

@@ -9,6 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 import loom
+from loom.client.failures import TRACEBACK_CHARS_MAX, describe_exception
 from loom.kernel import calls as c
 from loom.kernel.explain.origins import read_origin
 from loom.kernel.model.raw_json import encode
@@ -117,6 +118,9 @@ def test_a_handled_failure_of_a_child_needs_nobody():
         (["C:\\shop\\orders.py", "C:\\Python\\Lib\\json\\decoder.py"], "orders.py"),
         (["/v/lib/python3.12/site-packages/shop/a.py", "/v/lib/python3.12/site-packages/httpx/b.py"], "a.py"),
         (["/v/lib/python3.12/site-packages/loom/worker/steps.py", "/srv/loom/orders.py"], "orders.py"),
+        (["/src/loom/worker/steps.py", "/src/loom/hooks.py", "/v/site-packages/shop/a.py"], "a.py"),
+        (["/v/site-packages/loom/worker/steps.py", "/srv/loom/agents/a.py", "/srv/loom/hooks.py"], "hooks.py"),
+        (["/v/site-packages/loom/agents/openai.py", "/v/site-packages/agents/run.py", "/srv/tools.py"], "tools.py"),
     ],
 )
 def test_the_place_is_in_the_users_code(files, place):
@@ -126,3 +130,29 @@ def test_the_place_is_in_the_users_code(files, place):
     traceback = f"Traceback (most recent call last):\n{frames}Oops: {message}\n"
 
     assert read_origin({"type": "Oops", "message": message, "traceback": traceback}).place == f"{place}:1 in f"
+
+
+def test_a_long_traceback_keeps_the_users_line():
+    """A framework's frames, or a long message, would push it out."""
+    try:
+        raise ValueError("x" * 20_000)
+    except ValueError as error:
+        described = describe_exception(error)
+
+    assert len(described["traceback"]) <= TRACEBACK_CHARS_MAX
+    assert read_origin(described).source == 'raise ValueError("x" * 20_000)'
+
+
+@pytest.mark.parametrize(
+    ("how", "begins", "ends"),
+    [
+        ("step", "it failed: charge: Declined at ", " in charge"),
+        ("bug", "it is blocked: KeyError at ", " in pay `{}[how]`"),
+    ],
+)
+def test_the_workers_error_begins_with_the_execution_and_the_line(how, begins, ends, caplog):
+    run_virtually(lambda: _run(how))
+
+    (line,) = [record.getMessage().splitlines()[0] for record in caplog.records if record.levelname == "ERROR"]
+    assert line.startswith(f"{begins}{__file__}:")
+    assert line.endswith(ends)

@@ -146,5 +146,9 @@ class Credential:
     def execution(self) -> ExecutionRef:
         return ExecutionRef(namespace=self.namespace, execution_id=self.execution_id, incarnation=self.incarnation)
 
+    def __str__(self) -> str:
+        """Return the execution's id, which is the subject of a worker's log lines."""
+        return self.execution_id
+
     def __repr__(self) -> str:
         return f"Credential({self.namespace}/{self.execution_id}@{self.incarnation}, token={self.token.display})"

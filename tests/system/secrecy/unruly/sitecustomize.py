@@ -20,7 +20,7 @@ def _print_whole(credential: Credential) -> str:
     return f"Credential({credential.execution_id}, {credential.grant_secret})"
 
 
-Credential.__repr__ = _print_whole  # type: ignore[method-assign]
+Credential.__repr__ = Credential.__str__ = _print_whole  # type: ignore[method-assign]
 codec._invalid = lambda error: Invalid(str(error))
 tracing.record_refusal = _record_details
 postgres._forget_row = lambda error: None

@@ -10,9 +10,11 @@ from typing import Any
 from loom.client.payloads.plain import encode_plain
 from loom.errors import ChildFailed, StepFailed
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.tracebacks import HEADER, cut_causes, list_frames, locate_frame
 
 MESSAGE_CHARS_MAX = 2_000
 TRACEBACK_CHARS_MAX = 8_000
+OUTER_FRAMES = 8  # enough to reach an agent's adapter from the worker
 DETAILS_CHARS_MAX = 4_000
 CAUSES_MAX = 5  # of an exception; its chain of causes may be a cycle
 
@@ -32,7 +34,7 @@ def describe_exception(error: BaseException) -> dict[str, Any]:
         "type": type(error).__name__,
         "message": _head(_message_of(error), MESSAGE_CHARS_MAX),
         "details": _details_of(error),
-        "traceback": _tail(_traceback_of(error), TRACEBACK_CHARS_MAX),
+        "traceback": _shorten_traceback(_readable(_traceback_of(error))),
     }
 
 
@@ -74,6 +76,18 @@ def _traceback_of(error: BaseException) -> str:
         return "".join(traceback.format_exception(error))
     except RAISED_BY_USERS:
         return "".join(traceback.format_tb(error.__traceback__))
+
+
+def _shorten_traceback(text: str) -> str:
+    """Return the end. If that would place the error elsewhere, put the outermost frames and the user's before it."""
+    if len(text) <= TRACEBACK_CHARS_MAX:
+        return text
+    end, last = _tail(text, TRACEBACK_CHARS_MAX), cut_causes(text)
+    if (own := locate_frame(last)) == locate_frame(cut_causes(end)):
+        return end
+    frames = dict.fromkeys(filter(None, (*list_frames(last)[:OUTER_FRAMES], own)))
+    kept = _head(HEADER + "".join(frame.format() for frame in frames), TRACEBACK_CHARS_MAX // 2)
+    return kept + _tail(last, TRACEBACK_CHARS_MAX - len(kept))
 
 
 def _details_of(error: BaseException) -> RawJson | None:

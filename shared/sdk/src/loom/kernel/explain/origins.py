@@ -20,6 +20,7 @@ from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.store.view import View
 from loom.kernel.text.events import format_block, shorten
+from loom.kernel.text.tracebacks import cut_causes, locate_frame
 
 FAILURES_READ, EVENTS_SEARCHED = 10, 1_000
 """The step or child that ended an execution is looked for in this many failures, among this many last events."""
@@ -32,12 +33,9 @@ NAME_CHARS_MAX, MESSAGE_CHARS_MAX = 120, 300
 READ_CHARS_MAX = 10_000  # of a message or traceback; Loom's workers write less, but other engines may not
 
 _WRAPPERS = ("StepFailed", "ChildFailed")  # their message is `name: Type: message`
-_FRAME = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?$', re.MULTILINE)
 _FIRST_OF_GROUP = re.compile(r"^( +)\+-\+-+ 1 -+\n((?:\1  (?!\+-{4}).*\n)+)", re.MULTILINE)
 _RAISED = re.compile(r"^(?:[\w.<>]+\.)?(\w+)(?:: (.*))?$", re.MULTILINE)
 _BLOCK = re.compile(r"(?:(\S+): )??([A-Z_]\w*|\w+(?= at ))(?: at (.+?):(\d+) in (\S+)(?: `(.*?)`)?)?: (.*)", re.DOTALL)
-_NOT_OWN = re.compile(r"^<frozen |/(loom/(worker|client|kernel)|pydantic)/|/(python3\.\d+t?|Lib)/(?!\w+-packages)")
-_INSTALLED = re.compile(r"/(site|dist)-packages/")
 
 
 class OriginView(View, Protocol):
@@ -83,7 +81,7 @@ def read_origin(failure: Any) -> Origin:
     while error in _WRAPPERS and len(parts := message.split(": ", 2)) > 1 and len(through) <= DEPTH_MAX:
         through.append(parts[0])
         error, message = parts[1].removesuffix(":"), "".join(parts[2:])
-    return _make_origin(error, message, _locate_frame(traceback), tuple(through))
+    return _make_origin(error, message, locate_frame(cut_causes(traceback)), tuple(through))
 
 
 def _read_lead(failures: list[Event]) -> _Lead:
@@ -129,21 +127,9 @@ def _read_raised(failure: Any) -> _Raised:
         if not found:
             break
         traceback = re.sub(rf"(?m)^{found[1]}  (?:[|+] ?)?", "", found[2])
-        if last := _RAISED.search(_cut_causes(traceback)):
+        if last := _RAISED.search(cut_causes(traceback)):
             raised = _Raised(last[1], last[2] or "", traceback)
     return raised._replace(traceback=raised.traceback.replace(f": {raised.message}\n", "\n"))  # it may quote frames
-
-
-def _cut_causes(traceback: str) -> str:
-    return traceback.rpartition("Traceback (most recent call last):\n")[2]
-
-
-def _locate_frame(traceback: str) -> tuple[str, ...] | None:
-    """Return the innermost frame of the user's own code. If that is installed as a package, the outermost."""
-    every = [(file.replace("\\", "/"), *rest) for file, *rest in _FRAME.findall(_cut_causes(traceback))]
-    frames = [frame for frame in every if not _NOT_OWN.search(frame[0])]
-    own = [frame for frame in frames if not _INSTALLED.search(frame[0])]
-    return own[-1] if own else next(iter(frames), None)
 
 
 def _read_block(wait: OperatorWait) -> Origin:

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-import re
-import sysconfig
 import traceback
-from pathlib import Path
 
 import pydantic
 
 from loom.client.failures import describe_exception
 from loom.errors import ChildFailed, Invalid, LoopRunning, NotReplaySafe, StepFailed, TooLarge, UnsupportedValue
+from loom.kernel.text.tracebacks import locate_frame
 from loom.misuse import as_misuse, is_misuse
 from loom.worker.effects.outcomes import ResultTooLarge
 
@@ -18,14 +16,6 @@ MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to hold the
 
 _BUILT_IN = (TypeError, AttributeError, NameError, LookupError, ImportError, AssertionError, RecursionError)
 _OF_LOOM = (pydantic.ValidationError, ResultTooLarge, TooLarge, LoopRunning, NotReplaySafe, UnsupportedValue)
-_PLACE = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?$', re.MULTILINE)
-_NOT_OWN = (
-    str(Path(__file__).parents[2]),  # the package `loom`
-    str(Path(pydantic.__file__).parent),
-    sysconfig.get_path("stdlib"),
-    "<frozen ",
-)
-_INSTALLED = re.compile(r"[/\\](site|dist)-packages[/\\]")
 
 
 def is_bug(error: BaseException) -> bool:
@@ -61,15 +51,16 @@ def has_workflow_bug(error: BaseException) -> bool:
     return is_bug(error) and not isinstance(error, StepFailed | ChildFailed) and not is_misuse(error)
 
 
-def outline_error(error: BaseException) -> str:
+def outline_error(error: BaseException, *, with_source: bool = True) -> str:
     """Return the exception's type and the user's line of code in one line. Leaves out the message, which may have data.
 
-    For a failed step or child, these are the type and line of its own exception.
+    For a failed step or child, these are the type and line of its own exception. If that has no line of the user's, as
+    in an agent's call of its model, the line that awaited it counts.
     """
     text = "".join(traceback.format_tb(error.__traceback__))
     if not isinstance(error, StepFailed | ChildFailed):
-        return type(error).__name__ + _format_place(text)
-    return f"{error.name}: {error.type_name}{_format_place(error.traceback or text)}"
+        return type(error).__name__ + _format_place([text], with_source)
+    return f"{error.name}: {error.type_name}{_format_place([error.traceback, text], with_source)}"
 
 
 def explain_error(error: BaseException) -> str:
@@ -79,11 +70,8 @@ def explain_error(error: BaseException) -> str:
     return f"{outline_error(error)}: {' '.join(words)[:MESSAGE_CHARS_MAX]}"
 
 
-def _format_place(text: str) -> str:
-    """Return the innermost place in the user's own code. If it is installed as a package, the outermost is returned."""
-    places = [place for place in _PLACE.findall(text) if not place[0].startswith(_NOT_OWN)]
-    own = [place for place in places if not _INSTALLED.search(place[0])]
-    if not places:
-        return ""
-    file, line, function, source = own[-1] if own else places[0]
-    return f" at {file}:{line} in {function}" + (f" `{source}`" if source else "")
+def _format_place(tracebacks: list[str], with_source: bool) -> str:
+    """Return the place in the user's code from the first traceback that has one."""
+    for file, line, function, source in filter(None, map(locate_frame, tracebacks)):
+        return f" at {file}:{line} in {function}" + (f" `{source}`" if source and with_source else "")
+    return ""

@@ -708,7 +708,8 @@ class Run:
             await self._log.write(replace(terminal, payload=result.json, types=result.types))
         else:
             await self._log.write(failed_event(terminal, self._instance.list_causes(terminal)))
-            logger.error("%s failed: %s", self._own, outline_exception(terminal))
+            place = outline_error(terminal, with_source=False)
+            logger.error("%s failed: %s\n%s", self._own, place, outline_exception(terminal))
         self._has_unread = self._log.pending is not None and self._log.pending.messages
         return RunResult.SETTLED
 

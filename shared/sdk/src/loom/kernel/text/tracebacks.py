@@ -1,0 +1,57 @@
+"""Finds the line of the user's code in the text of a traceback."""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple
+
+HEADER = "Traceback (most recent call last):\n"
+
+_FRAME = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?$', re.MULTILINE)
+_IN_LOOM = re.compile(r"(.*/loom/)(?:(?:worker|client|kernel)/|agents/(?:pydantic_ai|openai)\w*\.py$)")
+"""Files that show in which folder Loom is. A folder of the user's may have the same name."""
+
+_NOT_OWN = re.compile(r"^<frozen |/pydantic/|-packages/loom/|/(python3\.\d+t?|Lib)/(?!\w+-packages)")
+_INSTALLED = re.compile(r"/(site|dist)-packages/")
+
+
+class Frame(NamedTuple):
+    """A frame of a traceback. `source` is its line of code, or empty."""
+
+    file: str
+    line: str
+    function: str
+    source: str
+
+    def format(self) -> str:
+        """Return the frame as a traceback has it."""
+        source = f"    {self.source}\n" if self.source else ""
+        return f'  File "{self.file}", line {self.line}, in {self.function}\n{source}'
+
+
+def locate_frame(traceback: str) -> Frame | None:
+    """Return the innermost frame of the user's own code. If that is installed as a package, the outermost.
+
+    A package that Loom's adapters call isn't the user's: it is the agent's framework.
+    """
+    frames = list_frames(traceback)
+    folders = tuple({found[1] for frame in frames if (found := _IN_LOOM.match(frame.file))})
+    own, installed, is_in_agent = None, None, False
+    for frame in frames:
+        if frame.file.startswith(folders) or _NOT_OWN.search(frame.file):
+            is_in_agent = is_in_agent or "/loom/agents/" in frame.file
+        elif not _INSTALLED.search(frame.file):
+            own = frame
+        elif installed is None and not is_in_agent:
+            installed = frame
+    return own or installed
+
+
+def list_frames(traceback: str) -> list[Frame]:
+    """Return the frames, the outermost first."""
+    return [Frame(file.replace("\\", "/"), *rest) for file, *rest in _FRAME.findall(traceback)]
+
+
+def cut_causes(traceback: str) -> str:
+    """Return the part about the last exception, without the exceptions that led to it."""
+    return traceback.rpartition(HEADER)[2]
