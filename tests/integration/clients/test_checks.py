@@ -280,3 +280,17 @@ async def test_a_body_that_the_server_skips_is_not_taken_for_an_empty_one():
 
         assert b"set your client to HTTP/1.1" in response
         assert (await http.get("/executions:short")).json()["items"] == []
+
+
+async def test_a_schedule_gets_and_loses_its_start_within():
+    """A refused limit changes nothing, and a body without one removes it."""
+    body, seen = {"workflow": "triage", "every": "1d", "input": [{}, {"base64": ""}]}, []
+    async with open_door(triage) as http:
+        await await_schemas(http, 1)
+
+        for limit in ("10m", "0s", "soon", None):
+            response = await http.put("/schedules/s?check=false", json=body | {"start_within": limit})
+            stored = (await http.get(http.base_url.join("/v1/namespaces/default/schedules/s"))).json()["schedule"]
+            seen.append((response.status_code, "start_within" in response.text, stored.get("start_within_ms")))
+
+    assert seen == [(200, False, 600_000), (400, True, 600_000), (400, True, 600_000), (200, False, None)]
