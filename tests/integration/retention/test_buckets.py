@@ -10,6 +10,7 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
+from loom_retention.archive import buckets
 from loom_retention.archive.buckets import ArchiveUnavailable, open_bucket
 from loom_retention.archive.settings import S3Settings
 
@@ -129,3 +130,40 @@ async def test_the_session_token_of_another_key_is_not_sent(start_server, monkey
 
     (headers,) = server.headers
     assert (headers.get("x-amz-security-token"), "Credential=ours/" in headers["Authorization"]) == (sent, True)
+
+
+def without(option):
+    """Return a change that opens clients without this option."""
+    real = buckets.S3Store
+    return "S3Store", lambda name, config, **rest: real(
+        name, config={k: config[k] for k in config.keys() - {option}}, **rest
+    )
+
+
+WRITES, WINS = (
+    test_writes_have_a_checksum_unless_the_server_refuses_it,
+    test_the_settings_of_loom_win_against_those_of_aws,
+)
+MUTANTS = {
+    "no checksum": (without("checksum_algorithm"), lambda start, _: WRITES(start, True, [True, True])),
+    "no second try": (("_find_code", lambda error: None), lambda start, _: WRITES(start, False, [True, False, False])),
+    "bulk deletes": (
+        without("disable_bulk_delete"),
+        lambda start, _: test_objects_are_deleted_without_the_bulk_api(start),
+    ),
+    "the endpoint of AWS wins": (without("aws_endpoint_url_s3"), lambda *given: WINS(*given, "AWS_ENDPOINT_URL_S3")),
+    "another key's token": (
+        ("_provide_lone_key", lambda settings: None),
+        lambda *given: test_the_session_token_of_another_key_is_not_sent(*given, "AWS_SESSION_TOKEN", "theirs", None),
+    ),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+async def test_a_mutant_is_noticed(start_server, monkeypatch, name):
+    """Negative control for the tests above."""
+    change, test = MUTANTS[name]
+    monkeypatch.setattr(buckets, *change)
+
+    with pytest.raises((AssertionError, ArchiveUnavailable)):
+        await test(start_server, monkeypatch)

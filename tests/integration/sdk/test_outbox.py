@@ -25,8 +25,10 @@ from loom.clock import SystemClock
 from loom.errors import NO_ROUTE, Forbidden, Invalid, NotFound, StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
+from loom.outbox import drivers
 from loom.outbox import relay as relay_module
 from loom.outbox.relay import Relay
+from loom.stores import connections
 from loom.stores.memory import MemoryEventStore
 from loom.subjects import KeyedCodec
 from tests.fixtures.documents import list_blocks
@@ -264,6 +266,17 @@ async def test_a_call_outside_a_transaction_is_refused_or_logged(shop, caplog, o
     assert ["send for logged is outside a transaction" in line for line in caplog.messages] == [True]
 
 
+@pytest.mark.parametrize("mutant", ["strict only warns", "every connection has a transaction"])
+async def test_a_mutant_that_lets_such_a_call_through_is_noticed(shop, caplog, monkeypatch, mutant):
+    if mutant == "strict only warns":
+        monkeypatch.setattr(Shop, "strict", shop.outbox)
+    else:
+        monkeypatch.setattr(drivers, "_has_begun", lambda connection: True)
+
+    with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):
+        await test_a_call_outside_a_transaction_is_refused_or_logged(shop, caplog, outside_psycopg, is_async=False)
+
+
 async def test_alembic_creates_the_table_through_asyncpg_and_never_drops_it(shop):
     """With the manual's line. The table is the same as that of `loom outbox sql`."""
     columns = "column_name, data_type, is_nullable, column_default, identity_generation"
@@ -309,6 +322,20 @@ async def test_a_relay_leaves_a_connection_that_has_become_read_only(shop, rows)
         assert await shop.ids() == []
         await shop.drain(relay)
     assert (len(await shop.ids()), await shop.rows()) == (rows, [])
+
+
+async def test_a_mutant_that_keeps_a_read_only_connection_is_noticed(shop, monkeypatch):
+    monkeypatch.setattr(connections, "_LOST", tuple(set(connections._LOST) - {connections.READ_ONLY}))
+
+    with pytest.raises(asyncpg.ReadOnlySQLTransactionError):
+        await test_a_relay_leaves_a_connection_that_has_become_read_only(shop, 1)
+
+
+async def test_a_mutant_that_does_not_probe_for_a_standby_is_noticed(shop, monkeypatch):
+    monkeypatch.setattr(relay_module, "_TAKE_LOCK", "SELECT" + relay_module._TAKE_LOCK.partition("SELECT")[2])
+
+    with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):
+        await test_a_relay_leaves_a_connection_that_has_become_read_only(shop, 0)
 
 
 async def test_a_relay_leaves_a_connection_whose_server_has_vanished(shop, postgres, monkeypatch):

@@ -81,6 +81,14 @@ async def test_a_retry_keeps_the_finished_indexes_and_prints_its_progress(databa
     ]
 
 
+async def test_a_mutant_that_builds_every_index_again_is_noticed(database, pool, shell, monkeypatch):
+    """Negative control for the test above."""
+    monkeypatch.setitem(migrations.SQL, "is_index_valid", Statement("SELECT $1::text IS NULL", ()))
+
+    with pytest.raises(AssertionError):
+        await test_a_retry_keeps_the_finished_indexes_and_prints_its_progress(database, pool, shell)
+
+
 def test_no_prebuilt_index_has_the_name_of_an_earlier_one():
     """The earlier one would pass for it."""
     for schema in SCHEMAS:

@@ -1,5 +1,7 @@
 """The keys of Loom's tables: each table has one, and a database that lacks one is noticed."""
 
+from unittest.mock import AsyncMock
+
 import asyncpg
 import pytest
 
@@ -11,7 +13,7 @@ from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_cli.commands.migrate import SCHEMAS
 from loom_retention.schema import SCHEMA as RETENTION
 from loom_retention.store import SWEEPS_KEPT, SqlCatalogue
-from loom_servicekit.database import migrations
+from loom_servicekit.database import migrations, schema_check
 from loom_servicekit.database.migrations import (
     SQL,
     MigrationFailed,
@@ -25,6 +27,7 @@ from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.schema_check import SchemaCheck
 from loom_servicekit.database.storage import tables_in
 from loom_servicekit.database.table_keys import Key, list_keys
+from loom_servicekit.database.tables import Statement
 from tests.fixtures.event_stores import migrated_database
 
 WITHOUT_IDENTITY = """
@@ -149,7 +152,9 @@ async def test_services_doctor_and_migrate_name_a_lost_key(database, owner):
 
         await check.wait_for_new_check()
         lost = "event_store lacks the unique key of heads (namespace, execution_id), so rows may exist twice"
-        assert check.why_unready().startswith(f"{lost}: stop the services, and restore a backup into an empty database")
+        assert str(check.why_unready()).startswith(
+            f"{lost}: stop the services, and restore a backup into an empty database"
+        )
         findings = await check_database(DoctorSettings(db_url=database.application))
         assert [finding.found for finding in findings if finding.verdict == "wrong"] == [lost]
         with pytest.raises(MigrationFailed, match="lacks the unique key of heads"):
@@ -161,3 +166,20 @@ async def test_services_doctor_and_migrate_name_a_lost_key(database, owner):
     finally:
         await check.stop()
         await pool.close()
+
+
+async def test_a_mutant_that_trusts_an_invalid_index_is_noticed(owner, monkeypatch):
+    """Negative control."""
+    monkeypatch.setitem(SQL, "read_keys", Statement(SQL["read_keys"].text.replace(" AND indisvalid", ""), ()))
+
+    with pytest.raises(AssertionError):
+        await test_the_loss_of_any_key_is_noticed(owner)
+
+
+@pytest.mark.parametrize("module", [schema_check, migrations], ids=["services", "migrate"])
+async def test_a_mutant_that_misses_no_key_is_noticed(database, owner, monkeypatch, module):
+    """Negative control."""
+    monkeypatch.setattr(module, "read_lost_keys", AsyncMock(return_value={}))
+
+    with pytest.raises((AssertionError, pytest.fail.Exception)):
+        await test_services_doctor_and_migrate_name_a_lost_key(database, owner)
