@@ -188,6 +188,18 @@ async def at_a_high_rate_a_lower_step_keeps_its_turn(harness: Harness) -> None:
 
 
 @SUITE.case
+async def a_step_that_is_next_is_not_overtaken_by_a_lower_one(harness: Harness) -> None:
+    """Its line has ended, because a step with an older turn has taken its permit."""
+    line, (high,) = await _open_line(harness), await _start_ranked(harness, 1)
+    await line.ask(high)
+    await harness.turn_clock(1_000)
+    turn = await line.ask(high, overdue_ms=0)
+    await harness.turn_clock(turn.wait_ms)
+
+    check_equal([(await line.ask(owner, overdue_ms=0)).granted for owner in (line.owner, high)], [False, True])
+
+
+@SUITE.case
 async def a_line_ends_with_its_last_permit(harness: Harness) -> None:
     """Also for a lower step with a higher rate, whose next permit is before the line's end."""
     line, high, _ = await _book_one_turn_twice(harness, HOUR_MS)

@@ -105,8 +105,13 @@ BEGIN
               FROM jsonb_each(ends) WHERE value::bigint > next_us + asked.interval_us;
         ELSIF must_yield AND free_us <= now_us THEN -- unused
             at := (free_us + 5001000) / 1000;
-        ELSIF must_yield OR (line.last_us < now_us - asked.overdue_ms * 1000) IS NOT TRUE THEN -- it isn't next
-            ends := ends || jsonb_build_object(asked.rank, end_us + asked.interval_us);
+        ELSE
+            IF NOT must_yield AND line.last_us < now_us - asked.overdue_ms * 1000 THEN -- it is next
+                end_us := next_us;
+            END IF;
+            ends := ends || jsonb_build_object(
+                asked.rank, greatest((ends ->> asked.rank::text)::bigint, end_us + asked.interval_us)
+            );
             line.booked_us := greatest(line.booked_us, end_us + asked.interval_us);
             at := end_us / 1000;
         END IF;

@@ -107,8 +107,13 @@ def decide_turn(row: RateRow, call: c.RequestPermit, rank: int, now_us: int) -> 
     elif next_us <= now_us + DUE_AHEAD_US:
         return take_permit(row, call, next_us), True, next_us
     elif is_next(row, call, now_us):
-        return row, False, next_us
-    return replace(row, ends_us=row.ends_us | {rank: end_us + call.interval_us}), False, end_us
+        end_us = next_us
+    return book_turn(row, rank, end_us + call.interval_us), False, end_us
+
+
+def book_turn(row: RateRow, rank: int, until_us: int) -> RateRow:
+    """Return the row with a line that lasts at least so long. Lower steps only yield to a turn that is booked."""
+    return replace(row, ends_us=row.ends_us | {rank: max(row.ends_us.get(rank, 0), until_us)})
 
 
 def take_permit(row: RateRow, call: c.RequestPermit, at_us: int) -> RateRow:
