@@ -15,7 +15,7 @@ from loom.kernel.model.hints import ChildDone, ExecutionParked
 from loom.kernel.model.log_digests import digest_log
 from loom.kernel.model.raw_json import RawJson
 from loom.stores.event_store import DamageHook
-from loom_conformance.approvals import FOR_DECISION, start_asking
+from loom_conformance.approvals import FOR_DECISION, decide_call, start_asking
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import Execution, Harness, event, mint
@@ -419,3 +419,15 @@ async def a_park_whose_children_have_lost_their_marks_is_resumed(harness: Harnes
 
     await check_repaired(parent, "head-behind")
     check_equal((await parent.head()).status, Status.RUNNING)
+
+
+@SUITE.case
+async def a_repair_opens_the_approvals_that_a_wrong_end_has_closed(harness: Harness) -> None:
+    """Otherwise the execution would wait for ever."""
+    execution = await park_and_leave(await start_asking(harness), FOR_DECISION)
+    await damage(execution, status=Status.FAILED)
+
+    check_equal((await repair(execution)).outcome, "repaired")
+
+    check_equal((await execution.store.ask(decide_call(execution))).status, "decided")
+    await check_findings(execution)

@@ -14,6 +14,7 @@ from loom.kernel.audit.examination import EVENTS_MAX, Examined, Reading, examine
 from loom.kernel.audit.log_reader import format_changed
 from loom.kernel.audit.queries import read_subject
 from loom.kernel.audit.rows import AuditedHead, AuditRow, AuditView, Seal, WriteAudit, WriteRepair, summarize
+from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
@@ -84,6 +85,8 @@ def _correct(changes: ChangeBuilder, facts: Facts) -> dict[str, Any]:
     _correct_head(changes, facts)
     if before.token < greatest_token(facts):
         raise_token(changes, facts)
+    if before.ended and not changes.head.ended and facts.progress.approvals:
+        _reopen_approvals(changes)
     edges = _correct_parents(changes, facts)
     if why_unanswered(facts):
         reopen(changes, by="operator")
@@ -123,6 +126,15 @@ def _correct_cancel(changes: ChangeBuilder) -> None:
     elif head.cancel_requested_at is None or head.cancel_deadline is None:
         deadline = Instant(now + changes.tx.limits.cancel_deadline_ms)
         changes.update_head(cancel_requested_at=now, cancel_deadline=deadline)
+
+
+def _reopen_approvals(changes: ChangeBuilder) -> None:
+    """Open those that the wrong end has closed. Otherwise neither a decision nor their timeout could end the wait."""
+    for event in changes.view.whole_logs((changes.head.row_id,))[changes.head.row_id]:
+        if event.kernel and event.kind == EventKind.EXECUTION_APPROVAL_REQUESTED:
+            approval = changes.approval(event.payload.parse()["key"])
+            if approval is not None and (approval.head, approval.status) == (changes.head.row_id, "ended"):
+                changes.write_approval(replace(approval, status="open", closed_at=None))
 
 
 def raise_token(changes: ChangeBuilder, facts: Facts) -> None:
