@@ -355,6 +355,46 @@ async def test_call_with_other_arguments_never_gets_another_result(env, client):
     assert world.twice == ["charge 0"]
 
 
+@loom.step
+async def mail(what: str) -> None:
+    """Have an effect under one name."""
+    world.call(what)
+
+
+@loom.workflow
+async def mailing(ctx):
+    """After a rerun, the receipt takes the place of the farewell."""
+    with suppress(loom.StepFailed):
+        await call("charge")
+        await mail("receipt")
+        await ctx.sleep(100)
+    await mail("farewell")
+
+
+@scenario(mailing, down=["charge"])
+async def test_outcome_kept_for_other_arguments_stays_for_its_own(env, client):
+    """Otherwise `keep` would repeat the very call that it has kept."""
+    await fail(env, mailing, status="completed")
+    await client.rerun("x", keep=["mail"])
+    await client.result("x")
+    assert count("farewell") == 1
+
+
+@scenario(mailing, down=["charge"])
+async def test_outcome_kept_for_other_arguments_passes_to_the_next_rerun(env, client):
+    """The run that has kept it is cancelled before the call with its own arguments."""
+    await fail(env, mailing, status="completed")
+    await client.rerun("x", keep=["mail"])
+    await asyncio.sleep(50)
+    await client.cancel("x")
+    await env.until("x", "cancelled")
+
+    await client.rerun("x", keep=["mail"])
+
+    await client.result("x")
+    assert count("farewell") == 1
+
+
 @scenario(month, down=["charge 1"])
 async def test_rerun_of_a_question_asks_again(env, client):
     """The old outcome is only on the shelf of the blocked run."""
@@ -717,6 +757,12 @@ def ask_about_books():
     test_step_behind_the_map_asks_despite_equal_arguments("repeat", 14, 2, "after")
 
 
+def use_up(shelf, command, item, right=Shelf._use):
+    """Take an item off the shelf, whatever the command's arguments."""
+    right(shelf, replace(command, digest=item.digest), item)
+    command.kept, command.key = item, item.key
+
+
 MUTANTS = {
     "keeps what follows the failure": (effects.Effects, "list_independent", keep_all, ask_about_books),
     "asks about the items of the map": (
@@ -737,6 +783,12 @@ MUTANTS = {
         "_ask_about_arguments",
         lambda self, command, item: self._use(command, item),
         test_call_with_other_arguments_never_gets_another_result,
+    ),
+    "uses up an outcome for other arguments": (
+        Shelf,
+        "_use",
+        use_up,
+        test_outcome_kept_for_other_arguments_stays_for_its_own,
     ),
     "repeats a call that succeeded later": (
         Shelf,

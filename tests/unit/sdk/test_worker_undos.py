@@ -376,6 +376,7 @@ def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response():
         down.add("heard")
         await env.client.rerun("w")
         assert (await to_its_end(env))[0] == "blocked"
+        assert "its undo has begun" in (await env.client.get("w")).waits[0].operator.reason
         await env.client.resume("w", keep=["charge"])
         return await to_its_end(env)
 

@@ -178,6 +178,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
         selection=selection,
         children=relatives.children,
         undone=list_undone(log) | pair_undos(log).keys(),  # the key of an undo derives from that of its step
+        undoing=set(pair_undos(log).values()),
     )
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelver.sort())
     _check_selection(plan, set(results))

@@ -54,6 +54,7 @@ class Shelver:
     selection: copies.Selection
     children: Mapping[str, Child]
     undone: Collection[str] = ()
+    undoing: Collection[str] = ()  # the steps whose undo has begun
 
     def sort(self) -> Shelving:
         """Return the shelf and the keys. Behind an explicit `start_at`, only the names to keep go on the shelf."""
@@ -89,6 +90,7 @@ class Shelver:
             branch=branch_in(effect.command),
             digest=start.form.get("digest", ""),
             asks=asks,
+            is_undoing=effect.command in self.undoing,
             label=start.form.get("label"),
         )
         if effect.begun is not None:
@@ -144,17 +146,17 @@ class Shelver:
                 yield entry, self._add_child(item, child, is_started=True)
 
     def _list_carried(self, rerun: Entry) -> Iterator[Item]:
-        """Yield the items of this log's own shelf that its run has neither taken nor repeated."""
+        """Yield the items of this log's own shelf that no call with their arguments has taken or repeated."""
         since = [each for each in self.effects.all if _first(each).seq > rerun.seq]
-        taken = {_first(each).form.get(MEMBER) for each in since if each.begun or each.end}
-        repeated = {
-            (_first(each).child or each.command, each.start.form.get("digest"))
+        taken = {each.begun.form.get(MEMBER) for each in since if each.begun}
+        used = {
+            (_first(each).form.get(MEMBER) or _first(each).child or each.command, each.start.form.get("digest"))
             for each in since
-            if MEMBER not in _first(each).form and (each.begun or each.start.type in KEYED)
+            if each.begun or (each.end if MEMBER in each.start.form else each.start.type in KEYED)
         }
         for entry in self.log:
             for item in read_items(entry.event.payload) if entry.kind == K.EXECUTION_KEPT else ():
-                if item.id in taken or (item.id, item.digest) in repeated or (item.child and item.child.is_started):
+                if item.id in taken or (item.id, item.digest) in used or (item.child and item.child.is_started):
                     continue
                 asks = item.asks or (self.cut.turn <= rerun.seq and item.status == "completed")
                 if not (asks and item.name in self.call.repeat_names):

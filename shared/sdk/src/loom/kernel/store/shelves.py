@@ -40,6 +40,7 @@ class Item:
     """A completed step or send, or a child in any status. `id`: the id of its command, or the child's key.
 
     `digest`: that of its arguments. `asks`: it may depend on the failure, so only an operator can have it kept.
+    `is_undoing`: its undo has begun, and hasn't ended.
     `result` and `types` are as the old run has stored them, so they may be coded or stand for large values.
     """
 
@@ -50,6 +51,7 @@ class Item:
     digest: str
     status: Any = "completed"
     asks: bool = False
+    is_undoing: bool = False
     label: str | None = None
     key: str | None = None
     result: RawJson | None = None

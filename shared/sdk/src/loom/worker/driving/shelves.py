@@ -16,6 +16,7 @@ from loom.worker.effects.commands import BeginChild, Command, RunStep, SendMessa
 _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments, and a branch or None for any
 
 AFTER_FAILURE = "has completed in the old run, but may depend on what the rerun changes"
+UNDO_BEGUN = "may have been reversed, because its undo has begun but not ended"
 OTHER_ARGUMENTS = "has other arguments than in the old run"
 HIDDEN_ARGUMENTS = "has completed in the old run, but the workflow has changed and a closure hides its arguments"
 OTHER_PLACE = "has completed in the old run with the same arguments, but in another place"
@@ -150,7 +151,7 @@ class Shelf:
         """Take the item if there is no problem, or the answer is to keep it. Without an item the command runs."""
         keeps = problem is None or self._keeps.get(name_in(command.id))
         if keeps is None:
-            raise Question(command, problem or "")
+            raise Question(command, UNDO_BEGUN if item and item.is_undoing else problem or "")
         if keeps and item is not None:
             self._use(command, item)
 
@@ -205,10 +206,13 @@ class Shelf:
         return next((item for item in alike if item.asks and item.status == "completed"), None)
 
     def _use(self, command: Command, item: Item) -> None:
+        """An item that is kept for other arguments stays, because the call with its own may still come."""
         command.kept, command.key = item, item.key
-        del self._unused[item.id]
-        for likeness in _list_likenesses(item):
-            del self._alike[likeness][item.id]
+        likenesses = _list_likenesses(item)
+        if command.digest == item.digest or (item.name, _digest_arguments(command), None) in likenesses:
+            del self._unused[item.id]
+            for likeness in likenesses:
+                del self._alike[likeness][item.id]
 
     def _drop_key(self, id: str | None) -> None:
         if id in self._keys:
