@@ -133,6 +133,7 @@ class Operator:
     async def _decide(self, action: s.Decide) -> None:
         for _ in range(int(PATIENCE_S / LOOK_S)):
             if questions := [each async for each in self._client.approvals()]:
+                questions.sort(key=lambda each: str(each.show))  # those of one moment may be asked in any order
                 questions = self._decided if action.again and self._decided else questions
                 seen = questions[action.pick % len(questions)]
                 self._decided.append(seen)

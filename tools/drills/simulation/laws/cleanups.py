@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tools.drills.simulation.ledger import Applied, Attempt, Ledger, Reran, is_within
+from tools.drills.simulation.ledger import Answered, Applied, Attempt, Ledger, Recorded, Reran, is_within
 from tools.drills.simulation.trials import Trial
 
 
@@ -50,11 +50,17 @@ def undos_run_in_reverse(trial: Trial) -> Iterator[str]:
 
 
 def completed_runs_stand(trial: Trial) -> Iterator[str]:
-    """No execution completes on the strength of an effect that an undo has reversed."""
-    undone = {each.attempt.undoes for each in trial.ledger.select(Applied)}
+    """No execution completes on the strength of an effect that an undo has reversed.
+
+    The operator may keep a step whose undo has no recorded result.
+    """
+    recorded = {each.effect for each in trial.ledger.select(Recorded) if each.is_result}
+    kept = {(each.execution_id, each.name) for each in trial.ledger.select(Answered) if not each.repeat}
+    undos = {each.attempt.undoes: each.attempt for each in trial.ledger.select(Applied)}
     for run in trial.ledger.list_newest():
-        for receipt, _ in run.diary.results.values() if run.head.status == "completed" else ():
-            if receipt in undone and receipt.partition(" ")[2].startswith(run.id):
+        for receipt, name in run.diary.results.values() if run.head.status == "completed" else ():
+            is_undone = receipt in undos and receipt.partition(" ")[2].startswith(run.id)
+            if is_undone and (undos[receipt].effect in recorded or (run.id, name) not in kept):
                 yield f"{run.id} has completed with {receipt}, which was undone"
 
 

@@ -96,7 +96,14 @@ class _Book:
                 lambda each: each.execution_id == rerun.old.id and (each.what in whats or each.name == "send note")
             )
         if [*rerun.new.read(EventKind.EXECUTION_RERUN)][-1].get("new_keys") or (rerun.call and rerun.call.new_keys):
-            self._forget(lambda each: each.execution_id == rerun.old.id and each.effect not in self.recorded)
+            ends = (form["type"] for form in rerun.old.read(EventKind.STEP_COMPLETED))
+            starts = (form["type"] for form in rerun.old.read(EventKind.STEP_STARTED))
+            unheard = "send note" if [*starts].count("send") > [*ends].count("send") else None
+            self._forget(
+                lambda each: (
+                    each.execution_id == rerun.old.id and (each.effect not in self.recorded or each.name == unheard)
+                )
+            )
 
     def note_repeat(self, answer: Answered) -> None:
         """An answer also counts for the children that are rerun with their parent. Theirs is the name `order`."""

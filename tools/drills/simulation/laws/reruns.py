@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from loom.kernel.model.events import EventKind
-from tools.drills.simulation.ledger import Accepted, Attempt, Ledger, Reran
+from tools.drills.simulation.ledger import Accepted, Attempt, Ledger, Recorded, Reran
 from tools.drills.simulation.trials import Trial
 
 OPTIONS = ("workflow", "code_version", "queue", "subject", "group", "priority")
@@ -16,10 +16,10 @@ def previews_come_true(trial: Trial) -> Iterator[str]:
     """A step that a preview lists as kept doesn't run again, and one whose key it promises has that key."""
     for rerun in _list_previewed(trial.ledger):
         attempts = _list_attempts(trial.ledger, rerun)
+        earlier = [each for each in trial.ledger.select(Attempt) if each.at < rerun.at]
+        undone = {each.undoes for each in earlier}
         old_keys = {
-            each.what: each.key
-            for each in trial.ledger.select(Attempt)
-            if each.execution_id == rerun.old.id and each.at < rerun.at
+            each.what: each.key for each in earlier if each.execution_id == rerun.old.id and each.receipt not in undone
         }
         kept = {effect.label for effect in rerun.preview.kept}
         promised = {effect.label for effect in (*rerun.preview.again, *rerun.preview.behind) if effect.keeps_key}
@@ -35,19 +35,23 @@ def previews_warn(trial: Trial) -> Iterator[str]:
     for rerun in _list_previewed(trial.ledger):
         preview = rerun.preview
         warned = (*preview.twice, *preview.asks, *(each for each in preview.again if each.is_undone))
-        completed = set(rerun.old.read_results()) - {each.label for each in warned}
+        later = trial.ledger.entries[trial.ledger.entries.index(rerun) :]  # the original of a fork may go on
+        unwarned = set(rerun.old.read_results()) - {each.label for each in warned}
+        completed = unwarned - {each.what for each in later if isinstance(each, Recorded) and each.run is rerun.old}
         for attempt in _list_attempts(trial.ledger, rerun):
             if attempt.what in completed and attempt.undoes is None:
                 yield f"{attempt.what} ran again, although the preview of {rerun.old.id} didn't say so"
-        for effect in () if rerun.is_explicit else set(preview.behind) - set(preview.after_failure):
-            if effect.name == "refund" and rerun.old.head.status in ("failed", "cancelled"):
+        unmentioned = set(rerun.old.read_effects().values()) - {each.label for each in preview.after_failure}
+        has_failed = rerun.old.head.status in ("failed", "cancelled")
+        for effect in preview.behind if has_failed and not rerun.is_explicit else ():
+            if effect.name == "refund" and effect.label in unmentioned:
                 yield f"the preview of {rerun.old.id} doesn't warn of the refund {effect.label}"
         accepted = {each.message_id for each in trial.ledger.select(Accepted) if each.at < rerun.at}
         begin = max(event.seq for event in rerun.new.events if event.kind == EventKind.EXECUTION_RERUN)
-        later = (
+        consumed = (
             event.payload.parse() for event in rerun.new.events[begin:] if event.kind == EventKind.MESSAGE_CONSUMED
         )
-        if len(accepted & {form["message_id"] for form in later}) > len(preview.unread):
+        if len(accepted & {form["message_id"] for form in consumed}) > len(preview.unread):
             yield f"{rerun.new.id} got more old messages than the {len(preview.unread)} in the preview"
 
 

@@ -9,6 +9,8 @@ from dataclasses import replace
 from tools.drills.simulation.ledger import Applied, Ledger
 from tools.drills.simulation.trials import Trial, play
 
+FOR_EVER_S = 10**6  # the twin has a retention service too, or its other loops would draw other random pauses
+
 
 def warm_is_as_cold(trial: Trial) -> Iterator[str]:
     """Workers that keep executions warm have the same effects and ends as those that replay them each time."""
@@ -19,7 +21,7 @@ def warm_is_as_cold(trial: Trial) -> Iterator[str]:
 def retention_changes_nothing(trial: Trial) -> Iterator[str]:
     """The effects and ends are the same without retention, unless the operator wants something that it has deleted."""
     if any(run.is_deleted for run in trial.ledger.runs.values()) and not trial.ledger.met_deleted:
-        yield from _compare(trial.ledger, play(replace(trial.story, keep=0)).ledger, "without retention")
+        yield from _compare(trial.ledger, play(replace(trial.story, keep=FOR_EVER_S)).ledger, "without retention")
 
 
 LAWS = (warm_is_as_cold, retention_changes_nothing)
