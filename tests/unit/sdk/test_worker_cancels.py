@@ -954,7 +954,7 @@ MUTANTS = {
         test_a_cleanup_waits_for_the_running_step_of_another_task,
     ),
     "no wait for a timed-out step": (
-        (cancelled_steps, "TIMED_OUT_MAX_MS", 0),
+        (cancelled_steps, "WAIT_MAX_MS", 0),
         lambda: test_the_steps_after_a_timeout_wait_a_minute_for_its_step(20, ["charged", "timed out"]),
     ),
 }

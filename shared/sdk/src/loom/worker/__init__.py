@@ -30,7 +30,8 @@ as the first run:
    thread has only one current task. Afterwards the worker's loop is the thread's running loop again.
 9. Meanwhile the thread's hooks for async generators do nothing. Otherwise a `finally` clause of the workflow could run
    later, on the worker's loop.
-10. When the function returns, its other tasks are cancelled. The worker waits for running steps up to the drain limit.
+10. When the function ends, its other tasks are cancelled, and finish their cleanups (`driving/leftovers.py`). The
+    worker then waits for running steps up to the drain limit.
 11. Only a cancel request raises an exception in the function. If the execution parks or leaves this worker, its
     coroutines are closed instead, for a warm one when it leaves the cache. An exception would run the workflow's
     cleanup code because of a deploy.

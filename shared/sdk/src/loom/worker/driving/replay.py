@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from itertools import chain
 from typing import Any, NamedTuple
 
 from loom.client.failures import RAISED_BY_USERS, read_failure
-from loom.client.payloads.converter import choose_converter, split_input
+from loom.client.payloads.converter import Packed, choose_converter, split_input
 from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
 from loom.ids import ExecutionRef, Instant, Sequence, Token
 from loom.kernel.model import questions
@@ -22,8 +23,10 @@ from loom.worker.driving import child_waits, defaults
 from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.driving.causes import list_causes
 from loom.worker.driving.child_waits import WAIT_IDS, ChildWaits
+from loom.worker.driving.leftovers import Leftovers
 from loom.worker.driving.shelves import Shelf
 from loom.worker.driving.undos import Undos
+from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.commands import (
     Announce,
     AttachChild,
@@ -81,6 +84,9 @@ class WorkflowInstance:
         self.blocked_steps = BlockedSteps()
         self.undos = Undos(self.commands, self.context.now, has_cleanups=head.replay_rules >= 7)
         self.shelf = Shelf()
+        self._leftovers = Leftovers(self.commands)
+        self._result: Packed | None = None
+        self.done = False  # the function has ended, and so have the children that it cancels and its tasks' cleanups
         self._asked_at: Instant | None = None  # when the open park began, if it is a question
         self._workflow = workflow
         self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
@@ -100,9 +106,8 @@ class WorkflowInstance:
         self._changed_groups: dict[str, Command] = {}  # groups that got an outcome and aren't evaluated yet
 
     @property
-    def done(self) -> bool:
-        """True when the workflow function has returned or raised, and the children that it cancels have ended."""
-        return self._task is not None and self._task.done() and not self.cancels.delays_end
+    def _has_ended(self) -> bool:
+        return self._task is not None and self._task.done()
 
     @property
     def outcome(self) -> Any | BaseException:
@@ -116,7 +121,7 @@ class WorkflowInstance:
     @property
     def is_unwinding(self) -> bool:
         """True once the function has heard a cancel request or has failed, so that its undos may have to run."""
-        has_raised = self.done and isinstance(self.outcome, BaseException)
+        has_raised = self._has_ended and isinstance(self.outcome, BaseException)
         return self.seen_cancel_seq is not None or (has_raised and continuation_in(self.outcome) is None)
 
     @property
@@ -184,8 +189,26 @@ class WorkflowInstance:
     def run(self) -> None:
         """Run the function until it waits. Raises NotReplaySafe if it has used something that can't be repeated."""
         self.loop.run_until_idle()
+        if self._has_ended and not self.done and not self.cancels.delays_end:
+            self.done = self._wind_down()
         if self.loop.poison is not None:
             raise self.loop.poison
+
+    def _wind_down(self) -> bool:
+        """Return whether the ended function's other tasks are done. A bug blocks the execution, so it stops none."""
+        is_blocked = self._workflow.on_bug == "block" and locate_bug(self.outcome) is not None
+        if not self._has_stops or is_blocked or not self.loop.has_tasks:
+            return True
+        if not isinstance(self.outcome, BaseException):
+            with suppress(*RAISED_BY_USERS):  # `decide_terminal` meets the error again
+                self.pack_result(self.outcome)
+        return self._leftovers.wind_down()
+
+    def pack_result(self, result: Any) -> Packed:
+        """Return the function's result as it was at its return. Its other tasks may change the object later."""
+        subject, annotation = f"the result of {self._workflow.name}", self._workflow.result_type
+        self._result = self._result or self.converter.pack(result, subject, annotation)
+        return self._result
 
     def take_new_commands(self) -> list[Command]:
         """Return the commands since the last call, in the order in which they were made, without cancelled ones."""
@@ -583,7 +606,7 @@ class WorkflowInstance:
         assert self._task is not None
         self.context.advance_time(at)
         self.seen_cancel_seq = request
-        if self._has_stops and not self.done:  # otherwise only its undos are left
+        if self._has_stops and not self._has_ended:  # otherwise only cleanups are left
             self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
         self._task.cancel()
 

@@ -12,7 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from functools import partial
-from typing import Any, ClassVar, Literal
+from typing import Any, ClassVar, Literal, cast
 
 from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import UNKNOWN, Converter, Packed
@@ -45,7 +45,7 @@ from loom.worker.effects.fingerprints import Fingerprint
 from loom.worker.effects.maps import Maps
 from loom.worker.effects.snapshots import Snapshot
 from loom.worker.event_loop.loop import WorkflowLoop
-from loom.worker.event_loop.tasks import WorkflowFuture
+from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.steps import Step
 
 
@@ -482,6 +482,7 @@ class Commands:
         self.new: list[Command] = []  # in the order of the calls; emptied by `take_new_commands`
         self.context: object = None  # the workflow function's first argument
         self.maps: Maps | None = None
+        self.cleanups = 0  # how many its cancelled tasks have begun
         self._counts: Counter[tuple[str, str]] = Counter()
         loop.call_step = self.call_step
 
@@ -521,6 +522,7 @@ class Commands:
             if compared is not None:
                 self._add_digest(command, compared)
             command.handled_bug = locate_bug(sys.exception())
+            self.cleanups += cast(WorkflowTask, asyncio.current_task()).note_command(sys.exception())
             self.add(command)
             if self.maps:
                 self.maps.count(branch, request.TYPE, command)

@@ -117,9 +117,17 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         """Return how many tasks this branch has created."""
         return self._children[branch]
 
+    @property
+    def has_tasks(self) -> bool:
+        return bool(self._open)
+
+    def list_tasks(self) -> list[WorkflowTask]:
+        """Return the tasks that are still running, oldest first."""
+        return list(self._open.values())
+
     def cancel_branches(self) -> None:
-        """Cancel all tasks that are still running, oldest first."""
-        for task in list(self._open.values()):
+        """Cancel all tasks that are still running."""
+        for task in self.list_tasks():
             task.cancel()
 
     def detach(self) -> None:

@@ -41,6 +41,7 @@ class WorkflowTask(asyncio.Task[Any]):
     ) -> None:
         self.branch = branch
         self.gathered: Sequence[asyncio.Future[Any]] = ()  # the members of the `ctx.gather` that it awaits
+        self._ignored = 0  # the cancels after which it has gone on; -1 once it has begun a cleanup
         self._variables = copy_context() if context is None else context
         self._held = _Held(coroutine)
         # asyncio adds each new task to one weak set for the whole process. Tasks of many workflows with the same number
@@ -54,6 +55,18 @@ class WorkflowTask(asyncio.Task[Any]):
 
     def __hash__(self) -> int:
         return self.number
+
+    @property
+    def is_cleaning_up(self) -> bool:
+        """True from a cancel until the task ends, or makes a command outside all `except` and `finally` clauses."""
+        return not self.done() and self.cancelling() > self._ignored
+
+    def note_command(self, handled: BaseException | None) -> bool:
+        """Note a command that the task makes while it handles this exception. Return whether it begins a cleanup."""
+        begins = isinstance(handled, asyncio.CancelledError) and self._ignored >= 0
+        if begins or handled is None:
+            self._ignored = -1 if begins else self.cancelling()
+        return begins
 
     def get_coro(self) -> Any:
         """Return the task's coroutine, or None after `close_coroutine`."""

@@ -10,11 +10,11 @@ from loom.worker.driving.attempts import Attempts
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.running.owned_log import OwnedLog
 
-TIMED_OUT_MAX_MS = 60_000  # for a step that a timeout has cancelled to end, before new commands start anyway
+WAIT_MAX_MS = 60_000  # for cancelled steps to end, before new commands start anyway; a cancel request has its own time
 
 
 class CancelledSteps:
-    """The steps of one run that a cancel request or a timeout has cancelled, and that still run."""
+    """The steps of one run that are cancelled, and still run."""
 
     def __init__(
         self, log: OwnedLog, instance: WorkflowInstance, attempts: Attempts, now: Callable[[], Instant]
@@ -25,13 +25,13 @@ class CancelledSteps:
         self._now = now
         self._cancel_deadline: Instant | None = None
         self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
-        self._timeouts = 0  # how many of the function's this run has seen
+        self._interruptions = 0  # how many of the function's timeouts and cleanups this run has seen
         self._go_on_at = Instant(0)  # the latest time to start commands after the last of them
 
     async def count_wait_ms(self) -> int:
         """Return how much longer to wait for them. When a cancel's time is over, also end the steps that it spared."""
-        if self._timeouts != self._instance.cancels.timeouts:
-            self._timeouts, self._go_on_at = self._instance.cancels.timeouts, Instant(self._now() + TIMED_OUT_MAX_MS)
+        if (count := self._instance.cancels.timeouts + self._instance.commands.cleanups) != self._interruptions:
+            self._interruptions, self._go_on_at = count, Instant(self._now() + WAIT_MAX_MS)
         if not self._attempts.has_cancelled:
             return 0
         if self._instance.seen_cancel_seq is None:

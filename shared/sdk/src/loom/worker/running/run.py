@@ -10,7 +10,6 @@ from collections.abc import Iterable
 from contextlib import nullcontext
 from dataclasses import replace
 from enum import StrEnum
-from functools import partial
 from itertools import chain, groupby
 from typing import Any
 
@@ -697,9 +696,9 @@ class Run:
 
     def _terminal(self) -> NewEvent | BaseException:
         cancel_seen, bytes_max = self._instance.seen_cancel_seq is not None, self._runtime.limits.value_bytes
-        converter, workflow = self._instance.converter, self._workflow
-        pack = partial(converter.pack, subject=f"the result of {workflow.name}", annotation=workflow.result_type)
-        return decide_terminal(self._instance.outcome, pack, cancel_seen=cancel_seen, bytes_max=bytes_max)
+        return decide_terminal(
+            self._instance.outcome, self._instance.pack_result, cancel_seen=cancel_seen, bytes_max=bytes_max
+        )
 
     async def _end(self, terminal: NewEvent | BaseException) -> RunResult:
         """Write the last event, or fail the execution with the given exception."""
