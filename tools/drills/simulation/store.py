@@ -114,12 +114,18 @@ class WatchedStore(MemoryEventStore):
 
     def _note_claim(self, run: Run) -> None:
         others = [each for each in self._ledger.runs.values() if each is not run and each.head.group == run.head.group]
-        open = tuple(each for each in others if each.has_begun and each.head.status in LIVE)
+        begun = [each for each in others if each.has_begun and each.head.status in LIVE]
+        open = tuple(each for each in begun if not self._has_lost_slot(each))
         running = tuple(
-            each for each in open if each.head.status is Status.RUNNING and each.head.holds_lease(self.rows.now())
+            each for each in begun if each.head.status is Status.RUNNING and each.head.holds_lease(self.rows.now())
         )
         self._ledger.add(Claimed(run=run, is_first=not run.has_begun, running=running, open=open))
         run.has_begun = True
+
+    def _has_lost_slot(self, run: Run) -> bool:
+        """Return whether it shared the slot of a parent that has ended. docs/flow-control.md lists this exception."""
+        parents = self._ledger.list_runs(run.id.rpartition("~c")[0]) if run.head.shares_slot else []
+        return bool(parents) and (parents[-1].head.ended or self._has_lost_slot(parents[-1]))
 
     def _note_events(self, run: Run, events: tuple[Event, ...], *, are_copies: bool) -> None:
         run.events += events
