@@ -24,6 +24,7 @@ from tests.compatibility.scene.scenes import finish, list_staged
 from tests.fixtures.audits import list_findings
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import Postgres
+from tools.drills.upgrade.releases import extract_all
 
 SCENES = ("scene", "scene-features")
 FIRST, *LATER = RECORDS
@@ -87,7 +88,7 @@ def each_store(*records: Path):
 async def data(request: pytest.FixtureRequest, postgres: Postgres, tmp_path: Path) -> AsyncIterator[Data]:
     """The data as the release left it."""
     with tarfile.open(request.param) as packed:
-        await asyncio.to_thread(packed.extractall, tmp_path, filter="data")
+        await asyncio.to_thread(extract_all, packed, tmp_path)
         dumps = {"database": "dump.sql", "application": "application.sql"}
         dumps = {role: tmp_path / name for role, name in dumps.items() if name in packed.getnames()}
     async with AsyncExitStack() as stack:

@@ -82,11 +82,17 @@ def _encode(place: Place) -> str:
     return json.dumps(asdict(place), default=str)
 
 
+def extract_all(archive: tarfile.TarFile, folder: Path) -> None:
+    """Unpack an archive of our own. Debian 12 has Python 3.11.2, which lacks the argument `filter`."""
+    archive.extraction_filter = getattr(tarfile, "data_filter", None)
+    archive.extractall(folder)
+
+
 def extract_release(revision: str, folder: Path) -> Release:
     """Write the tree of a commit or a tag to `folder`. Raises NoRelease."""
     name = _git("log", "-1", "--format=%cs-%h", "--abbrev=7", revision, "--").decode().strip()
     with tarfile.open(fileobj=BytesIO(_git("archive", "--format=tar", revision))) as archive:
-        archive.extractall(folder, filter="data")
+        extract_all(archive, folder)
     release = Release(folder, name)
     found = release.run("-c", "import loom, loom_cli; print(loom.__file__, loom_cli.__file__, sep='\\n')")
     if not all(path.startswith(str(folder)) for path in found.splitlines()):
