@@ -115,7 +115,7 @@ class WatchedStore(MemoryEventStore):
     def _note_claim(self, run: Run) -> None:
         others = [each for each in self._ledger.runs.values() if each is not run and each.head.group == run.head.group]
         begun = [each for each in others if each.has_begun and each.head.status in LIVE]
-        open = tuple(each for each in begun if not self._has_lost_slot(each))
+        open = () if self._has_lost_slot(run) else tuple(each for each in begun if not self._has_lost_slot(each))
         running = tuple(
             each for each in begun if each.head.status is Status.RUNNING and each.head.holds_lease(self.rows.now())
         )
