@@ -355,6 +355,30 @@ async def test_call_with_other_arguments_never_gets_another_result(env, client):
     assert world.twice == ["charge 0"]
 
 
+@loom.workflow
+async def patched_above(ctx):
+    """The patch's step takes the id of the charge."""
+    if code.get("is_patched") and ctx.patched("check"):
+        await call("check")
+    await call("charge")
+
+
+@scenario(patched_above, down=["charge"])
+async def test_key_outlasts_a_rerun_that_fails_in_its_place(env, client):
+    """The new run never reaches the charge, whose response may have been lost."""
+    await fail(env, patched_above)
+    code["is_patched"] = True
+    world.down.add("check")
+    await client.rerun("x")
+    await env.until("x", "failed")
+    world.down.clear()
+
+    await client.rerun("x")
+
+    await client.result("x")
+    assert (len(world.keys("charge")), len(set(world.keys("charge"))), len(set(world.keys("check")))) == (2, 1, 1)
+
+
 @loom.step
 async def mail(what: str) -> None:
     """Have an effect under one name."""

@@ -356,8 +356,9 @@ def test_a_rerun_asks_about_a_step_between_an_undone_one_and_the_failure(options
     assert play(scenario, confirming) == ("completed", ["charge a", "mail", "refund a", "charge a", "ship"])
 
 
-def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response():
-    """If the operator keeps the step, its undo keeps its key."""
+@pytest.mark.parametrize("is_item", [False, True])
+def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response(is_item):
+    """If the operator keeps the step, its undo keeps its key. Other items of a map are kept without a question."""
     down.add("ship")
 
     @loom.step(retry=None)
@@ -366,9 +367,12 @@ def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response():
         if "heard" not in down:
             raise TimeoutError
 
+    def book_card(card):
+        return charge.options(undo=refund_unheard if card == "a" else None)(card)
+
     @loom.workflow
     async def unheard(ctx: loom.Context):
-        await charge.options(undo=refund_unheard)("a")
+        await (ctx.map(book_card, ["b", "a"]) if is_item else book_card("a"))
         await ship()
 
     async def scenario(env, execution):
@@ -380,7 +384,8 @@ def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response():
         await env.client.resume("w", keep=["charge"])
         return await to_its_end(env)
 
-    assert play(scenario, unheard) == ("failed", ["charge a", "refund a"])
+    status, ledger = play(scenario, unheard)
+    assert (status, [each for each in ledger if each != "charge b"]) == ("failed", ["charge a", "refund a"])
 
 
 def test_a_repeated_step_gets_an_undo_with_a_new_key():
@@ -494,7 +499,7 @@ MUTANTS = {
         cuts,
         "locate_first_undone",
         lambda *_: None,
-        test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response,
+        lambda: test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response(False),
     ),
     "undone steps are asked about": (
         rules,

@@ -6,7 +6,7 @@ completed runs again with its old key, and such a child goes on from its own log
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -71,8 +71,10 @@ class Shelver:
         keys = copies.list_keys(self.old, (each for each in starts if each.command not in self.undone))
         carried: list[Item] = []
         if rerun := next((entry for entry in reversed(self.log) if entry.kind == K.EXECUTION_RERUN), None):
-            keys = (copies.list_unused_keys(self.log, rerun) if is_guarded or rerun in copied else {}) | keys
-            carried = list(_rename(self._list_carried(rerun), {item.id for item in items.values()}))
+            unused = copies.list_unused_keys(self.log, rerun) if is_guarded or rerun in copied else {}
+            ids_of_keys, ids_of_items = set(keys), {item.id for item in items.values()}
+            keys |= {_claim_id(id, ids_of_keys): pair for id, pair in unused.items() if keys.get(id) != pair}
+            carried = [replace(item, id=_claim_id(item.id, ids_of_items)) for item in self._list_carried(rerun)]
         return Shelving(items, carried, keys, set(map(_first, independent)))
 
     def _is_wanted(self, item: Item) -> bool:
@@ -89,7 +91,7 @@ class Shelver:
             name=start.name,
             branch=branch_in(effect.command),
             digest=start.form.get("digest", ""),
-            asks=asks,
+            asks=asks or effect.command in self.undoing,
             is_undoing=effect.command in self.undoing,
             label=start.form.get("label"),
         )
@@ -172,10 +174,9 @@ def _has_completed(effect: Effect) -> bool:
     return effect.end is not None and effect.end.kind == K.STEP_COMPLETED
 
 
-def _rename(items: Iterable[Item], used: set[str]) -> Iterator[Item]:
-    """Give each item an id of its own. One whose place another call has taken can still be found by its arguments."""
-    for item in items:
-        while item.id in used:
-            item = replace(item, id=f"{item.id}'")
-        used.add(item.id)
-        yield item
+def _claim_id(id: str, used: set[str]) -> str:
+    """Return an unused id. An item or key whose place another call has taken can still be found by its arguments."""
+    while id in used:
+        id += "'"
+    used.add(id)
+    return id
