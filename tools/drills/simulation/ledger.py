@@ -122,6 +122,7 @@ class Attempt(Entry):
     """A step has begun, at this `place` of a program.
 
     `cleans`: the block that the workflow has given up for it. `undo`: not None if it has one. `undoes`: a receipt.
+    `is_stale`: its worker hasn't heard yet that it has lost the execution.
     """
 
     execution_id: str
@@ -133,6 +134,7 @@ class Attempt(Entry):
     rated: bool = False
     undo: str | None = None
     undoes: str | None = None
+    is_stale: bool = False
 
     @property
     def receipt(self) -> str:

@@ -121,7 +121,7 @@ MUTANTS = {
         "messages_are_read_or_reported", 15, patch_function("list_left", lambda *_: (), queries)
     ),
     "withdrawal without effect": Mutant(
-        "withdrawn_requests_rest", 15, patch_decision(c.WithdrawMessage, _write_nothing)
+        "withdrawn_requests_rest", 37, patch_decision(c.WithdrawMessage, _write_nothing)
     ),
     "rerun that asks under the old key": Mutant("decisions_answer_their_question", 30, _REUSE_KEYS),
     "missed times without a record": Mutant(
@@ -143,7 +143,7 @@ MUTANTS = {
     ),
     "no sweep of timers": Mutant("nothing_stands_still", 55, patch_function("wake", _leave_parked, OverdueParks)),
     "time that has passed as an error": Mutant("only_programs_fail", 51, patch_function("tolerate", _raise, clock)),
-    "repair that repairs nothing": Mutant("loom_stays_sound", 37, patch_decision(c.Repair, _write_nothing)),
+    "repair that repairs nothing": Mutant("loom_stays_sound", 38, patch_decision(c.Repair, _write_nothing)),
     "warm execution without its key": Mutant(
         "warm_is_as_cold", 108, patch_function("are_readable", always_true, KeySamples)
     ),

@@ -123,9 +123,11 @@ class WatchedStore(MemoryEventStore):
         run.has_begun = True
 
     def _has_lost_slot(self, run: Run) -> bool:
-        """Return whether it shared the slot of a parent that has ended. docs/flow-control.md lists this exception."""
+        """Return whether its parent has ended, or is a rerun that waits for a slot. docs/flow-control.md lists this."""
         parents = self._ledger.list_runs(run.id.rpartition("~c")[0]) if run.head.shares_slot else []
-        return bool(parents) and (parents[-1].head.ended or self._has_lost_slot(parents[-1]))
+        return bool(parents) and (
+            parents[-1].head.ended or not parents[-1].has_begun or self._has_lost_slot(parents[-1])
+        )
 
     def _note_events(self, run: Run, events: tuple[Event, ...], *, are_copies: bool) -> None:
         run.events += events

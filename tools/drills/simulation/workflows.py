@@ -12,6 +12,7 @@ import loom
 from loom.worker.registry import Workflow
 from tools.drills.simulation import programs as p
 from tools.drills.simulation.ledger import Applied, Attempt, Diary, Ledger, family_of, is_within
+from tools.drills.simulation.store import draw
 
 RATE_S = 20
 RATE = loom.Rate("bank", 1, per=RATE_S)
@@ -47,9 +48,11 @@ class Shop:
         """Have an effect at the end of the step, and return a receipt for it. `job` has members of `Attempt`."""
         step = loom.this_step()
         takes, trouble = job.pop("takes"), job.pop("trouble")
+        head = self.ledger.list_runs(step.execution_id)[-1].head
+        job["is_stale"] = head.ended or head.token != step.fence
         attempt = Attempt(execution_id=step.execution_id, name=step.name, key=step.idempotency_key, **job)
         self.ledger.add(attempt)
-        await asyncio.sleep(takes + 0.05)
+        await asyncio.sleep(takes + 0.05 + draw(attempt.what) / 1000)  # timers of one moment may fire in any order
         is_troubled = family_of(attempt.execution_id) not in self.mended
         if trouble == "declined":
             raise loom.Fatal("declined")

@@ -20,13 +20,14 @@ def cleanups_run(trial: Trial) -> Iterator[str]:
 def cleanups_come_last(trial: Trial) -> Iterator[str]:
     """No work of a block has its effect after the cleanup or the substitute for that block has begun."""
     begun: list[Attempt] = []
+    undone = {each.undoes for each in trial.ledger.select(Attempt)}  # a lost attempt is repeated just for its undo
     for entry in trial.ledger.entries:
         match entry:
             case Reran():
                 begun = [cleanup for cleanup in begun if cleanup.effect[0] != entry.new.family]
             case Attempt(cleans=str()):
                 begun.append(entry)
-            case Applied(attempt=Attempt(cleans=None, undoes=None) as work):
+            case Applied(attempt=Attempt(cleans=None, undoes=None) as work) if work.receipt not in undone:
                 for cleanup in begun:
                     if _is_undone_by(work, cleanup) and not _may_go_on(trial.ledger, work, cleanup):
                         yield f"{work.name} {work.what} had its effect after {cleanup.name} {cleanup.what}"

@@ -48,7 +48,7 @@ def _pair_attempts(ledger: Ledger) -> Iterator[tuple[Attempt, Attempt, bool]]:
     book = _Book()
     for entry in ledger.entries:
         match entry:
-            case Attempt() if book.counts(entry.execution_id):
+            case Attempt(is_stale=False) if book.counts(entry.execution_id):
                 if entry.effect in book.last:
                     yield book.last[entry.effect], entry, entry.effect in book.recorded
                 book.note_attempt(entry)
@@ -95,6 +95,7 @@ class _Book:
             self._forget(
                 lambda each: each.execution_id == rerun.old.id and (each.what in whats or each.name == "send note")
             )
+            self._forget(lambda each: each.execution_id == rerun.old.id and each.effect not in self.recorded)
         if [*rerun.new.read(EventKind.EXECUTION_RERUN)][-1].get("new_keys") or (rerun.call and rerun.call.new_keys):
             ends = (form["type"] for form in rerun.old.read(EventKind.STEP_COMPLETED))
             starts = (form["type"] for form in rerun.old.read(EventKind.STEP_STARTED))

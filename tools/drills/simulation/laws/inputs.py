@@ -8,7 +8,17 @@ from itertools import pairwise
 
 from loom.kernel.model.events import EventKind
 from loom.testing.virtual_time import BEGUN_MS
-from tools.drills.simulation.ledger import Accepted, Attempt, Decided, Ledger, Repeated, Scheduled, Withdrawn
+from tools.drills.simulation.ledger import (
+    Accepted,
+    Attempt,
+    Decided,
+    Ledger,
+    Repeated,
+    Reran,
+    Scheduled,
+    Withdrawn,
+    family_of,
+)
 from tools.drills.simulation.trials import Trial
 
 
@@ -26,9 +36,14 @@ def messages_are_read_or_reported(trial: Trial) -> Iterator[str]:
 
 
 def withdrawn_requests_rest(trial: Trial) -> Iterator[str]:
-    """A request that its caller has withdrawn before the workflow received it is never carried out."""
-    handled = {attempt.what for attempt in trial.ledger.select(Attempt)}
+    """A request that its caller has withdrawn before the workflow received it is never carried out.
+
+    A fork that was made before the withdrawal has its own copy.
+    """
     for request in trial.ledger.select(Withdrawn):
+        forks = {each.new.family for each in trial.ledger.select(Reran) if each.at < request.at}
+        forks -= {family_of(request.execution_id)}
+        handled = {each.what for each in trial.ledger.select(Attempt) if each.effect[0] not in forks}
         if not request.was_received and request.message_id in handled:
             yield f"the request {request.message_id} was carried out, although its withdrawal said {request.status}"
 
