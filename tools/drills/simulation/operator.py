@@ -184,8 +184,9 @@ class Operator:
             with_parent=action.relatives == "parent",
         )
         names = sorted({each.name for each in (await rerun(dry_run=True)).preview.asks}) if action.answer else []
+        top = run.family if action.relatives == "parent" else run.id
         for name in names:
-            self._ledger.add(Answered(execution_id=new_id or run.id, name=name, repeat=action.answer == "repeat"))
+            self._ledger.add(Answered(execution_id=new_id or top, name=name, repeat=action.answer == "repeat"))
         await rerun(**{action.answer or "keep": names})
 
     async def _rerun_failed(self, action: s.RerunFailed) -> None:

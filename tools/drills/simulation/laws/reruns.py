@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 from collections.abc import Iterator
 
@@ -16,10 +17,11 @@ def previews_come_true(trial: Trial) -> Iterator[str]:
     """A step that a preview lists as kept doesn't run again, and one whose key it promises has that key."""
     for rerun in _list_previewed(trial.ledger):
         attempts = _list_attempts(trial.ledger, rerun)
-        earlier = [each for each in trial.ledger.select(Attempt) if each.at < rerun.at]
-        undone = {each.undoes for each in earlier}
+        began = next((each.at for each in trial.ledger.select(Reran) if each.new is rerun.old), 0)
         old_keys = {
-            each.what: each.key for each in earlier if each.execution_id == rerun.old.id and each.receipt not in undone
+            each.what: each.key
+            for each in trial.ledger.select(Attempt)
+            if each.execution_id == rerun.old.id and began <= each.at < rerun.at
         }
         kept = {effect.label for effect in rerun.preview.kept}
         promised = {effect.label for effect in (*rerun.preview.again, *rerun.preview.behind) if effect.keeps_key}
@@ -42,7 +44,7 @@ def previews_warn(trial: Trial) -> Iterator[str]:
             if attempt.what in completed and attempt.undoes is None:
                 yield f"{attempt.what} ran again, although the preview of {rerun.old.id} didn't say so"
         unmentioned = set(rerun.old.read_effects().values()) - {each.label for each in preview.after_failure}
-        has_failed = rerun.old.head.status in ("failed", "cancelled")
+        has_failed = (rerun.old.head.ended_at or math.inf) <= rerun.new.head.created_at and rerun.old.end
         for effect in preview.behind if has_failed and not rerun.is_explicit else ():
             if effect.name == "refund" and effect.label in unmentioned:
                 yield f"the preview of {rerun.old.id} doesn't warn of the refund {effect.label}"
@@ -88,7 +90,9 @@ def readers_see_each_result_once(trial: Trial) -> Iterator[str]:
         results = Counter(
             event.payload["result"]
             for event in events
-            if event.kind == EventKind.STEP_COMPLETED and event.payload["type"] == "step"
+            if event.kind == EventKind.STEP_COMPLETED
+            and event.payload["type"] == "step"
+            and "kept" not in event.payload
         )
         for receipt, times in results.items():
             if times > sum(each.receipt == receipt for each in trial.ledger.select(Attempt)) > 0:
