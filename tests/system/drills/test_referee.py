@@ -15,8 +15,8 @@ from tests.fixtures.mutants import GUARDED_CALLS, UNGUARDED, ignore_expiry, make
 from tests.fixtures.patches import Decide, Patch, patch_decision
 from tests.system.drills.in_process import soak_in_process
 
-LASTING = sorted(GUARDED_CALLS.keys() - {"renew", "release", "permits"})
-"""Surfaces whose writes can be read back from the store. A lease and a permit can't."""
+LASTING = sorted(GUARDED_CALLS.keys() - {"renew", "release", "permits", "children-cancel"})
+"""Surfaces whose writes can be read back. A lease and a permit can't, and the soak's cancels find no child."""
 
 
 def lose_writes(surface: str) -> Patch:

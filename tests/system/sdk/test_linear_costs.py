@@ -58,7 +58,7 @@ async def test_the_cache_stays_within_its_bounds_with_100_000_parks():
 
     for number in range(100_000):
         instance = SimpleNamespace(size_bytes=number % 20_000, close=closes.__next__)
-        cache.keep(number, SimpleNamespace(instance=instance))
+        cache.keep(number, SimpleNamespace(instance=instance, size_bytes=instance.size_bytes))
         assert len(cache) <= 1_000
         assert cache.bytes <= 5_000_000
 
