@@ -44,7 +44,7 @@ async def test_a_run_that_went_on_after_its_failure_has_no_plain_rerun(env, http
         await preview.press()
         await env.client.result(id)
 
-        assert ("--from charge --new-keys" in preview.commands[0]) == (id == "a")
+        assert ("--undone charge" in preview.commands[0]) == (id == "a")
     assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
     assert read_ledger("b") == ["charge", "apologize", "ship"]
 
@@ -59,7 +59,7 @@ async def test_a_choice_for_many_only_applies_to_those_with_the_same_steps(env, 
     sheet = await sheet.follow("Start at charge")  # the last such link, which is that of the oldest execution
     await sheet.press()
 
-    assert sheet.text.index("happens a second time if the workflow gets there: charge") < sheet.text.index("Include")
+    assert sheet.text.index("runs again with a new idempotency key: charge") < sheet.text.index("Include")
     for id in ("a", "c"):
         await env.client.result(id)
     assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
@@ -97,7 +97,8 @@ async def test_a_parent_leads_to_its_child_that_has_refunded(env, http):
 async def test_a_question_is_answered_in_the_preview(env, http):
     """The run never blocks."""
     for id, answer in (("may", '"keep"'), ("june", '"repeat"')):
-        await (await open_sheet(http, f"{ACTIONS}/rerun", id=id)).press(typed={"answer-close_books": answer})
+        choice = await open_sheet(http, f"{ACTIONS}/rerun", id=id)
+        await (await choice.follow("Start at the failure")).press(typed={"answer-close_books": answer})
         await env.client.result(id, timeout=3600)
 
     assert (read_ledger("may"), read_ledger("june")) == (["close"], ["close", "close"])
@@ -137,6 +138,7 @@ async def test_an_operator_chooses_and_answers_in_a_browser(page):
         await client.result("a")
 
         await page.goto(f"{server.url}{ACTIONS}/rerun?id=may")
+        await press(page, "link", "Start at the failure")
         await check_page(page)
         await press(page, "button", "Rerun it")
         await expect(page.get_by_role("link", name="Keep or repeat")).to_be_visible(timeout=WITHIN_MS)
@@ -151,7 +153,7 @@ async def test_an_operator_chooses_and_answers_in_a_browser(page):
 
 def keep_old_keys(form, seen):
     """Start at the chosen step, but with its old key."""
-    return c.Rerun(**reruns.address_run(form, seen), start_at=seen.start_at)
+    return c.Rerun(**reruns.address_run(form, seen), start_at=next(iter(seen.undone), None))
 
 
 MUTANTS = {

@@ -6,12 +6,13 @@ import shlex
 import pytest
 
 from loom.kernel.explain import queries
-from loom.kernel.reruns import aftermath, rules
+from loom.kernel.reruns import aftermath, rules, undos
 from loom.kernel.text.commands import Commands
 from loom.testing import Loom, run_virtually
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.sdk.rerun_shop import (
     WORKFLOWS,
+    basket,
     cart,
     month,
     order,
@@ -130,15 +131,17 @@ async def test_why_offers_a_choice_whose_first_command_charges_again(env, shell)
     await env.client.result("a")
 
     assert ("It ran refund after its failure" in why.out, plain) == (True, ["rerun", "a"])
-    assert "twice This happens a second time if the workflow gets there: charge and refund." in list_lines(preview)
+    assert "undone This was undone, so it runs again with a new idempotency key: charge." in list_lines(preview)
     assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
 
 
 @in_shop(may=(month, "may"))
 async def test_preview_has_labels_and_begins_with_what_happens_twice(env, shell):
     """Alike steps share a row."""
-    assert list_lines(await shell("rerun", "may")) == [
-        "rerun may",
+    _, careful, *lines = list_lines(await shell("rerun", "may"))
+
+    assert careful.startswith("careful The old run ran close_books after its failure")
+    assert lines == [
         "twice This happens a second time if the workflow gets there: the event closed.",
         "asks If the workflow gets to close_books, it blocks and asks you to keep or repeat that.",
         "starts The new run starts at the step ship: abroad.",
@@ -191,7 +194,59 @@ def only_plain(self, *given):
     return [self.format_remedy(*given)] * 2
 
 
+@in_shop(b=(basket,))
+async def test_undone_repeats_only_the_items_that_were_refunded(env, shell):
+    """The failure has cancelled the third item in a sleep, and its cleanup has refunded it, too."""
+    plain = await shell("rerun", "b")
+    assert "careful The old run ran refund (2 times) after its failure" in list_lines(plain)[1]
+    assert "add --undone STEP" in plain.err
+
+    await shell("rerun", "b", "--undone", "charge", "--yes")
+
+    await env.client.result("b")
+    again = ["charge", "refund", "charge", "ship"]
+    assert [read_ledger(item) for item in ("local", "abroad", "local late")] == [["charge", "ship"], again, again]
+
+
+@in_shop(b=(basket, "collect"))
+async def test_a_completed_run_warns_of_its_refund_too(env, shell):
+    """Its rerun would ship for free as well."""
+    assert "careful The old run ran refund after its failure" in list_lines(await shell("rerun", "b"))[1]
+    assert "it has charge, ship" in (await shell("rerun", "b", "--undone", "refund")).err
+
+    await env.client.rerun("b", undone="charge")
+
+    await env.client.result("b")
+    assert [read_ledger(item).count("charge") for item in ("local", "abroad", "local late")] == [1, 2, 1]
+
+
+@in_shop(a=(order, "a"))
+async def test_a_new_key_for_a_step_without_a_result_is_named(env, shell):
+    """Its response may only have been lost."""
+    perhaps = "perhaps This has no result, but may have had its effect, and gets a new key: ship (failed)."
+
+    assert [perhaps in list_lines(await shell("rerun", "a", *more)) for more in ((), ("--new-keys",))] == [False, True]
+
+
+@in_shop(t=(trip,))
+async def test_a_fork_keeps_its_original_out_of_a_rerun_of_many(env, shell):
+    """The customer has paid and got the parcel in the fork."""
+    await shell("rerun", "t", "--as", "fork", "--yes")
+    await env.client.result("fork")
+
+    assert "careful The old run was forked as fork" in list_lines(await shell("rerun", "t"))[1]
+    assert "t is left out: its fork fork has taken over" in (await shell("rerun", "--failed", "--yes")).err
+    assert read_ledger("trip") == ["charge", "refund", "charge", "ship"]
+
+
 MUTANTS = {
+    "forks aren't read": (rules, "list_forks", lambda *_: (), test_a_fork_keeps_its_original_out_of_a_rerun_of_many),
+    "undone for every item": (
+        undos,
+        "_count_shared",
+        lambda *_: 0,
+        test_undone_repeats_only_the_items_that_were_refunded,
+    ),
     "children aren't read": (
         rules,
         "CHILDREN_READ",

@@ -8,6 +8,7 @@ import pytest
 
 import loom
 from loom.kernel.model.gates import FEATURES, REPLAY_7
+from loom.kernel.rules import rates
 from loom.testing import Loom, run_virtually
 from loom.worker.driving.leftovers import Leftovers
 from loom.worker.driving.replay import WorkflowInstance
@@ -136,6 +137,28 @@ def test_undos_come_after_these_cleanups():
         await ctx.gather(book(ctx, "a"), decline())
 
     assert (play(function), ledger) == (("failed", None), ["paid", "refunded a", "undone"])
+
+
+def test_these_cleanups_go_first_at_a_rate(monkeypatch):
+    """Also the steps of their own tasks."""
+    rated, marks, right = note.options(rate=loom.Rate("bank", 1)), [], rates.rank_of
+    monkeypatch.setattr(rates, "rank_of", lambda head, call: marks.append(call.cleanup) or right(head, call))
+
+    async def refund():
+        await rated("refunded")
+
+    async def member(ctx):
+        await rated("charged")
+        try:
+            await ctx.sleep(1000)
+        except asyncio.CancelledError:
+            await asyncio.create_task(refund())
+            raise
+
+    async def function(ctx):
+        await ctx.gather(member(ctx), decline())
+
+    assert (play(function), ledger, marks) == (("failed", None), ["charged", "refunded"], [None, True])
 
 
 def test_a_cleanup_may_have_tasks_of_its_own():

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 import pytest
 
 import loom
+from loom.errors import IllegalTransition
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import cuts, rules
@@ -358,7 +359,7 @@ def test_a_rerun_asks_about_a_step_between_an_undone_one_and_the_failure(options
 
 @pytest.mark.parametrize("is_item", [False, True])
 def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response(is_item):
-    """If the operator keeps the step, its undo keeps its key. Other items of a map are kept without a question."""
+    """Only a terminate gives up the undo. If the operator then keeps the step, its undo keeps its key."""
     down.add("ship")
 
     @loom.step(retry=None)
@@ -378,6 +379,9 @@ def test_a_rerun_asks_about_a_step_whose_undo_has_lost_its_response(is_item):
     async def scenario(env, execution):
         await env.until("w", "blocked")
         down.add("heard")
+        with pytest.raises(IllegalTransition, match="blocked in its undos, which begin with refund_unheard: resume it"):
+            await env.client.rerun("w")
+        await env.client.terminate("w")
         await env.client.rerun("w")
         assert (await to_its_end(env))[0] == "blocked"
         assert "its undo has begun" in (await env.client.get("w")).waits[0].operator.reason
@@ -394,6 +398,7 @@ def test_a_repeated_step_gets_an_undo_with_a_new_key():
     async def scenario(env, execution):
         await env.until("w", "blocked")
         down.remove("refund b")
+        await env.client.terminate("w")
         await env.client.rerun("w", repeat=["charge"])
         return await to_its_end(env)
 
@@ -415,7 +420,7 @@ def test_a_run_that_blocks_in_an_undo_still_reports_its_own_cleanup():
 
     async def scenario(env, execution):
         await env.until("w", "blocked")
-        return (await env.client.rerun("w", dry_run=True)).preview.after_failure
+        return (await env.client.rerun("w", new_id="fork", dry_run=True)).preview.after_failure
 
     assert [effect.name for effect in play(scenario, apologizing)] == ["mail", "undo refund"]
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from loom.errors import Invalid
+from loom.ids import ANY, ExecutionId
 from loom.kernel import calls as c
 from loom_conformance.case import Suite
-from loom_conformance.checks import check, check_equal
-from loom_conformance.harness import Execution, Harness, event
+from loom_conformance.checks import check, check_equal, check_refused
+from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.reruns import FAILED, FAILURE, completed, failed, read_preview, start_failed, started
 
 SUITE = Suite("rerun-previews")
@@ -73,3 +75,30 @@ async def a_child_is_handled_unless_its_parent_waits_or_has_abandoned_it(harness
     check_equal(await list_included(), ["unread", "abandoned"])
     await parent.end()
     check_equal(await list_included(), ["abandoned"])
+
+
+@SUITE.case
+async def a_preview_names_the_forks_that_may_do_the_work(harness: Harness) -> None:
+    """I67: a rerun of many leaves their original out. A fork that was ended doesn't count."""
+    old, ids = await start_failed(harness), [ExecutionId(mint("fork")) for _ in range(2)]
+    for id in ids:
+        await harness.store.ask(c.Rerun(**old.seen, new_id=id))
+    await harness.store.ask(c.Terminate(namespace=harness.namespace, execution_id=ids[1], incarnation=ANY))
+
+    preview = await read_preview(old)
+
+    check_equal((preview.forks, preview.handled), ((ids[0],), f"its fork {ids[0]} has taken over"))
+    check(any(ids[0] in sentence for sentence in preview.summary), "the summary names the fork")
+
+
+@SUITE.case
+async def a_step_that_the_call_names_as_undone_runs_again_with_a_new_key(harness: Harness) -> None:
+    """I67: the refund asks, and the failed step keeps its key."""
+    old = await start_failed(harness)
+
+    preview = await read_preview(old, undone=("charge",))
+
+    check_equal([(each.name, each.keeps_key) for each in preview.undone], [("charge", False)])
+    check_equal(([each.name for each in preview.asks], preview.kept, preview.twice), (["refund"], (), ()))
+    check(all(each.keeps_key for each in preview.behind if each.name == "ship"), "ship keeps its key")
+    await check_refused(Invalid, read_preview(old, undone=("refund",)))

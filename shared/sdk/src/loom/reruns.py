@@ -75,7 +75,8 @@ class _Search:
     def __init__(self, instance: WorkflowInstance, log: list[Entry], planned: Planned, values: Values) -> None:
         self._instance, self._log, self._planned, self._values = instance, log, planned, values
         self._results = find_replaced(log, planned.call.results)
-        self._withheld = {planned.result.start_at, *self._results, *list_undone(log)}  # get no end
+        undone = {*list_undone(log), *(each.id for each in planned.preview.undone if each.child is None)}
+        self._withheld = {planned.result.start_at, *self._results, *undone}  # get no end
         self._later: dict[tuple[str, str], deque[Entry]] = defaultdict(deque)  # by command, or by kind and child
         self._ready: list[tuple[int, deque[Entry], Command | None]] = []  # a heap, by the first of the entries
         self._asked: set[str] = set()  # keys of the approvals that are kept

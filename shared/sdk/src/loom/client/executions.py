@@ -354,6 +354,7 @@ class Client(ScheduleMethods, QueueMethods):
         with_parent: bool = False,
         keep: Iterable[str] = (),
         repeat: Iterable[str] = (),
+        undone: Iterable[str] = (),
         dry_run: bool = False,
     ) -> c.RerunResult:
         """Run a failed, cancelled, blocked or completed execution again: `await client.rerun("order-17")`.
@@ -363,6 +364,7 @@ class Client(ScheduleMethods, QueueMethods):
         The result's `preview` lists what is kept, runs again and will ask. With `dry_run` you only get that.
 
         - `keep`, `repeat`: the names of such steps and children, to use their old outcomes or to run them again
+        - `undone`: the names or ids of steps that a refund of your own has reversed. They run again with new keys
         - `results`: values in place of the recorded results, by the names or ids of their steps
         - `new_id`: fork the execution under this id, and leave the original as it is
         - `new_keys`: give new idempotency keys to the steps that run again
@@ -384,7 +386,8 @@ class Client(ScheduleMethods, QueueMethods):
             keep=list_names(keep),
             repeat=list_names(repeat),
         )
-        plan = await planner.plan(execution_id, Wish(start_at=start_at, results=packed, new_id=new_id))
+        wish = Wish(start_at=start_at, results=packed, new_id=new_id, undone=list_names(undone))
+        plan = await planner.plan(execution_id, wish)
         return plan[-1].result if dry_run else await apply_plan(self.store, plan)
 
     @overload

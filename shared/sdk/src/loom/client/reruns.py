@@ -55,6 +55,7 @@ class Wish:
     start_at: str | None = None
     results: Mapping[str, Packed] = field(default_factory=dict)
     new_id: str | None = None
+    undone: tuple[str, ...] = ()
     guarded: bool = False
 
 
@@ -103,6 +104,7 @@ class Planner:
             replace(
                 self._make_call(head),
                 start_at=wish.start_at,
+                undone=wish.undone,
                 guarded=wish.guarded,
                 results=tuple(
                     c.NewResult(step=step, payload=each.json, types=each.types) for step, each in results.items()

@@ -30,7 +30,7 @@ PAYLOAD = Field(name="payload", label="Payload", kind="json", hint='Such as {"pa
 class Seen:
     """A run as a page has shown it. `seq`: its park for a resume, and its last event for a rerun.
 
-    `start_at`: the step that the reader has chosen for a rerun. `asks`: the names that they may keep or repeat.
+    `undone`: the step that the reader has chosen for a rerun. `asks`: the names that they may keep or repeat.
     """
 
     execution_id: ExecutionId
@@ -38,7 +38,7 @@ class Seen:
     seq: Sequence | None = None
     wait: str | None = None
     cut: Sequence | None = None
-    start_at: str | None = None
+    undone: tuple[str, ...] = ()
     asks: tuple[str, ...] = ()
 
 
@@ -130,7 +130,7 @@ class Cancel(Action):
 
 class Terminate(Action):
     verb, title, done, look = buttons.TERMINATE, "Terminate {}", "Terminated {}", "primary danger"
-    text = "The execution ends at once, and its workflow can't clean up. You can't undo this."
+    text = "The execution ends at once, without its cleanups and undos, such as refunds. You can't reverse this."
     fields = (REASON,)
 
     async def apply(self, form: Form, seen: Seen) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from typing import Any
 from urllib.parse import quote
 
 from htpy import Node, a, div, li, p, strong, ul
@@ -27,8 +26,8 @@ from loom_event_store.console.forms.fields import Field
 from loom_event_store.console.forms.typed import locate_value, read_value
 from loom_servicekit.pages.parts import show_status
 
-AFTER, FROM = "after", "from"
-"""In the address: the steps after the failure for which the reader has chosen, and the step at which to start then."""
+AFTER, UNDONE = "after", "undone"
+"""In the address: the steps after the failure for which the reader has chosen, and the step that these have undone."""
 
 STARTS_MAX = 10  # the last names before the failure are offered
 KEEP, REPEAT = RawJson.of("keep"), RawJson.of("repeat")
@@ -84,8 +83,8 @@ class Rerun(Action):
             choice = None if preview.handled and "group" in form.query else _show_starts(form, head, preview)
             doubt = f"it ran {after} after its failure, so choose where to start"
             return Preview(seen, doubt=preview.handled or doubt, choice=choice)
-        if after and form.query.get(FROM):
-            seen = replace(seen, start_at=form.query[FROM])
+        if after and form.query.get(UNDONE):
+            seen = replace(seen, undone=(form.query[UNDONE],))
             result, preview = await _try_rerun(form, seen)
         asks = tuple(dict.fromkeys(map(words.name_effect, preview.asks)))
         return Preview(
@@ -103,8 +102,7 @@ class Rerun(Action):
 
     def format_command(self, form: Form, seen: Seen) -> str:
         keep, repeat = _read_answers(form, seen)
-        start: dict[str, Any] = {"from": seen.start_at, "new_keys": seen.start_at is not None}
-        return form.commands.format("rerun", seen.execution_id, **start, keep=keep, repeat=repeat, yes=True)
+        return form.commands.format("rerun", seen.execution_id, undone=seen.undone, keep=keep, repeat=repeat, yes=True)
 
     def format_other_command(self, form: Form, execution_id: str) -> str:
         return form.commands.format("rerun", execution_id, **{"from": "STEP"})
@@ -116,9 +114,7 @@ def _has_chosen(form: Form, after: str) -> bool:
 
 
 def _make_rerun(form: Form, seen: Seen) -> c.Rerun:
-    """A step that was undone needs a new key. With its old one, the other service would only repeat its response."""
-    call = c.Rerun(**address_run(form, seen), last_seq=seen.seq, cut=seen.cut)
-    return replace(call, start_at=seen.start_at, new_keys=seen.start_at is not None)
+    return c.Rerun(**address_run(form, seen), last_seq=seen.seq, cut=seen.cut, undone=seen.undone)
 
 
 async def _try_rerun(form: Form, seen: Seen) -> tuple[c.RerunResult, c.RerunPreview]:
@@ -146,7 +142,7 @@ def _read_answers(form: Form, seen: Seen) -> tuple[tuple[str, ...], tuple[str, .
 
 
 def _list_warnings(preview: c.RerunPreview) -> tuple[str, ...]:
-    dangers = ("careful", "undone", "twice") if preview.twice else ("careful", "undone")
+    dangers = ("careful", "undone", "perhaps", *["twice"] * bool(preview.twice))
     return tuple(sentence for heading, sentence in words.summarize(preview) if heading in dangers)
 
 
@@ -179,12 +175,16 @@ def _show_starts(form: Form, head: Head, preview: c.RerunPreview) -> Node:
 def _list_starts(form: Form, head: Head, preview: c.RerunPreview) -> Iterator[tuple[str, str, str]]:
     """Yield the label, the address and the explanation of each."""
     query = {**form.query, AFTER: words.format_names(preview.after_failure)}
-    address = buttons.RERUN.address_in(form.namespace, **query | {FROM: None})
+    address = buttons.RERUN.address_in(form.namespace, **query | {UNDONE: None})
     place = "the cancel request" if head.status is Status.CANCELLED else "the failure"
     yield f"Start at {place}", address, f"Nothing. The new run keeps all results before {place}."
     for name in _list_undoable(preview.kept) if any(each.child is None for each in preview.after_failure) else ():
-        address = buttons.RERUN.address_in(form.namespace, **query | {FROM: name})
-        yield f"Start at {name}", address, f"The new run does {name} and all that follows a second time."
+        address = buttons.RERUN.address_in(form.namespace, **query | {UNDONE: name})
+        yield (
+            f"Start at {name}",
+            address,
+            f"The new run does {name} again where it was undone, with a new key.",
+        )
     children = list(dict.fromkeys(each.child for each in preview.after_failure if each.child))
     for child in children[:STARTS_MAX] if "id" in form.query else ():
         address = buttons.RERUN.address_in(form.namespace, id=child)

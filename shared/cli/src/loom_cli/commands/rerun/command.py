@@ -22,7 +22,7 @@ from loom_cli.frame.output import Block, FieldsBlock, Output, TableBlock
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import Targets, declare_codec, format_file_error, load_codec
 
-_FOR_ONE = {"start_at": "--from", "new_id": "--as", "result": "--result"}
+_FOR_ONE = {"start_at": "--from", "new_id": "--as", "result": "--result", "undone": "--undone"}
 _FOR_MANY = {"workflow": "--workflow", "since": "--since"}
 _FOR_PLANNING = {
     "code": "--code",
@@ -48,6 +48,7 @@ def _declare(parser: ArgumentParser) -> None:
     )
     add("--as", dest="new_id", type=filled_text, metavar="NEW_ID", help="fork under this ID, and leave the original")
     add("--result", action="append", type=_result, metavar="STEP=JSON", help="replace a step's result; repeatable")
+    add("--undone", action="append", type=filled_text, metavar="STEP", help="repeat a refunded step; repeatable")
     add("--new-keys", action="store_true", help="give new idempotency keys to the steps that run again")
     declare_answers(parser)
     add("--code", action="append", metavar="FILE", help="your workflows, to keep more without asking; repeatable")
@@ -97,7 +98,8 @@ async def _rerun(args: Namespace, session: Session) -> Exit:
         planner = _make_planner(server.store, args, output)
         if args.failed:
             return await plans.rerun_failed(planner, args, output)
-        wish = Wish(start_at=args.start_at, results=dict(args.result or ()), new_id=args.new_id)
+        results, undone = dict(args.result or ()), tuple(args.undone or ())
+        wish = Wish(start_at=args.start_at, results=results, new_id=args.new_id, undone=undone)
         plan = await planner.plan(args.execution, wish)
         if args.plan is not None:
             plans.write_plan(args.plan, [plan], output)
@@ -149,6 +151,8 @@ def _format_preview(planned: Planned) -> Iterator[Block]:
 
 def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
     preview = plan[-1].preview
+    if any(each.child is None for each in preview.after_failure) and not args.undone and not args.start_at:
+        output.note("to repeat a step that was undone, add --undone STEP")
     if preview.asks:
         output.note("to answer now, add --keep NAME or --repeat NAME")
     others = (each for each in preview.twice if each.id != plan[-1].result.start_at)

@@ -26,7 +26,7 @@ class PastEffect:
     `message`, `reply` or `approval`. `status`: `completed`, `failed`, `cancelled` or `unfinished`.
     `keeps_key`: it runs again with its old idempotency key, unless its arguments have changed. `is_rerun`: it is a
     child that goes on from its own log. `name`: the name for `keep_names` and `repeat_names`. `label`: a step's label.
-    `is_undone`: its undo has run, so it runs again with a new key.
+    `is_undone`: its undo has run or the call names it as `undone`, so it runs again with a new key.
     `child`: the id of the child that has had the effect, if it isn't the old run's own. `is_replaced`: it
     gets a result from `results`.
     """
@@ -53,10 +53,11 @@ class RerunPreview:
     `asks`: those of `behind` before which the new run blocks. `twice`: those of `again` and `behind` that have
     completed, and happen again if the workflow reaches them. `after_failure`: the steps, sends and children that the
     old run began after its failure or its cancel request, such as a refund.
-    `undone`: the steps whose undo has run, also those of `children`. They run again, unless they get a result.
+    `undone`: the steps that were undone, also those of `children`. They run again, unless they get a result.
     `children`: the children that have failed or were cancelled, and go on from their own logs.
     `notes`: further consequences, in words. `unread`: the messages that wait in the new run's inbox.
-    `handled`: why a rerun of many leaves this child out. Its parent has dealt with its failure.
+    `forks`: the old run's forks that have completed or are in progress, and so may do the same work.
+    `handled`: why a rerun of many leaves it out. Its parent or a fork has dealt with its failure.
     """
 
     summary: tuple[str, ...] = ()
@@ -71,6 +72,7 @@ class RerunPreview:
     after_failure: tuple[PastEffect, ...] = ()
     undone: tuple[PastEffect, ...] = ()
     unread: tuple[PastEffect, ...] = ()
+    forks: tuple[ExecutionId, ...] = ()
     handled: str | None = None
 
 
@@ -108,6 +110,8 @@ class Rerun(Call[RerunResult]):
     `start_at`: the id or name of a step, wait or child, or the sequence of an event. By default it is the failure,
     and no step or child that has completed runs again: the new run keeps its outcome, or blocks and asks first.
     `keep_names`, `repeat_names`: the answers to such questions, by the names of steps and children.
+    `undone`: the ids or names of steps and children that you have reversed without an undo. They run again with new
+    keys. A name means its calls in the tasks that began steps after the failure, or else all its calls.
     `guarded`: keep and ask in the same way behind a `start_at`. Otherwise all but `keep_names` runs again there.
     `dry_run`: change nothing, and return a preview. To apply just that, send its `incarnation`, `last_seq` and `cut`.
     `new_id`: fork the execution under this id, and leave it as it is. `results`: replace the results of these steps.
@@ -130,6 +134,7 @@ class Rerun(Call[RerunResult]):
     keep_children: bool = False
     keep_names: tuple[str, ...] = ()
     repeat_names: tuple[str, ...] = ()
+    undone: tuple[str, ...] = ()
     guarded: bool = False
     code_version: str | None = None
     dry_run: bool = False

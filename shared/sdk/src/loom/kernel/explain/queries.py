@@ -46,7 +46,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
     first = _cause(view, 0, head, now, limits, events, view.once(_read_after_failure, head))
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
-    last = way[-1].head
+    *parents, last = (cause.head for cause in way)
     return c.Why(
         now=now,
         head=first.head,
@@ -54,7 +54,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
         causes=causes[1:],
         culprit=way[-1].head.ref,
         sentence=format_why(way, reason),
-        next=format_next(replace(last, cancel_deadline=cancel_ends_at(view, last, now)), reason, now),
+        next=format_next(replace(last, cancel_deadline=cancel_ends_at(view, last, now)), reason, now, parents),
     )
 
 

@@ -154,8 +154,12 @@ def _format_end(status: str) -> str:
             return status
 
 
-def format_next(head: Head, reason: Reason, now: Instant) -> str:
-    """Describe how the execution continues, or what you have to do. Empty if nothing is left to do."""
+def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head] = ()) -> str:
+    """Describe how the execution continues, or what you have to do. Empty if nothing is left to do.
+
+    `parents`: those that wait for it. Their timers and timeouts may end its wait.
+    """
+    times = [(at, each.execution_id) for each in parents for at in (each.wake_at, each.deadline_at) if at and at > now]
     match reason.code:
         case "blocked" if reason.key:
             return f"Keep the old result of {reason.key} if it is still right. Otherwise repeat the work."
@@ -173,6 +177,9 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return f"It was cancelled: it is terminated in {left}, unless the message is sent and it ends before."
         case "message" if head.deadline_at is not None and head.cancel_seq is None:
             return f"It continues when the message is sent. If not, it is cancelled at {show_second(head.deadline_at)}."
+        case "message" if times:
+            at, parent = min(times)
+            return f"It continues when the message is sent. A timer of {parent} fires in {show_duration(at - now)}."
         case "message":
             return "Nothing happens until the message is sent."
         case "approval" if reason.until is not None:
@@ -194,7 +201,7 @@ def format_next(head: Head, reason: Reason, now: Instant) -> str:
             return "Repair it from its event log. Until then it isn't deleted."
         case "failed" if head.is_rerunnable and reason.after:
             return (
-                f"It ran {reason.after} after its failure. If that has undone a step, rerun it from that step. "
+                f"It ran {reason.after} after its failure. If that has undone a step, name that step in the rerun. "
                 "Otherwise rerun it from the failure. Both commands show a preview first."
             )
         case "failed" if head.is_rerunnable:

@@ -12,11 +12,9 @@ from loom.kernel.model.events import TERMINAL_KINDS, request_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.causes import locate_cause
-from loom.kernel.reruns.effects import Effects
-from loom.kernel.reruns.entries import Entry
+from loom.kernel.reruns.effects import Effect, Effects
+from loom.kernel.reruns.entries import NAMES_SHOWN, Entry
 from loom.kernel.reruns.undos import locate_first_undo, locate_first_undone
-
-NAMES_SHOWN = 10
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,10 +42,12 @@ def choose_cut(
     start_at: str | None,
     replaced: Collection[str],
     lost: Collection[str],
+    named: Collection[str],
 ) -> Cut:
     """Return the cut. `replaced`: the steps that get another result. `lost`: the children that can't be kept.
 
-    Raises Invalid if the log has no `start_at`, or if a completed execution needs one.
+    `named`: the commands that the operator says are undone. Raises Invalid if the log has no `start_at`, or if a
+    completed execution needs one.
     """
     end = _locate_end(head, log)
     if start_at is not None:
@@ -55,22 +55,26 @@ def choose_cut(
     else:
         cause = locate_cause(head, log, effects, end)
         wanted = Cut(cause.seq, cause.command or cause.child) if cause else Cut(end)
-        if head.status is Status.COMPLETED and wanted.start_at is None and not replaced:
+        if head.status is Status.COMPLETED and wanted.start_at is None and not replaced and not named:
             raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
     changed = (entry.seq for entry in log if entry.is_end and entry.command in replaced)
     turn = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
-    if (undone := locate_first_undone(log, replaced)) and undone.seq < turn:
+    if (undone := locate_first_undone(log, named, replaced)) and undone.seq < turn:
         return Cut(_move_back(log, undone.seq, lost), undone.command, undone.seq, is_for_undo=True)
     return Cut(_move_back(log, turn, lost), wanted.start_at, turn)
 
 
 def locate_failure(head: Head, log: Sequence[Entry], effects: Effects) -> int | None:
-    """Return the event at which a run that hasn't completed saw its failure or its cancel request, or None."""
-    if head.status is Status.COMPLETED:
-        return None
+    """Return the event at which the run saw its failure or its cancel request, or None."""
     cause = locate_cause(head, log, effects, _locate_end(head, log)) or locate_first_undo(log)
     seen = (None if cause is None else cause.seq, _locate_cancel(head, log))
     return min((seq for seq in seen if seq is not None), default=None)
+
+
+def list_later(head: Head, log: Sequence[Entry], effects: Effects) -> set[Effect]:
+    """Return the effects that the run began after its failure, and that may depend on it."""
+    failure = locate_failure(head, log, effects)
+    return set() if failure is None else set(effects.all) - effects.list_independent(log[failure - 1])
 
 
 def _locate_end(head: Head, log: Sequence[Entry]) -> int:

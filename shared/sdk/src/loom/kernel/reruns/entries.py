@@ -11,6 +11,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 
 SLEEP = "sleep"
+NAMES_SHOWN = 10  # of steps, in an error
 KEYED = ("step", "send")
 """The types of commands that have an idempotency key."""
 

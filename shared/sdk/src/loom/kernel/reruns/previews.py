@@ -13,7 +13,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.copies import Selection
-from loom.kernel.reruns.cuts import locate_failure
+from loom.kernel.reruns.cuts import list_later
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import KEYED, Entry
 from loom.kernel.reruns.relatives import Relatives
@@ -73,10 +73,10 @@ def sort_effects(
             is_replaced = entry.command in replaced
             groups["kept"].append(replace(effect, status="completed", is_replaced=True) if is_replaced else effect)
             continue
-        if effect.is_undone:
-            groups["again"].append(effect)
+        if effect.is_undone or entry in shelving.undone:
+            groups["again"].append(replace(effect, is_undone=True))
             continue
-        effect = replace(effect, keeps_key=keeps_keys and entry.command in shelving.keys)
+        effect = replace(effect, keeps_key=keeps_keys and (entry.command in shelving.keys or UNDOES in entry.form))
         is_meant = entry in reopened or entry in shelving.independent or (effect.type == "child" and effect.id in anew)
         groups["again" if is_meant else "behind"].append(effect)
         if effect.type == "child" or (effect.type in (*KEYED, "emit") and effect.status == "completed"):
@@ -112,12 +112,9 @@ def list_after_failure(
     `children`: the status of each child by its key. By default that is what the log has.
     """
     effects = Effects(log)
-    if (failure := locate_failure(head, log, effects)) is None:
-        return ()
     if children is None:
         children = {effect.begun.form["key"]: _status_of(effect.end) for effect in effects.all if effect.begun}
-    independent = effects.list_independent(log[failure - 1])
-    later = {effect.begun or effect.start for effect in effects.all if effect not in independent}
+    later = {effect.begun or effect.start for effect in list_later(head, log, effects)}
     return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
 
 

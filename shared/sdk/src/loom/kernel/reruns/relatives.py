@@ -5,10 +5,17 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any
 
+from loom.ids import ExecutionId
+from loom.kernel.calls import ListExecutions
 from loom.kernel.model.heads import EDGE_STATUS, LIVE, Head, Status
 from loom.kernel.model.parks import Edge
+from loom.kernel.rules.lists import matches
+from loom.kernel.rules.outcomes import STOPPED
+from loom.kernel.rules.reads import GREATEST
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.view import View
+
+FORKS_READ = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +71,14 @@ def read_relatives(view: View, head: Head) -> Relatives:
     is_held = any(parent.root == head.root and parent.rerun_as is None for parent in parents)
     served = tuple(edge for edge in above if edge not in waiting)
     return Relatives(children, waiting, served, is_superseded=head.parent_key is not None and not is_held)
+
+
+def list_forks(view: View, head: Head) -> tuple[ExecutionId, ...]:
+    """Return the ids of this run's newest forks that have completed, or still may. Lock none."""
+    call = ListExecutions(namespace=head.namespace, rerun_of=head.execution_id)
+    found = (each for each in view.executions(call, GREATEST, FORKS_READ) if matches(each, call))
+    forks = (each for each in found if each.chain != head.chain and each.row_id > head.row_id)
+    return tuple(chain_id(each.ref) for each in forks if each.rerun_as is not None or each.status not in STOPPED)
 
 
 def _follow(view: View, edge: Edge, newest: Head | None, earlier: Head | None) -> Child:

@@ -20,7 +20,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.reruns import copies, inbox, slots, text
 from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
 from loom.kernel.reruns.copies import LOG_BYTES_MAX
-from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced
+from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced, list_later
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, read_entries
 from loom.kernel.reruns.failed_children import list_lost
@@ -32,9 +32,9 @@ from loom.kernel.reruns.previews import (
     sort_effects,
     why_handled,
 )
-from loom.kernel.reruns.relatives import Child, Relatives, read_relatives, reopen_edge
+from loom.kernel.reruns.relatives import Child, Relatives, list_forks, read_relatives, reopen_edge
 from loom.kernel.reruns.shelving import Shelver, Shelving
-from loom.kernel.reruns.undos import list_undone, pair_undos
+from loom.kernel.reruns.undos import check_undos_ended, find_undone, list_undone, pair_undos
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancelled_payload, close_log
 from loom.kernel.rules.fence import require_live
@@ -85,13 +85,14 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
     relatives, messages, meta = read_relatives(view, old), view.messages(old.row_id), view.meta(old.row_id)
     failed = (child.newest for child in relatives.children.values() if call.dry_run)
     aftermath = Aftermath(CHILDREN_READ, LOG_BYTES_MAX).read(view, failed)
+    forks = list_forks(view, old) if call.dry_run else ()
     new = None if call.dry_run else _make_head(old, call, tx)
     plan = _make_plan(call, old, read_entries(view.whole_logs((old.row_id,))[old.row_id]), relatives)
     plan = replace(plan, messages=messages)
     _check_gate(plan, tx)
     result = c.RerunResult(of=old.ref, last_seq=old.last_seq, cut=Sequence(plan.cut.seq), start_at=plan.cut.start_at)
     if new is None:
-        return Change((), replace(result, preview=_make_preview(plan, aftermath)))
+        return Change((), replace(result, preview=_make_preview(plan, aftermath, forks)))
 
     result = replace(result, of=replace(old.ref, execution_id=ExecutionId(new.rerun_of or "")))
     following = ChangeBuilder(view, tx, slots.place_run(view, new, old, relatives))
@@ -157,10 +158,13 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
 
 def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives) -> _Plan:
     _check_agreement(old, log)
+    if call.new_id is None:
+        check_undos_ended(old, log)
     started = {entry.form["key"] for entry in log if entry.kind == K.CHILD_STARTED}
     lost = list_lost(call, old, log, relatives.children) & started
     results, effects = find_replaced(log, call.results), Effects(log)
-    cut = choose_cut(old, log, effects, call.start_at, results, lost)
+    named = find_undone(effects, list_later(old, log, effects), call.undone) - results.keys() if call.undone else set()
+    cut = choose_cut(old, log, effects, call.start_at, results, lost, named)
     if call.cut not in (None, cut.seq):
         raise UnchangedMismatch(
             f"the cut of {old.execution_id} is at event {cut.seq} now, not {call.cut}: preview the rerun again",
@@ -177,7 +181,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
         cut=cut,
         selection=selection,
         children=relatives.children,
-        undone=list_undone(log) | pair_undos(log).keys(),  # the key of an undo derives from that of its step
+        undone=list_undone(log) | pair_undos(log).keys() | named,  # the key of an undo derives from that of its step
         undoing=set(pair_undos(log).values()),
     )
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelver.sort())
@@ -209,14 +213,15 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
         raise Invalid(f"`keep` has the outcome of the child {min(stray)}, but not its start")
     if stray := plan.lost & (plan.children.keys() - consumed):
         raise UnchangedMismatch(f"the child {min(stray)} won't complete, so it can't be kept: preview the rerun again")
-    if stray := (list_undone(plan.log) - replaced) & plan.selection.number(K.STEP_COMPLETED, "command").keys():
+    undone = {entry.command for entry in plan.shelving.undone if entry.command}
+    if stray := (undone - replaced) & plan.selection.number(K.STEP_COMPLETED, "command").keys():
         raise Invalid(f"the step {min(stray)} was undone, so it can't be kept: upgrade Loom, or rerun without --code")
     missing = replaced - plan.selection.number(K.STEP_COMPLETED, "command").keys()
     if missing and (plan.call.keep or not plan.call.dry_run):  # a dry replay needs a preview to find `keep`
         raise Invalid(f"the step {min(missing)} {UNREACHED}")
 
 
-def _make_preview(plan: _Plan, aftermath: Aftermath) -> c.RerunPreview:
+def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, ...]) -> c.RerunPreview:
     statuses = {key: child.status for key, child in plan.relatives.children.items()}
     anew = plan.lost | {plan.cut.start_at or ""}
     groups = sort_effects(plan.log, plan.selection, plan.shelving, statuses, anew, plan.call)
@@ -241,7 +246,8 @@ def _make_preview(plan: _Plan, aftermath: Aftermath) -> c.RerunPreview:
         children=children,
         notes=(*_list_notes(plan), *[UNCHECKED] * aftermath.is_partial),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
-        handled=why_handled(plan.old, plan.relatives),
+        forks=forks,
+        handled=f"its fork {forks[0]} has taken over" if forks else why_handled(plan.old, plan.relatives),
     )
     return text.add_summary(preview)
 

@@ -21,6 +21,7 @@ from loom.kernel.reruns.entries import KEYED, Entry, branch_in
 from loom.kernel.reruns.failed_children import can_go_on, is_rerun_in_place
 from loom.kernel.reruns.relatives import Child
 from loom.kernel.reruns.slots import needs_adoption
+from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store.shelves import MEMBER, Item, KeptChild, read_items
 
 
@@ -29,13 +30,14 @@ class Shelving:
     """`items`: those of this log, by the entries that begin them. `carried`: those that an earlier rerun has left.
 
     `keys`: the digest and the key of each step that runs again. `independent`: the first entries of the effects that
-    the failure can't have changed.
+    the failure can't have changed. `undone`: those of the effects that were reversed.
     """
 
     items: dict[Entry, Item]
     carried: list[Item]
     keys: dict[str, Any]
     independent: set[Entry]
+    undone: set[Entry]
 
     @property
     def all(self) -> list[Item]:
@@ -75,7 +77,10 @@ class Shelver:
             ids_of_keys, ids_of_items = set(keys), {item.id for item in items.values()}
             keys |= {_claim_id(id, ids_of_keys): pair for id, pair in unused.items() if keys.get(id) != pair}
             carried = [replace(item, id=_claim_id(item.id, ids_of_items)) for item in self._list_carried(rerun)]
-        return Shelving(items, carried, keys, set(map(_first, independent)))
+        undone = {
+            _first(each) for each in self.effects.all if each.command in self.undone and UNDOES not in each.start.form
+        }
+        return Shelving(items, carried, keys, set(map(_first, independent)), undone)
 
     def _is_wanted(self, item: Item) -> bool:
         if not guards(self.call):

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
-from loom.kernel.reruns.entries import name_in
+from loom.kernel.reruns.entries import KEYED, name_in
 from loom.kernel.text.events import shorten
 
 ROWS_MAX = 20  # for each fate
@@ -19,8 +19,8 @@ LABEL_CHARS = 60
 EFFECT_COLUMNS = ("what", "old run", "new run")
 SUMMARY_COLUMNS = ("after its failure", "twice", "asks first", "runs again", "kept", "unread")
 
-_KEEPS = "If that has undone a step which the rerun keeps, start at that step with new keys."
-_CHILDREN_KEEP = "If that has undone their steps, first rerun each child from there with new keys."
+_KEEPS = "If that has undone a step which the rerun keeps, name that step as undone."
+_CHILDREN_KEEP = "If that has undone their steps, first rerun each child, and name these as undone."
 _Effects = Sequence[c.PastEffect]
 _NOUNS = {"emit": "event", "reply": "reply to"}
 _STATES = {("message", "completed"): "received", ("approval", "completed"): "decided"}
@@ -46,7 +46,11 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
         names = format_names(replace(effect, child=None) for effect in theirs)
         children = _join(list(dict.fromkeys(str(effect.child) for effect in theirs)))
         yield "careful", f"Children ran {names} after their failure: {children}. {_CHILDREN_KEEP}"
+    if preview.forks:
+        yield "careful", f"The old run was forked as {_join(preview.forks)}, which may have done this work already."
     yield from _describe_repeats(preview.undone, preview.twice, preview.asks)
+    if unsure := [effect for effect in (*preview.again, *preview.behind) if _may_happen_twice(effect)]:
+        yield "perhaps", f"This has no result, but may have had its effect, and gets a new key: {format_names(unsure)}."
     if preview.children:
         yield "children", f"These go on from their own logs, and may ask you too: {_join(preview.children)}."
     if preview.start:
@@ -54,6 +58,10 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
     if preview.unread:
         yield "unread", f"The new run gets these messages: {format_names(preview.unread)}."
     yield from (("note", f"{note[:1].upper()}{note[1:]}.") for note in preview.notes)
+
+
+def _may_happen_twice(effect: c.PastEffect) -> bool:
+    return effect.type in KEYED and effect.status != "completed" and not effect.keeps_key and not effect.is_undone
 
 
 def _describe_repeats(undone: _Effects, twice: _Effects, asks: _Effects) -> Iterator[tuple[str, str]]:

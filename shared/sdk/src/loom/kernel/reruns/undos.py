@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
+from loom.errors import IllegalTransition, Invalid
 from loom.kernel.model.events import EventKind as K
-from loom.kernel.reruns.entries import Entry
+from loom.kernel.model.heads import Head
+from loom.kernel.reruns.effects import Effect, Effects
+from loom.kernel.reruns.entries import NAMES_SHOWN, Entry, branch_in
 
 UNDOES = "undoes"
 """In the STEP_STARTED of an undo: the id of the step that it undoes."""
@@ -18,9 +21,46 @@ def list_undone(log: Sequence[Entry]) -> set[str]:
     return {*ended, *(steps[undo] for undo in ended)}
 
 
-def locate_first_undone(log: Sequence[Entry], replaced: Collection[str]) -> Entry | None:
-    """Return the start of the first step whose undo has begun. One that hasn't ended may have had its effect, too."""
-    steps = set(pair_undos(log).values()).difference(replaced)
+def find_undone(effects: Effects, later: Collection[Effect], names: Iterable[str]) -> set[str]:
+    """Return the ids of the commands that an operator says he has reversed. `later`: the effects after the failure.
+
+    A name means the calls whose task is closest to one that went on. So one item's refund charges no other item again.
+    Raises Invalid if no effect before the failure has one of the names.
+    """
+    branches = {branch_in(effect.command) for effect in later}
+    earlier = [effect for effect in effects.all if effect not in later]
+    found: set[str] = set()
+    for name in names:
+        named = [each.command for each in earlier if name in (each.command, each.start.name)]
+        if not named:
+            known = ", ".join(list(dict.fromkeys(each.start.name for each in earlier))[-NAMES_SHOWN:]) or "none"
+            raise Invalid(f"no step or child {name} ran before the failure, so it can't be undone: it has {known}")
+        depths = {command: _count_shared(branch_in(command), branches) for command in named}
+        deepest = max(depths.values())
+        found.update(command for command, depth in depths.items() if depth == deepest)
+    return found
+
+
+def _count_shared(branch: str, branches: Collection[str]) -> int:
+    """Return the depth of the nearest of `branches` at or above this one, or 0."""
+    while branch and branch not in branches:
+        branch = branch.rpartition(".")[0]
+    return len(branch.split(".")) if branch else 0
+
+
+def check_undos_ended(old: Head, log: Sequence[Entry]) -> None:
+    """Raise IllegalTransition if the run is blocked in an undo. Its rerun would drop that, and the remaining ones."""
+    if not old.ended and (undo := locate_first_undo(log)):
+        raise IllegalTransition(
+            f"{old.execution_id} is blocked in its undos, which begin with {undo.name.removeprefix('undo ')}: "
+            "resume it, and rerun it when they have ended. To drop them instead, terminate it first",
+            execution_id=old.execution_id,
+        )
+
+
+def locate_first_undone(log: Sequence[Entry], named: Collection[str], replaced: Collection[str]) -> Entry | None:
+    """Return the start of the first step that is `named`, or whose undo has begun and so may have had its effect."""
+    steps = {*pair_undos(log).values(), *named}.difference(replaced)
     return next((entry for entry in log if entry.kind == K.STEP_STARTED and entry.command in steps), None)
 
 

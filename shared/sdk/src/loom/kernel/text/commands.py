@@ -43,8 +43,7 @@ class Commands:
             return [commands.format("resume", id, **{answer: reason.key}) for answer in ("keep", "repeat")]
         plain = self.format_remedy(execution, reason, queue)
         if plain and isinstance(execution, Head) and isinstance(reason, Reason) and reason.after:
-            options: dict[str, Option] = {"from": "STEP", "new_keys": True}
-            return [commands.format("rerun", id, **options, with_parent=execution.parent_key is not None), plain]
+            return [commands.format("rerun", id, undone="STEP", with_parent=execution.parent_key is not None), plain]
         return [plain] if plain else []
 
     def format_remedy(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> str | None:

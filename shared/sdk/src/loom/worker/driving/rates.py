@@ -55,7 +55,7 @@ class Permits:
         `digest_key`. The step then has no place.
         """
         assert isinstance(command.request, RunStep)
-        step, call = command.request.step.name, self._make_call(command.request, rate)
+        step, call = command.request.step.name, self._make_call(command, command.request, rate)
         is_seated = False
         try:
             async with self._asking:
@@ -74,7 +74,7 @@ class Permits:
                 self._leave_place(step)
             raise
 
-    def _make_call(self, request: RunStep, rate: Rate) -> c.RequestPermit:
+    def _make_call(self, command: Command, request: RunStep, rate: Rate) -> c.RequestPermit:
         return c.RequestPermit(
             namespace=self._own.namespace,
             execution_id=self._own.execution_id,
@@ -82,7 +82,7 @@ class Permits:
             rate=rate.name,
             key=rate.key and digest_key(rate, request.step.plain, *request.copy_arguments()),
             interval_us=interval_us_of(rate),
-            cleanup=request.is_cleanup or None,
+            cleanup=command.is_cleanup or None,
         )
 
     def _count_overdue_ms(self, command: Command, rate: Rate) -> int | None:

@@ -82,7 +82,7 @@ class WorkflowInstance:
         self.child_waits = ChildWaits()
         self._payload_bytes = 0
         self.blocked_steps = BlockedSteps()
-        self.undos = Undos(self.commands, self.context.now, has_cleanups=head.replay_rules >= 7)
+        self.undos = Undos(self.commands, self.context.now)
         self.shelf = Shelf()
         self._leftovers = Leftovers(self.commands)
         self._result: Packed | None = None

@@ -23,17 +23,13 @@ class LogFull(Exception):
 
 
 class Undos:
-    """The steps with an undo that have started. `now`: the time that the workflow function sees.
+    """The steps with an undo that have started. `now`: the time that the workflow function sees."""
 
-    `has_cleanups`: every event store knows that an undo goes first at a rate.
-    """
-
-    def __init__(self, commands: Commands, now: Callable[[], datetime], *, has_cleanups: bool) -> None:
+    def __init__(self, commands: Commands, now: Callable[[], datetime]) -> None:
         self.has_begun = False  # the function's own commands are closed
         self.first: Command | None = None
         self._commands = commands
         self._now = now
-        self._has_cleanups = has_cleanups
         self._due: dict[str, tuple[RunStep, str]] = {}  # undos and their keys by step, in the order of the results
         self._unended: dict[Command, bool] = {}  # the others, and whether an attempt at them may have been lost
         self._current: Command | None = None
@@ -69,7 +65,7 @@ class Undos:
         args, kwargs = bind_undo(undo.plain, request.step.plain, request.copy_arguments(), result)
         arguments = Snapshot(args, kwargs, shared=request.context)
         result_type = self._commands.converter.read_result_type(undo.plain)
-        call = RunStep(undo, arguments, request.context, result_type, request.variables, self._has_cleanups, step.id)
+        call = RunStep(undo, arguments, request.context, result_type, request.variables, step.id)
         self._due[step.id] = call, f"{key}/undo"
 
     def locate_lack(self, events_left: int) -> LogFull | None:
@@ -115,6 +111,7 @@ class Undos:
             return False
         undo, key = self._due.pop(step)
         self._current = Command(id, FIRST_BRANCH, undo, "", self._commands.loop.create_future(), key=key)
+        self._current.is_cleanup = self._commands.marks_cleanups
         self._commands.add(self._current)
         self.first = self.first or self._current
         self._count += 1

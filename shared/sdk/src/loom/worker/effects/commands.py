@@ -60,7 +60,6 @@ class RunStep:
     context: object  # as an argument, which it is in older workflows, it has no JSON form
     result_type: Any
     variables: contextvars.Context = field(default_factory=contextvars.copy_context)  # as they were at the call
-    is_cleanup: bool = False  # it goes first at a rate, as all steps of a cancelled execution do
     undoes: str | None = None  # the id of the step whose undo this is
 
     @property
@@ -384,6 +383,7 @@ class Command:
     fingerprint: Fingerprint | None = None  # from replay rules 4 on, the source of `digest`
     started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
     key: str | None = None  # the idempotency key instead, if it is from before a rerun
+    is_cleanup: bool = False  # an undo, or of a cancelled task; it goes first at a rate
     kept: Item | None = None  # the old run's outcome, which a rerun takes instead of running it
     wake_at: Instant | None = None  # deadline of a sleep, once it is in the log
     tried_by: Token | None = None  # the owner that started it or recorded its last delay or failed attempt
@@ -482,6 +482,7 @@ class Commands:
         self.new: list[Command] = []  # in the order of the calls; emptied by `take_new_commands`
         self.context: object = None  # the workflow function's first argument
         self.maps: Maps | None = None
+        self.marks_cleanups = replay >= 7  # older event stores would reject the mark
         self.cleanups = 0  # how many its cancelled tasks have begun
         self._counts: Counter[tuple[str, str]] = Counter()
         loop.call_step = self.call_step
@@ -522,7 +523,9 @@ class Commands:
             if compared is not None:
                 self._add_digest(command, compared)
             command.handled_bug = locate_bug(sys.exception())
-            self.cleanups += cast(WorkflowTask, asyncio.current_task()).note_command(sys.exception())
+            task = cast(WorkflowTask, asyncio.current_task())
+            self.cleanups += task.note_command(sys.exception())
+            command.is_cleanup = self.marks_cleanups and task.is_of_cleanup
             self.add(command)
             if self.maps:
                 self.maps.count(branch, request.TYPE, command)

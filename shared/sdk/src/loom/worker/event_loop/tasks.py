@@ -41,6 +41,8 @@ class WorkflowTask(asyncio.Task[Any]):
     ) -> None:
         self.branch = branch
         self.gathered: Sequence[asyncio.Future[Any]] = ()  # the members of the `ctx.gather` that it awaits
+        creator = asyncio.current_task(loop)
+        self._has_cleaning_creator: bool = isinstance(creator, WorkflowTask) and creator.is_of_cleanup
         self._ignored = 0  # the cancels after which it has gone on; -1 once it has begun a cleanup
         self._variables = copy_context() if context is None else context
         self._held = _Held(coroutine)
@@ -60,6 +62,11 @@ class WorkflowTask(asyncio.Task[Any]):
     def is_cleaning_up(self) -> bool:
         """True from a cancel until the task ends, or makes a command outside all `except` and `finally` clauses."""
         return not self.done() and self.cancelling() > self._ignored
+
+    @property
+    def is_of_cleanup(self) -> bool:
+        """True if it is cleaning up, or a cleanup has created it."""
+        return self._has_cleaning_creator or self.is_cleaning_up
 
     def note_command(self, handled: BaseException | None) -> bool:
         """Note a command that the task makes while it handles this exception. Return whether it begins a cleanup."""
