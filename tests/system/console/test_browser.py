@@ -9,6 +9,7 @@ import loom
 from loom.kernel import calls as c
 from loom.worker.schemas import describe_workflow
 from loom_conformance.harness import mint_grant_secret
+from loom_servicekit.pages import live
 from tests.fixtures.console_server import ConsoleServer
 from tests.fixtures.kernel.drivers import StoreHarness, event, message
 
@@ -45,8 +46,9 @@ async def test_an_open_console_page_updates_itself(
     assert complaints == []
 
 
-async def test_a_live_update_leaves_the_reader_alone(harness, page, console_server):
+async def test_a_live_update_leaves_the_reader_alone(harness, page, console_server, monkeypatch):
     """Typed text, focus and the scroll position stay while rows arrive. Selected text holds updates back."""
+    monkeypatch.setattr(live, "SHARE", 0)  # on a busy machine, the pause after a slow page would outlast the test
     for number in range(40):
         harness.start(f"old-{number}")
     await page.goto(f"{console_server.url}/console/executions/shop")
