@@ -84,7 +84,7 @@ _REUSE_KEYS = combine(
 )
 
 MUTANTS = {
-    "rerun without a shelf": Mutant("never_twice", 13, _change_shelf(lambda _: {"items": {}})),
+    "rerun without a shelf": Mutant("never_twice", 30, _change_shelf(lambda _: {"items": {}})),
     "rerun without the old keys": Mutant("attempts_share_their_key", 2, _change_shelf(lambda _: {"keys": {}})),
     "rerun with one key for all": Mutant(
         "effects_have_their_own_key", 187, _change_result(copies, "list_keys", _share_first_key)
@@ -108,7 +108,7 @@ MUTANTS = {
         _change_result(reruns, "_make_head", lambda head: replace(head, priority=None)),
     ),
     "rerun of every failed child": Mutant("handled_failures_rest", 343, _change_preview(lambda _: {"handled": None})),
-    "reader of copies": Mutant("readers_see_each_result_once", 13, patch_function("_is_repeated", always_false, runs)),
+    "reader of copies": Mutant("readers_see_each_result_once", 19, patch_function("_is_repeated", always_false, runs)),
     "rate that counts towards a deadline": Mutant(
         "cleanups_run", 1645, patch_function("rate_of", no_op, cancel_deadlines)
     ),

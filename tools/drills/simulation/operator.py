@@ -183,6 +183,8 @@ class Operator:
             with_children=action.relatives == "children",
             with_parent=action.relatives == "parent",
         )
+        if action.new_keys and any(each.name == "refund" for each in (await rerun(dry_run=True)).preview.after_failure):
+            rerun = partial(rerun, new_keys=False, undone="charge")
         names = sorted({each.name for each in (await rerun(dry_run=True)).preview.asks}) if action.answer else []
         top = run.family if action.relatives == "parent" else run.id
         for name in names:

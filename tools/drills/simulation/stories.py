@@ -70,7 +70,7 @@ class Rerun(Action):
     """Rerun or fork an execution, which is a `child` or an order. First mend its steps, unless it is `too_early`.
 
     `start_at` picks a step of its log. `quote`: replace the result of the first quote. `answer` is given beforehand
-    for all that the preview says it will ask.
+    for all that the preview says it will ask. After a refund, `new_keys` names the charge as undone instead.
     """
 
     pick: int | None = 0

@@ -49,7 +49,7 @@ class Shop:
         step = loom.this_step()
         takes, trouble = job.pop("takes"), job.pop("trouble")
         head = self.ledger.list_runs(step.execution_id)[-1].head
-        job["is_stale"] = head.ended or head.token != step.fence
+        job["is_stale"] = head.ended or head.token > step.fence
         attempt = Attempt(execution_id=step.execution_id, name=step.name, key=step.idempotency_key, **job)
         self.ledger.add(attempt)
         await asyncio.sleep(takes + 0.05 + draw(attempt.what) / 1000)  # timers of one moment may fire in any order
@@ -202,7 +202,8 @@ class _Interpreter:
         try:
             await self._run_body(saga.body, place)
         except (asyncio.CancelledError, *FAILURES) as cause:
-            self._diary.owed.add(place)
+            if self._ctx.replay >= 7 or not self._has_ended:
+                self._diary.owed.add(place)
             try:
                 await self._step(p.Step("refund", rated=saga.rated), f"{place}/refund", cleans=place)
             except asyncio.CancelledError:

@@ -86,7 +86,10 @@ class _Book:
             self._forget(lambda each: each.receipt == self.last.get(effect, each).undoes)
 
     def note_rerun(self, rerun: Reran) -> None:
-        """The operator names all that the preview lists behind a cut of his own."""
+        """The operator names all that the preview lists behind a cut of his own, or as undone."""
+        if rerun.call and rerun.call.undone:
+            undone = {effect.label for effect in rerun.preview.undone}
+            self._forget(lambda each: each.execution_id == rerun.old.id and each.what in undone)
         if rerun.is_explicit:
             listed = {effect.id for effect in (*rerun.preview.again, *rerun.preview.behind)}
             whats = {effect.label for effect in (*rerun.preview.again, *rerun.preview.behind)}

@@ -688,8 +688,11 @@ class MemoryEventStore:
         if self.rows.queue_state(queue).paused_at is not None:
             return Change((), c.Claims(items=()))
         if self.rows.needs_lanes(queue, tx.now):
-            return LanedClaim(self.rows, self.rows, self.rows.apply, call, iter(in_order), tx).run()
+            return LanedClaim(self.rows, self.rows, self._commit_one, call, iter(in_order), tx).run()
         return claim_runnable(self.rows, call, in_order, tx)
+
+    def _commit_one(self, write: Write) -> None:
+        self.commit(Change((write,), None))
 
     def commit(self, change: Change) -> None:
         """Apply all writes of a transaction. None of them can fail."""
