@@ -25,10 +25,10 @@ from loom.client.event_store import HttpEventStore
 from loom.ids import ChainRef, ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
-from loom_cli.commands.dev.cluster import open_cluster
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event
 from loom_conformance.subject import Subject
 from loom_conformance.waits import message
+from loom_embedded.cluster import open_cluster
 from loom_servicekit.api import document
 from loom_servicekit.process.app import create_app
 from tests.fixtures.over_httpx import OverHttpx

@@ -20,7 +20,7 @@ from loom.kernel import calls as c
 from loom.retention.archives import Manifest
 from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database import migrations
 from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.migrations import APPLICATION, FileChanged, MigrationFault, migrate

@@ -3,7 +3,7 @@
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, migrate
 from tests.compatibility.dumps.keeping import POSTGRES, SQLITE, restored_database

@@ -10,7 +10,7 @@ import pytest
 
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, FileChanged, migrate, migrations_of
 from tests.compatibility.dumps.keeping import POSTGRES, UNUSED, list_empty_tables, name_postgres_dump, restored_database

@@ -7,7 +7,7 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import migrate

@@ -12,9 +12,9 @@ import pytest
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
-from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, message
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres import store as postgres_store
 from loom_event_store.storage import rows
 from loom_servicekit.background.retries import poll

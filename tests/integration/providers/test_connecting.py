@@ -9,7 +9,7 @@ import pytest
 from loom.errors import StoreUnavailable
 from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database import connecting
 from loom_servicekit.database.migrations import DatabaseUnreachable, migrate

@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES
 from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.epochs import finish_restore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import MigrationFailed, migrate

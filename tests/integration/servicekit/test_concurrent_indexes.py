@@ -6,7 +6,7 @@ import re
 import asyncpg
 import pytest
 
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database import migrations, progress
 from loom_servicekit.database.migrations import MigrationFault, migrate, migrations_of

@@ -4,7 +4,7 @@ import asyncpg
 import pytest
 
 from loom.kernel.model.gates import FEATURES
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import APPLICATION, MigrationFault, migrate, migrations_of
 from loom_servicekit.database.postgres import open_pool

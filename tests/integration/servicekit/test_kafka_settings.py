@@ -85,7 +85,7 @@ def test_kafka_settings_report_all_errors_at_once() -> None:
 
 def test_without_brokers_the_kafka_client_is_not_imported() -> None:
     """`loom dev` starts faster without it."""
-    loaded = "import sys, loom_cli.commands.dev.cluster, loom_supervisor.__main__; sys.exit('aiokafka' in sys.modules)"
+    loaded = "import sys, loom_embedded.cluster, loom_supervisor.__main__; sys.exit('aiokafka' in sys.modules)"
 
     assert subprocess.run([sys.executable, "-c", loaded], check=False).returncode == 0
 

@@ -10,7 +10,7 @@ from loom.ids import Instant
 from loom.retention.sweeps import Report
 from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_retention.schema import SCHEMA as RETENTION
 from loom_retention.store import SWEEPS_KEPT, SqlCatalogue
 from loom_servicekit.database import migrations, schema_check

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 import pytest
 
 from loom.errors import StoreUnavailable
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, migrate, migrations_of
 from loom_servicekit.database.postgres import DatabaseHeld, hold_database, open_pool
 from loom_servicekit.database.schema_check import SchemaCheck, migrated_database

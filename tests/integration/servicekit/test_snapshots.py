@@ -6,7 +6,7 @@ import pytest
 from loom import metrics
 from loom_cli.commands.doctor.checks import database as checks
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.monitoring.gauges import GAUGES, Gauges
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, migrate

@@ -169,7 +169,7 @@ def test_loom_dev_lists_all_invalid_settings(tmp_path: Path) -> None:
 
 def test_loom_dev_imports_neither_kafka_nor_the_tracing_kit(tmp_path: Path) -> None:
     """It starts in under 3 s and needs less than 150 MB because it loads only what it uses."""
-    imports = "import sys, loom_cli.commands.dev.cluster, loom_servicekit.process.app"
+    imports = "import sys, loom_embedded.cluster, loom_servicekit.process.app"
     probe = imports + "; print([m for m in sys.modules if m in %r])"
     heavy = ["aiokafka", "asyncpg", "opentelemetry.sdk", "requests"]
     loaded = subprocess.run([sys.executable, "-c", probe % heavy], capture_output=True, text=True, timeout=PATIENCE_S)

@@ -8,7 +8,7 @@ import pytest
 
 from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, MigrationFailed, migrate
 from tests.compatibility.dumps.keeping import POSTGRES
 from tests.compatibility.dumps.test_postgres_upgrades import fetch

@@ -12,7 +12,7 @@ import pytest
 from loom.client.event_store import HttpEventStore
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, migrate
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.ports import keepable_ports

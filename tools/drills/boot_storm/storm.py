@@ -12,7 +12,7 @@ from pathlib import Path
 import asyncpg
 import httpx
 
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, LockNotTaken, migrations_of
 from tests.compatibility.dumps.keeping import restore_postgres
 from tests.fixtures.postgres import Postgres

@@ -12,11 +12,11 @@ from typing import Any, Literal
 from loom.errors import LoomError, StoreUnavailable
 from loom.ids import Credential
 from loom.kernel import calls as c
-from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret
 from loom_conformance.surfaces import WRITES
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, migrate
 from tests.fixtures.pgbouncer import running_pgbouncer

@@ -14,10 +14,10 @@ from typing import Any, Literal
 from loom.errors import LoomError, Superseded
 from loom.ids import Credential
 from loom.kernel import calls as c
-from loom_cli.commands.migrate import SCHEMAS
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
 from loom_conformance.harness import Execution, Harness, event, mint
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, migrate
 from loom_servicekit.database.postgres import open_pool

@@ -11,14 +11,11 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import duration
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import TableBlock
-from loom_event_store.postgres.schema import SCHEMA as EVENT_STORE
-from loom_retention.schema import SCHEMA as RETENTION
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, WAIT_S, MigrationFault, migrate
 from loom_servicekit.database.urls import InvalidUrl, check_url
 from loom_servicekit.settings import Variables
-from loom_timers.schema import SCHEMA as TIMERS
 
-SCHEMAS = (EVENT_STORE, TIMERS, RETENTION)
 HIDDEN_HISTORY = (
     "this server hides its WAL timeline or its identifier, so Loom treats each of its starts as a failover: "
     "workers stay fenced, but steps that are running during a restart run again"

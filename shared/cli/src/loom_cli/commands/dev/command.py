@@ -6,7 +6,6 @@ It can also run workers, each in a process of its own.
 from __future__ import annotations
 
 import asyncio
-import fcntl
 import os
 import signal
 import socket
@@ -25,6 +24,7 @@ from loom_cli.exits import DEFAULT_PORT, Exit
 from loom_cli.frame.arguments import declare_log_level, start_logging
 from loom_cli.frame.command import DEFAULT_URL, Command, Session, point_at
 from loom_cli.frame.output import FieldsBlock, Output
+from loom_embedded.folder import FolderHeld, hold_folder
 
 if TYPE_CHECKING:
     from loom_servicekit.access.gate import Gate
@@ -138,7 +138,7 @@ def _listen(host: str, port: int) -> socket.socket:
 
 
 async def _serve(args: Namespace, output: Output, listening: socket.socket, gate: Gate | None) -> Exit:
-    from loom_cli.commands.dev.cluster import open_cluster
+    from loom_embedded.cluster import open_cluster
     from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
     from loom_servicekit.observing.span_export import export_spans, tracing_settings
     from loom_servicekit.process.app import create_app
@@ -207,31 +207,6 @@ def _handling_signals(handle: Callable[[], None]) -> Iterator[None]:
 
 def _ignore() -> None:
     """Do nothing."""
-
-
-class FolderHeld(Exception):
-    """Another process uses the folder. The message is the `holder` that it wrote there."""
-
-
-@contextmanager
-def hold_folder(data: Path, holder: str) -> Iterator[None]:
-    """Create the folder if it is missing, and lock it against other processes.
-
-    `holder` describes this process to the next one that tries. Raises FolderHeld if another process has the lock, and
-    OSError if the folder can't be written to. The operating system frees the lock when this process dies, even by
-    SIGKILL.
-    """
-    data.mkdir(parents=True, exist_ok=True)
-    with (data / "lock").open("a+", encoding="utf-8") as file:
-        try:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            file.seek(0)
-            raise FolderHeld(file.read().strip() or "a process that is just starting") from None
-        file.truncate(0)
-        file.write(holder)
-        file.flush()
-        yield
 
 
 DETAILS = """

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from loom.errors import StoreUnavailable
 from loom_cli.commands.doctor.checks.findings import Finding, ok, skip, warn, wrong
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
-from loom_cli.commands.migrate import SCHEMAS
+from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.connecting import NO_BINDING, VERIFY
 from loom_servicekit.database.inspection import DURABILITY, Inspection, OpenSnapshot, inspect_database
 from loom_servicekit.database.migrations import RESTORE_AGAIN, Record, migrations_of, why_different

@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager, nullcontext
 from dataclasses import replace
 from pathlib import Path
 
+from loom_embedded.schemas import SCHEMAS
 from loom_event_store.app import build_service as build_event_store
 from loom_event_store.monitoring.gauges import measure as measure_store
 from loom_event_store.polls.wakeups import NotifyingStore
@@ -78,7 +79,6 @@ async def open_cluster(
 @asynccontextmanager
 async def _migrate_and_lock(url: str) -> AsyncIterator[None]:
     """Migrate the database and lock it. Imports the driver here, because `loom dev` on files doesn't need it."""
-    from loom_cli.commands.migrate import SCHEMAS
     from loom_servicekit.database.migrations import migrate
     from loom_servicekit.database.postgres import hold_database
 
