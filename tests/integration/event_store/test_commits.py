@@ -81,7 +81,7 @@ async def served(postgres):
                 bus=bus,
                 owner="a",
             ),
-            build_service(EventStoreSettings(dev=True), store=store, bus=bus, notifying=notifying),
+            build_service(EventStoreSettings(dev=True), store=store, bus=bus, notifying=notifying, is_alone=True),
         ]
         async with run_server(create_app(services)) as server:
             yield server.url, store, owner

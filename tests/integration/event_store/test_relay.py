@@ -436,7 +436,7 @@ async def test_relay_wakes_when_another_service_in_its_process_writes(monkeypatc
     async def on_hint(hint: Hint) -> None:
         published.set()
 
-    service = build_service(EventStoreSettings(dev=True), store=store, bus=bus, notifying=notifying)
+    service = build_service(EventStoreSettings(dev=True), store=store, bus=bus, notifying=notifying, is_alone=True)
     bus.subscribe((NotifyResume,), on_hint, group=None)
     (relaying,) = [background for background in service.background if isinstance(background, Relay)]
     await relaying.start()

@@ -40,17 +40,18 @@ def build_service(
     bus: MessageBus,
     owner: str | None = None,
     notifying: NotifyingStore | None = None,
+    is_alone: bool = False,
     forwards: bool = True,
 ) -> Service:
     """Build the service over `store`. The caller closes the store after the service has stopped.
 
     `owner` names this process in leader leases and in the fleet, at random by default. If all services run in this
     process, pass the `notifying` store that they write to. Their writes then wake the relay and long polls, as those of
-    the routes do, and the relay doesn't poll for the writes of other processes. Turn `forwards` off if this process
-    serves retention's routes itself.
+    the routes do. With `is_alone`, the relay doesn't poll for the writes of other processes. Turn `forwards` off if
+    this process serves retention's routes itself.
     """
     owner = owner or new_owner()
-    relay = Relay(store, store, bus, owner, is_alone=notifying is not None)
+    relay = Relay(store, store, bus, owner, is_alone=is_alone)
     polls, ends = LongPolls(store, bus), EndHints(bus)
     proxy = RetentionProxy(settings.retention_url)
     stats_loop = StatsLoop(store)

@@ -20,10 +20,12 @@ from loom_servicekit.service import Service
 log = logging.getLogger(__name__)
 
 
-def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: Catalogue, owner: str) -> Service:
+def build_service(
+    settings: RetentionSettings, *, store: EventStore, catalogue: Catalogue, owner: str, keeps_lease: bool = True
+) -> Service:
     """Build the service. The caller opens and closes `store` and `catalogue`.
 
-    `owner` names this process in leader leases and in the fleet.
+    `owner` names this process in leader leases and in the fleet. `keeps_lease`: see `SweepLoop`.
     """
     for warning in list_warnings(Policies(settings=settings.keep)):
         log.warning(warning)
@@ -37,6 +39,7 @@ def build_service(settings: RetentionSettings, *, store: EventStore, catalogue: 
         owner,
         every_ms=settings.retention_every_ms,
         has_default_file=settings.has_default_file,
+        keeps_lease=keeps_lease,
     )
     return Service(
         name="retention",

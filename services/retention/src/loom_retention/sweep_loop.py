@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 
 from loom import metrics
 from loom.errors import IllegalTransition, LeaseHeld
@@ -25,6 +27,7 @@ class SweepLoop:
     """Runs a sweep every `every_ms` in one replica, at once if one is overdue at the start, and on request.
 
     With `has_default_file` it refuses to sweep an event store on Postgres, because it wouldn't know the policies there.
+    Without `keeps_lease`, the replica only leads during a round, so that a request may reach any of them.
     """
 
     def __init__(
@@ -36,7 +39,9 @@ class SweepLoop:
         *,
         every_ms: int,
         has_default_file: bool = False,
+        keeps_lease: bool = True,
     ) -> None:
+        self._keeps_lease = keeps_lease
         self._store = store
         self._has_default_file = has_default_file
         self._sweeper = sweeper
@@ -58,8 +63,7 @@ class SweepLoop:
 
     async def step(self) -> None:
         """Sweep if this replica is the leader and a sweep is due."""
-        await self._check_storage()
-        async with self._lock:
+        async with self._open_round():
             if not await self._leadership.acquire_or_renew():
                 metrics.RETENTION_BACKLOG.clear()
                 metrics.PINNED_OLDEST.clear()
@@ -70,13 +74,20 @@ class SweepLoop:
 
     async def sweep(self, *, dry_run: bool) -> Report:
         """Sweep now, and look at postponed executions too. Raises LeaseHeld if another replica is the leader."""
-        await self._check_storage()
-        async with self._lock:
+        async with self._open_round():
             if not await self._leadership.acquire_or_renew():
                 raise LeaseHeld(
                     "another replica of retention is the leader: send the request to that one, or retry later"
                 )
             return await self._sweep(dry_run=dry_run, postponed=True)
+
+    @asynccontextmanager
+    async def _open_round(self) -> AsyncIterator[None]:
+        await self._check_storage()
+        async with self._lock:
+            yield
+            if not self._keeps_lease:
+                await self._leadership.resign()
 
     async def _check_storage(self) -> None:
         if self._has_default_file and (await self._store.ask(ReadStore())).database == "postgres":

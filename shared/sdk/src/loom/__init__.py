@@ -6,6 +6,7 @@ from loom.client.executions import Client
 from loom.client.timings import Cron, Every
 from loom.client.values import Codec
 from loom.client.workflow_ref import workflow_ref
+from loom.embedding import Embedded, embedded
 from loom.errors import (
     ChildFailed,
     Detached,
@@ -33,6 +34,7 @@ __all__ = [
     "Context",
     "Cron",
     "Detached",
+    "Embedded",
     "Every",
     "ExecutionFailed",
     "Fatal",
@@ -44,6 +46,7 @@ __all__ = [
     "Retry",
     "StepFailed",
     "Worker",
+    "embedded",
     "run_worker",
     "step",
     "this_step",

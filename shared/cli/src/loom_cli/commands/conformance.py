@@ -7,11 +7,12 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
+from loom.embedding import is_database
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.command import Command, Session, describe_url
 from loom_cli.frame.output import Output, TableBlock
 
 if TYPE_CHECKING:
@@ -52,7 +53,7 @@ async def _run_suites(args: Namespace, session: Session) -> Exit:
             session.output.hint(session.output.commands.format_local("dev", only="event-store", data="DIR", port="0"))
             return Exit.USAGE
         with session.output.progress() as show:
-            report = await _run_concurrently(cases, Subject(name=args.url, store=server.store), show)
+            report = await _run_concurrently(cases, Subject(name=describe_url(args.url), store=server.store), show)
     _print_report(session.output, report)
     return Exit.FAILED if report.failed else Exit.COMPLETED
 
@@ -124,6 +125,9 @@ def _first_line(text: str) -> str:
 async def _run_door(args: Namespace, output: Output) -> Exit:
     from loom_conformance.door import closing_line, run_door
 
+    if is_database(args.url):
+        output.note(f"loom: usage: the suite {DOOR} tests the REST API: pass the URL of a server")
+        return Exit.USAGE
     rows = await run_door(args.url, tell=lambda row: None if output.json else output.value(None, str(row)))
     form = {"door": [_row(row) for row in rows], "passed": sum(row.passed for row in rows), "rows": len(rows)}
     output.value(form, closing_line(rows))

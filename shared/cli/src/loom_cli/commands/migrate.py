@@ -53,9 +53,11 @@ def _check_database(faults: Sequence[str], url: str) -> str:
 
 def _declare(parser: ArgumentParser) -> None:
     declare_owner_url(parser)
-    parser.add_argument(
+    role = parser.add_mutually_exclusive_group()
+    role.add_argument(
         "--application", metavar="ROLE", default=APPLICATION, help="database role of the services (default: loom_app)"
     )
+    role.add_argument("--embedded", action="store_true", help="create and configure no role, for an embedded Loom")
     parser.add_argument(
         "--wait",
         type=duration,
@@ -72,7 +74,8 @@ async def _migrate(args: Namespace, session: Session) -> int:
         applied = await migrate(
             args.database,
             SCHEMAS,
-            application=args.application,
+            application=None if args.embedded else args.application,
+            configures_role=not args.embedded,
             wait_s=args.wait / 1000,
             report=lambda line: session.output.note(f"loom: {line}"),
         )

@@ -8,10 +8,13 @@ import os
 import secrets
 from argparse import SUPPRESS, ArgumentParser, Namespace
 from collections.abc import Awaitable, Sequence
+from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
 
+from loom.client.event_store import HttpEventStore
 from loom.client.payloads.annotations import read_signature
 from loom.client.values import Codec, Values
+from loom.embedding import is_database
 from loom.errors import Contended
 from loom.kernel import calls as c
 from loom.kernel.schedules.text import format_timing
@@ -26,7 +29,7 @@ from loom_cli.commands.result import report_end
 from loom_cli.commands.start import make_id
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_log_level, declare_server, duration, start_logging
-from loom_cli.frame.command import Command, Session
+from loom_cli.frame.command import Command, Session, describe_url, embed
 from loom_cli.frame.inputs import ask_with_notes, read_arguments
 from loom_cli.frame.output import Output
 from loom_cli.loading.modules import NoTarget
@@ -182,21 +185,22 @@ async def _run_workflows(args: Namespace, session: Session, code: _Code) -> Exit
 async def _work(args: Namespace, session: Session, code: _Code) -> Exit:
     start_logging(args.log_level)
     if is_trial():  # a worker has started this process to run one quarantined execution on its own
-        await _make_worker(args, code).run(owns_process=True)
+        async with _open_store(args, leads=False) as store:
+            await _make_worker(args, store, code).run(owns_process=True)
         return Exit.COMPLETED
     port = {} if args.metrics_port is None else {"LOOM_METRICS_PORT": str(args.metrics_port)}
     settings = metrics_settings({**os.environ, **port})
-    async with session.connect(args.url) as server:
-        await (server.store.ask(c.ReadStore()) if args.start else _await_server(server.store, session.output, args.url))
+    async with _open_store(args, leads=True) as store:
+        await (store.ask(c.ReadStore()) if args.start else _await_server(store, session.output, args.url))
         try:
-            worker = _make_worker(args, code)
+            worker = _make_worker(args, store, code)
         except ValueError as error:
             session.output.note(f"loom: usage: {error}")
             return Exit.USAGE
         _announce(args, session.output, code.workflows, worker.owner)
         try:
             with export_metrics("worker", {"worker"}, settings):
-                return await _run_worker(args, session.output, server.store, code, worker)
+                return await _run_worker(args, session.output, store, code, worker)
         except IncompatibleStore as error:
             session.output.note(f"loom: wrong-store: {error}: use the same version of Loom for worker and server")
         except WrongLease as error:
@@ -206,9 +210,13 @@ async def _work(args: Namespace, session: Session, code: _Code) -> Exit:
         return Exit.FAILED
 
 
-def _make_worker(args: Namespace, code: _Code) -> Worker:
+def _open_store(args: Namespace, *, leads: bool) -> AbstractAsyncContextManager[EventStore]:
+    return embed(args.url, leads=leads) if is_database(args.url) else HttpEventStore(args.url)
+
+
+def _make_worker(args: Namespace, store: EventStore, code: _Code) -> Worker:
     return Worker(
-        args.url,
+        store,
         code.workflows,
         codec=code.codec,
         name=args.name,
@@ -280,7 +288,7 @@ def _announce(args: Namespace, output: Output, workflows: Sequence[AnyWorkflow],
         if args.dev:
             output.note(f"{args.target}: a worker runs {workflow.key}")
         else:
-            place = f"queue {args.queue} in namespace {args.namespace} at {args.url}"
+            place = f"queue {args.queue} in namespace {args.namespace} at {describe_url(args.url)}"
             output.note(f"{owner} runs {workflow.key} from {place}")
         if workflow.timing is not None:
             output.note(f"{workflow.name} has the schedule {format_timing(workflow.timing)}")
@@ -325,6 +333,8 @@ are interrupted, and another worker runs them again.
 If a worker crashes, others take over when its leases expire. If something restarts it on the same machine, give it a
 --name, so that it continues immediately. Two running workers can't have the same name. The worker keeps what it needs
 for this in `~/.local/state/loom` (or in `XDG_STATE_HOME`), readable only by you.
+
+With the URL of a Postgres database, the worker also runs the services of an embedded Loom.
 
     loom run hello.py --start Ada
 """

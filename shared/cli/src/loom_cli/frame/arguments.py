@@ -8,6 +8,7 @@ from argparse import ArgumentParser, ArgumentTypeError
 from collections.abc import Callable
 from urllib.parse import urlsplit
 
+from loom.embedding import is_database
 from loom.ids import ANY, Chain, DecimalString, Incarnation
 from loom.kernel.model.times import FORMS, parse_duration
 from loom_cli.frame.command import DEFAULT_URL
@@ -22,7 +23,10 @@ def declare_server(parser: ArgumentParser, without_namespace: str = "default") -
     url = os.environ.get("LOOM_URL", DEFAULT_URL)
     namespace = os.environ.get("LOOM_NAMESPACE", "default")
     parser.add_argument(
-        "--url", type=server_url, default=url, help=f"URL of the server (default: LOOM_URL or {DEFAULT_URL})"
+        "--url",
+        type=server_url,
+        default=url,
+        help=f"URL of the server, or of an embedded Loom's database (default: LOOM_URL or {DEFAULT_URL})",
     )
     parser.add_argument(
         "-n", "--namespace", default=namespace, help=f"namespace (default: LOOM_NAMESPACE or {without_namespace})"
@@ -36,7 +40,9 @@ def declare_execution(parser: ArgumentParser) -> None:
 
 
 def server_url(text: str) -> str:
-    """Check an argument that is an http or https URL, with or without a port."""
+    """Check an argument that is an http or https URL, with or without a port, or that of a Postgres database."""
+    if is_database(text):
+        return text
     try:
         parts = urlsplit(text)
         named = parts.scheme in ("http", "https") and bool(parts.hostname) and parts.port != 0

@@ -7,12 +7,18 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import KW_ONLY, dataclass, replace
+from typing import TYPE_CHECKING
 
+from loom.embedding import is_database, read_data
+from loom.errors import Invalid
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import TimerRows
 from loom_cli.exits import DEFAULT_PORT, Exit
 from loom_cli.frame.output import Output
+
+if TYPE_CHECKING:
+    from loom_embedded.store import EmbeddedStore
 
 DEFAULT_URL = f"http://127.0.0.1:{DEFAULT_PORT}"
 
@@ -93,8 +99,27 @@ async def connect(url: str) -> AsyncIterator[Server]:
     from loom.client.event_store import HttpEventStore
     from loom.client.timers import HttpTimerStore
 
+    if is_database(url):
+        async with embed(url, leads=False) as embedded:
+            yield Server(store=embedded, timers=embedded.timers)
+        return
     async with HttpEventStore(url) as store, HttpTimerStore(timers_url(url, os.environ)) as timers:
         yield Server(store=store, timers=timers)
+
+
+def embed(url: str, *, leads: bool) -> EmbeddedStore:
+    """Return the services for this process, on an embedded Loom's database. Only one that `leads` creates tables."""
+    from loom_embedded.store import EmbeddedStore
+
+    try:
+        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads)
+    except ValueError as error:
+        raise Invalid(str(error)) from None
+
+
+def describe_url(url: str) -> str:
+    """Return the URL for a message. That of a database may have a password anywhere."""
+    return "its Postgres database" if is_database(url) else url
 
 
 def timers_url(url: str, environ: Mapping[str, str]) -> str:
@@ -109,7 +134,8 @@ def point_at(commands: Commands, url: str | None, namespace: str | None = None) 
     """
     usual_url, usual_namespace = os.environ.get("LOOM_URL", DEFAULT_URL), os.environ.get("LOOM_NAMESPACE", "default")
     url, namespace = url or usual_url, namespace or usual_namespace
-    is_implied = url == usual_url.rstrip("/") and (url == DEFAULT_URL or "@" in url)  # a password stays out of logs
+    may_be_secret = "@" in url or is_database(url)  # a password stays out of logs
+    is_implied = url == usual_url.rstrip("/") and (url == DEFAULT_URL or may_be_secret)
     return replace(
         commands,
         url=None if is_implied else url,

@@ -38,7 +38,7 @@ def wait(awaitable: Awaitable[T]) -> T:
         if inspect.iscoroutine(awaitable):
             awaitable.close()  # otherwise Python warns that nobody awaited it
         raise LoopRunning("loom.wait would block the event loop that runs here: use `await` in async code")
-    if _has_greenlets():
+    if has_greenlets():
         from loom.client.greenlets import wait_on
 
         return wait_on(_open_loop(), _await(awaitable))
@@ -72,7 +72,7 @@ def _open_loop() -> asyncio.AbstractEventLoop:
 
 
 def _start_loop() -> asyncio.AbstractEventLoop:
-    if _has_greenlets():
+    if has_greenlets():
         from loom.client.greenlets import start_loop
 
         return start_loop()
@@ -81,7 +81,7 @@ def _start_loop() -> asyncio.AbstractEventLoop:
     return loop
 
 
-def _has_greenlets() -> bool:
+def has_greenlets() -> bool:
     """Return whether gevent has patched this process."""
     monkey = sys.modules.get("gevent.monkey")
     return monkey is not None and bool(monkey.is_anything_patched())

@@ -141,7 +141,7 @@ class HttpClient:
                 attempts += 1
                 if attempts >= self._attempts:
                     raise failure.error from failure.__cause__
-            await asyncio.sleep(random.uniform(0, min(BACKOFF_CAP_S, BACKOFF_S * 2**attempts)))
+            await pause_after(attempts)
 
     async def close(self) -> None:
         await self._transport.close()
@@ -172,6 +172,11 @@ class HttpClient:
         if response.status in (429, 502, 503, 504) and isinstance(refusal, Busy | RateLimited | StoreUnavailable):
             raise _Retryable(refusal)
         raise refusal
+
+
+async def pause_after(attempts: int) -> None:
+    """Wait for a random time, which grows with the attempts that have failed."""
+    await asyncio.sleep(random.uniform(0, min(BACKOFF_CAP_S, BACKOFF_S * 2**attempts)))
 
 
 def decode_response(path: Path, body: bytes) -> Any:

@@ -24,6 +24,14 @@ class EventStore(Protocol):
         """Make a call and return its answer: `started = await store.ask(Start(..))`. Raises a LoomError if it fails."""
 
 
+@runtime_checkable
+class SharedStore(EventStore, Protocol):
+    """A store that outlives this process, and that others use, too. A test's store in memory isn't one."""
+
+    def clone(self) -> EventStore | None:
+        """Return the store for another thread's event loop, or None if it can't be used there."""
+
+
 def is_enough(found: Claims | Log | News | Reply) -> bool:
     """Return whether a long poll can end: there is something to return, or the execution has ended."""
     if isinstance(found, Reply):

@@ -21,7 +21,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.gates import REPLAY
 from loom.kernel.model.store_limits import Limits
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded
 from loom.worker.client_options import choose_codec, choose_namespace
 from loom.worker.descriptions import publish_workflows
@@ -230,7 +230,7 @@ class Worker:
         if self._name:
             await self._name.shorten_old_leases(self._store, runtime.limits.lease_min_ms)
         async with asyncio.TaskGroup() as tasks:
-            if isinstance(self._store, HttpEventStore):  # only a server has clients that need descriptions
+            if isinstance(self._store, SharedStore):  # only that has clients which need descriptions
                 publishing = publish_workflows(self._store, self._namespace, self._queue, self._workflows.values())
                 tasks.create_task(self._wait_unless_stopping(publishing))
                 tasks.create_task(self._wait_unless_stopping(self._declaration.repeat()))

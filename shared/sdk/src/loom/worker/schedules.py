@@ -8,7 +8,6 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from loom.client.event_store import HttpEventStore
 from loom.client.payloads.converter import Converter
 from loom.client.schedules import ask_about_schedules
 from loom.errors import Contended, LoomError
@@ -17,7 +16,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.store_limits import YEAR_MS
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.validation import SCHEDULE_NAME
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, SharedStore
 from loom.worker.registry import Workflow
 
 REPEAT_S = 60.0  # the store forgets a declaration after five times this
@@ -52,9 +51,9 @@ def _name_of(workflow: str) -> str:
 async def declare_schedules(store: EventStore, namespace: Namespace, items: list[c.DeclaredSchedule]) -> None:
     """Declare the schedules now and every minute, until this is cancelled.
 
-    A store in this process gets one declaration that lasts, so that a year of virtual time needs no timer a minute.
+    A store in memory gets one declaration that lasts, so that a year of virtual time needs no timer a minute.
     """
-    clock, is_local = asyncio.get_running_loop().time, not isinstance(store, HttpEventStore)
+    clock, is_local = asyncio.get_running_loop().time, not isinstance(store, SharedStore)
     began_at, reported = clock(), set[str]()
     lasting: dict[str, Any] = {"valid_ms": 100 * YEAR_MS} if is_local else {}
     while True:

@@ -54,6 +54,10 @@ _BY_STATE = {
 }
 
 
+class ParameterRefused(StoreUnavailable):
+    """A pooler doesn't accept one of the settings that the connection asks for."""
+
+
 async def connect(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
     """Open a connection, with the driver's `options`. Raises StoreUnavailable."""
     try:
@@ -67,7 +71,8 @@ async def connect(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record
             target.dsn, timeout=target.connect_s, **options
         )
     except (*FAULTS, ValueError, OverflowError) as error:
-        raise StoreUnavailable(_explain(error, target)) from None
+        kind = ParameterRefused if "startup parameter" in str(error) else StoreUnavailable
+        raise kind(_explain(error, target)) from None
     return connection
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import hashlib
 import re
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import nullcontext
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from contextlib import asynccontextmanager, nullcontext
 from dataclasses import dataclass
 from functools import cache, partial
 from importlib.resources import files
@@ -145,6 +145,12 @@ async def read_record(connection: Connection | PoolConnectionProxy) -> Record:
     return record
 
 
+def list_behind(schemas: Sequence[Schema], record: Record) -> list[str]:
+    """Return a phrase for each schema that lacks migrations of this version."""
+    counts = ((each.name, max(record.get(each.name, ()), default=0), len(migrations_of(each))) for each in schemas)
+    return [f"{name} is at {found} of {needed}" for name, found, needed in counts if found < needed]
+
+
 def why_different(schema: Schema, record: Record) -> str | None:
     """Return why the applied migrations aren't this version's, and what to do. Missing and newer ones don't count."""
     applied = record.get(schema.name, {})
@@ -198,18 +204,46 @@ async def migrate(
     schemas: Sequence[Schema],
     *,
     application: str | None = APPLICATION,
+    configures_role: bool = True,
     wait_s: float = WAIT_S,
     report: Callable[[str], None] = lambda _: None,
 ) -> tuple[str, ...]:
     """Migrate the database to this version and return the names of the migrations that were applied.
 
     `url` must be that of the database's owner and bypass any pooler. `application` is the role of the services, which
-    is created if need be. With None they use the owner's role, as on a developer's machine. `report` gets lines
-    about the progress of an upgrade.
+    is created if need be. With None they use the owner's role, as on a developer's machine. Turn
+    `configures_role` off if that role is an application's. `report` gets lines about the progress of an upgrade.
 
     Several processes may migrate at the same time. An upgrade doesn't change which features are on; a new database
     gets all of them. Raises a MigrationFault.
     """
+    async with _open_connection(url) as connection:
+        await connection.execute(SQL["lift_time_limits"].text)
+        await _take_lock(connection, "take_lock", wait_s)
+        progress = Progress(url=url, pid=connection.get_server_pid(), report=report)
+        return await _migrate(connection, schemas, application, configures_role, progress)
+
+
+async def create_schemas(url: str, schemas: Sequence[Schema]) -> None:
+    """Create the schemas in an application's database, unless it has Loom's. Raises a MigrationFault.
+
+    This is one transaction, which leaves nothing in its session and changes no role. So it may pass a pooler, and a
+    crash can't leave a database that needs a migration.
+    """
+    async with _open_connection(url) as connection, connection.transaction(isolation="read_committed"):
+        await connection.execute("SET LOCAL statement_timeout = 0")
+        await _take_lock(connection, "take_lock_until_commit", WAIT_S)
+        if await connection.fetchval(SQL["has_record"].text):
+            return
+        if used := await connection.fetchval(SQL["used_schemas"].text, ["loom", *(each.name for each in schemas)]):
+            raise MigrationFailed(f"Loom needs the schema {used}, which holds other things: use another database")
+        progress = Progress(url=url, pid=connection.get_server_pid(), report=lambda _: None)
+        await _migrate(connection, schemas, None, False, progress)
+
+
+@asynccontextmanager
+async def _open_connection(url: str) -> AsyncIterator[Connection]:
+    """Yield a connection, and turn the errors of the block into a MigrationFault."""
     import asyncpg  # not at the top: reading a schema needs no driver
 
     from loom_servicekit.database.connecting import connect
@@ -219,10 +253,7 @@ async def migrate(
     except StoreUnavailable as error:
         raise DatabaseUnreachable(error.detail) from None
     try:
-        await connection.execute(SQL["lift_time_limits"].text)
-        await _take_lock(connection, wait_s)
-        progress = Progress(url=url, pid=connection.get_server_pid(), report=report)
-        return await _migrate(connection, schemas, application, progress)
+        yield connection
     except asyncpg.LockNotAvailableError as error:
         raise LockNotTaken(f"a table was locked for more than {LOCK_TIMEOUT}: {error}") from error
     except (asyncpg.PostgresConnectionError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError) as error:
@@ -241,10 +272,10 @@ async def migrate(
         await connection.close()  # this also releases the lock
 
 
-async def _take_lock(connection: Connection, wait_s: float) -> None:
+async def _take_lock(connection: Connection, statement: str, wait_s: float) -> None:
     from loom_servicekit.background.retries import poll  # the CLI imports this module without the extra `server`
 
-    if not await poll(partial(connection.fetchval, SQL["take_lock"].text), every_s=POLL_S, within_s=wait_s):
+    if not await poll(partial(connection.fetchval, SQL[statement].text), every_s=POLL_S, within_s=wait_s):
         raise LockNotTaken(
             f"another `loom migrate` held the lock for {wait_s:g} s: try again; "
             "if one was killed, the server may still be building its index; "
@@ -253,10 +284,13 @@ async def _take_lock(connection: Connection, wait_s: float) -> None:
 
 
 async def _migrate(
-    connection: Connection, schemas: Sequence[Schema], application: str | None, progress: Progress
+    connection: Connection,
+    schemas: Sequence[Schema],
+    application: str | None,
+    configures_role: bool,
+    progress: Progress,
 ) -> tuple[str, ...]:
-    await connection.execute("SELECT set_config('lock_timeout', $1, false)", LOCK_TIMEOUT)
-    await connection.execute("SELECT set_config('loom.application', coalesce($1, current_user), false)", application)
+    await connection.execute(SQL["set_up_migration"].text, LOCK_TIMEOUT, connection.is_in_transaction(), application)
     await connection.execute(SQL["record"].text)
     record = await read_record(connection)
     new = [schema for schema in schemas if await _is_new(connection, schema)]
@@ -264,7 +298,10 @@ async def _migrate(
     # Neither release can use a database that is half way, so this upgrade is a single transaction.
     async with connection.transaction() if bridges else nullcontext():
         crossed = [await _cross(connection, schema, bridge) for schema, bridge in bridges.items()]
-        return *crossed, *await _apply_missing(connection, schemas, new, progress)
+        record = await _read_checked_record(connection, schemas)
+        if configures_role:
+            await prepare_role(connection, [schema.name for schema in schemas])
+        return *crossed, *await _apply_missing(connection, schemas, record, new, progress)
 
 
 async def _is_new(connection: Connection, schema: Schema) -> bool:
@@ -278,19 +315,23 @@ async def _cross(connection: Connection, schema: Schema, bridge: Bridge) -> str:
     return f"{schema.name}/bridge from release {bridge.release}"
 
 
-async def _apply_missing(
-    connection: Connection, schemas: Sequence[Schema], new: Sequence[Schema], progress: Progress
-) -> tuple[str, ...]:
-    """Apply each migration in its own transaction, except that the last of each schema shares one with the functions.
-
-    A service is ready as soon as that migration is recorded, so the functions must not come later.
-    """
+async def _read_checked_record(connection: Connection, schemas: Sequence[Schema]) -> Record:
+    """Return the record. Raises a MigrationFault if this version's migrations can't continue it."""
     record = await read_record(connection)
     for schema in schemas:
         _check(schema, record)
     if lost := await read_lost_keys(connection, schemas, record):
         raise MigrationFailed(f"{'; '.join(lost.values())}: {RESTORE_AGAIN}")
-    await prepare_role(connection, [schema.name for schema in schemas])
+    return record
+
+
+async def _apply_missing(
+    connection: Connection, schemas: Sequence[Schema], record: Record, new: Sequence[Schema], progress: Progress
+) -> tuple[str, ...]:
+    """Apply each migration in its own transaction, except that the last of each schema shares one with the functions.
+
+    A service is ready as soon as that migration is recorded, so the functions must not come later.
+    """
     missing = {
         schema: [each for each in migrations_of(schema) if each.number not in record.get(schema.name, {})]
         for schema in schemas

@@ -7,11 +7,12 @@ between.
 from __future__ import annotations
 
 import asyncio
+import logging
 import re
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager
-from functools import partial
+from functools import cache, partial
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 
@@ -22,11 +23,14 @@ from loom.errors import Busy, LoomError, StoreUnavailable
 from loom.stores.connections import READ_ONLY, NoResponse, abort, is_lost, run_on
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database.connecting import FAULTS, NO_RESPONSE, connect
+from loom_servicekit.database.roles import ROLE_SETTINGS
 from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_statements
 from loom_servicekit.settings import Pooler
 
 if TYPE_CHECKING:
     from asyncpg.pool import PoolConnectionProxy
+
+log = logging.getLogger(__name__)
 
 CALL_S = 10.0
 HOLD_S = 3.0
@@ -83,14 +87,20 @@ class _Connection(asyncpg.Connection):
 
 
 async def open_pool(
-    url: str, *, pooler: Pooler = "session", size: int = POOL_SIZE, call_s: float = CALL_S, wait: bool = False
+    url: str,
+    *,
+    pooler: Pooler = "session",
+    size: int = POOL_SIZE,
+    call_s: float = CALL_S,
+    wait: bool = False,
+    settings: Mapping[str, str] | None = None,
 ) -> Database:
-    """Open a pool and its first connection. Others are opened when they are needed.
+    """Open a pool and its first connection. Others are opened when they are needed, and ask for `settings`.
 
     Raises StoreUnavailable if the database can't be reached or its role isn't configured by `loom migrate`. With `wait`
     no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up.
     """
-    pool = make_pool(url, pooler=pooler, size=size, init=_check_role)
+    pool = make_pool(url, pooler=pooler, size=size, init=_check_role, settings=settings)
     try:
         await pool
         if not wait:
@@ -105,7 +115,12 @@ async def open_pool(
 
 
 def make_pool(
-    url: str, *, pooler: Pooler, size: int, init: Callable[[Any], Awaitable[None]] | None = None
+    url: str,
+    *,
+    pooler: Pooler,
+    size: int,
+    init: Callable[[Any], Awaitable[None]] | None = None,
+    settings: Mapping[str, str] | None = None,
 ) -> asyncpg.Pool[asyncpg.Record]:
     """Return a pool of the driver, which connects when it is used. `init` gets each new connection."""
     return asyncpg.create_pool(
@@ -117,6 +132,7 @@ def make_pool(
         connection_class=_Connection,
         max_inactive_connection_lifetime=0,
         statement_cache_size=0 if pooler == "transaction" else 512,
+        server_settings=None if settings is None else dict(settings),
     )
 
 
@@ -127,11 +143,22 @@ async def _close_now(pool: asyncpg.Pool[asyncpg.Record]) -> None:
 
 async def _check_role(connection: asyncpg.Connection[asyncpg.Record]) -> None:
     """Check on each new connection that the role's settings apply, as they do behind any pooler (H25)."""
-    level = await connection.fetchval("SHOW default_transaction_isolation")
-    if level != "read committed":
+    found = {row["name"]: row["value"] for row in await connection.fetch(_SQL["read_settings"].text, [*ROLE_SETTINGS])}
+    if (level := found["default_transaction_isolation"]) != "read committed":
         raise StoreUnavailable(
             f"new transactions would be {level.upper()}: run `loom migrate`, which configures the role"
         )
+    if others := [f"{name}={found[name]}" for name, wanted in ROLE_SETTINGS.items() if found[name] != wanted]:
+        _warn_of_settings(", ".join(others))
+
+
+@cache  # once in each process
+def _warn_of_settings(others: str) -> None:
+    log.warning(
+        "Loom's connections to Postgres have %s, so calls may be slow, or wait for a frozen process: "
+        "run `loom migrate --application ROLE` for a role that only Loom uses, also after you copy a database",
+        others,
+    )
 
 
 class DatabaseHeld(Exception):

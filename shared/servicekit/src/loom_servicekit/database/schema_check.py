@@ -13,6 +13,7 @@ from loom_servicekit.database.migrations import (
     RESTORE_AGAIN,
     Record,
     Schema,
+    list_behind,
     migrations_of,
     read_lost_keys,
     read_record,
@@ -80,9 +81,7 @@ class SchemaCheck:
             self._problem = self._problem and str(error)
             raise
         found = {name: max(checksums) for name, checksums in record.items()}
-        behind = [
-            f"{name} is at {found.get(name, 0)} of {n}" for name, n in self._needed.items() if found.get(name, 0) < n
-        ]
+        behind = list_behind(self._schemas, record)
         for name, needed in self._needed.items():
             metrics.SCHEMA_VERSION.set(found.get(name, 0), schema=name)
             metrics.SCHEMA_REQUIRED.set(needed, schema=name)

@@ -29,12 +29,14 @@ _SPANS_ARE_OURS: TelemetryConfig = {"tracing": False, "metrics": False, "logs": 
 """Off, because FastAPI would make a span for every poll and log exceptions, which may quote a payload."""
 
 
-def create_app(services: Sequence[Service], *, title: str = "Loom", gate: Gate | None = None) -> FastAPI:
-    """Return an ASGI application with these services. Its lifespan starts and stops their backgrounds.
+def create_app(
+    services: Sequence[Service], *, title: str = "Loom", gate: Gate | None = None, life: Lifecycle | None = None
+) -> FastAPI:
+    """Return an ASGI application with these services. Its lifespan starts and stops their backgrounds, the `life`.
 
     Without a `gate`, no key is needed. Raises Undeclared for a page that doesn't declare its scope.
     """
-    life = Lifecycle(services)
+    life = life or Lifecycle(services)
     own = (_health(life), assets.router, reference.router, login.router)
     routers = [*own, *(router for service in services for router in service.routers)]
     document_needs(routers)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 import socket
 
@@ -16,7 +17,8 @@ TTL_MS = 15_000
 
 def new_owner() -> str:
     """Return a name for this process that no other start of it has."""
-    return f"{socket.gethostname()[:100]}-{secrets.token_hex(8)}"
+    host = re.sub("[^A-Za-z0-9._-]", "-", socket.gethostname()[:100])  # a laptop's name may have any character
+    return f"{host}-{secrets.token_hex(8)}"
 
 
 class Leadership:

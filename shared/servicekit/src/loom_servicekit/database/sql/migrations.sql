@@ -6,6 +6,29 @@ SELECT pg_try_advisory_lock(5572456370018354);
 -- Doesn't wait, because a waiting session and CREATE INDEX CONCURRENTLY would block each other. The number is arbitrary.
 SELECT pg_try_advisory_lock(5572456370018353);
 
+-- name: take_lock_until_commit
+-- The same lock.
+SELECT pg_try_advisory_xact_lock(5572456370018353);
+
+-- name: set_up_migration
+-- For the session, or only for its transaction. `application` is the services' role, or null for the owner's.
+SELECT set_config('lock_timeout', :lock_timeout, :is_local),
+       set_config('loom.application', coalesce(:application, current_user), :is_local);
+
+-- name: has_record
+-- Reads the catalogue's table, because its cache may not show what another transaction has just committed.
+SELECT EXISTS (
+    SELECT FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE (nspname, relname) = ('loom', 'migrations')
+);
+
+-- name: used_schemas
+-- Those of these schemas that aren't empty, as a text. Null if there are none.
+SELECT string_agg(nspname, ' and ' ORDER BY nspname) FROM pg_namespace
+ WHERE nspname = ANY (CAST(:schemas AS text[])) AND EXISTS (
+    SELECT FROM pg_depend
+     WHERE (refclassid, refobjid) = ('pg_namespace'::regclass, pg_namespace.oid) AND classid <> 'pg_default_acl'::regclass
+ );
+
 -- name: record
 -- The applied migrations of all schemas. Run this under the lock of `loom migrate`.
 CREATE SCHEMA IF NOT EXISTS loom;

@@ -1,0 +1,102 @@
+"""The bus of processes that share a Postgres database: queues in memory, joined by `LISTEN` and `NOTIFY`."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import secrets
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+
+from loom.errors import LoomError
+from loom.ids import Instant
+from loom.kernel.model.hints import ChildDone, Envelope, Hint, NotifyResume
+from loom.kernel.model.raw_json import encode
+from loom.wire.codec import decode_answer
+from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.bus.port import Handler, OnGap, PublishResult, Subscription, ignore_gap
+from loom_servicekit.database.notifications import PAYLOAD_BYTES, notify
+from loom_servicekit.database.postgres import Database
+
+log = logging.getLogger(__name__)
+
+CHANNEL = "loom_hints_v1"
+
+_FORWARDED: dict[str, type[Hint]] = {kind.TOPIC: kind for kind in (ChildDone, NotifyResume)}
+"""The hints that wake polls, by topic."""
+
+
+class PostgresBus:
+    """A bus whose groups only get the hints of this process. Subscribers without a group get those of all processes.
+
+    So the process that leads the relay also does the work of supervisor and timers, and only wakes the polls of the
+    others. Pass what a `Listener` gets on CHANNEL to `receive`, and its gaps to `note_gap`.
+    """
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+        self._sender = secrets.token_hex(8)
+        self._groups, self._tails = InProcessBus(), InProcessBus()
+        self._on_gaps: list[OnGap] = []
+        self._deliveries: set[asyncio.Task[object]] = set()
+
+    async def publish(self, envelopes: Sequence[Envelope], *, within_s: float) -> tuple[PublishResult, ...]:
+        """Only the groups decide the result. If a notification fails, polls find the work when they look again."""
+        await self._tails.publish(envelopes, within_s=within_s)
+        results = await self._groups.publish(envelopes, within_s=within_s)
+        if payloads := list(write_payloads(self._sender, (envelope.hint for envelope in envelopes))):
+            try:
+                await notify(self._database, CHANNEL, payloads)
+            except Exception as error:
+                log.debug("could not notify the other processes: %r", error)
+        return results
+
+    def subscribe(
+        self,
+        topics: tuple[type[Hint], ...],
+        handler: Handler,
+        *,
+        group: str | None,
+        coalesce: bool = False,
+        on_gap: OnGap = ignore_gap,
+    ) -> Subscription:
+        if group is not None:
+            return self._groups.subscribe(topics, handler, group=group, coalesce=coalesce)
+        self._on_gaps.append(on_gap)
+        return self._tails.subscribe(topics, handler, group=None, coalesce=coalesce, on_gap=on_gap)
+
+    def receive(self, payload: str) -> None:
+        """Pass the hints of another process on to the subscribers without a group."""
+        if not payload.startswith(self._sender):
+            envelopes = [Envelope(hint=hint, created_at=Instant(0)) for hint in read_payload(payload)]
+            delivery = asyncio.create_task(self._tails.publish(envelopes, within_s=1))  # which never waits
+            self._deliveries.add(delivery)
+            delivery.add_done_callback(self._deliveries.discard)
+
+    def note_gap(self) -> None:
+        """Tell the subscribers without a group that they may have missed hints."""
+        for on_gap in self._on_gaps:
+            on_gap()
+
+
+def write_payloads(sender: str, hints: Iterable[Hint]) -> Iterator[str]:
+    """Yield few payloads with the hints that others need. The sender has the first line, and each hint another."""
+    lines, size = [sender], len(sender)
+    for line in (f"{hint.TOPIC} {encode(hint)}" for hint in hints if hint.TOPIC in _FORWARDED):
+        added = len(line.encode()) + 1
+        if size + added > PAYLOAD_BYTES and lines[1:]:
+            yield "\n".join(lines)
+            lines, size = [sender], len(sender)
+        if size + added <= PAYLOAD_BYTES:
+            lines.append(line)
+            size += added
+    if lines[1:]:
+        yield "\n".join(lines)
+
+
+def read_payload(payload: str) -> Iterator[Hint]:
+    """Yield the hints of a payload. Skip what this version can't read: any role of the database may have sent it."""
+    for line in payload.split("\n")[1:]:
+        topic, _, text = line.partition(" ")
+        with suppress(KeyError, LoomError):
+            yield decode_answer(_FORWARDED[topic], text.encode())

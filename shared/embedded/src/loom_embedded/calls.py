@@ -1,0 +1,73 @@
+"""Calls without HTTP: each is carried out by the function that its route would call."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Sequence
+from typing import Any
+
+from starlette.types import Message
+
+from loom.client.http import ATTEMPTS, pause_after
+from loom.errors import Busy, LoomError, StoreUnavailable
+from loom.retention.paths import PATHS as OF_RETENTION
+from loom.wire.paths import PATHS
+from loom_servicekit.api.routes import Request
+from loom_servicekit.service import Service
+from loom_timers.routes import PATHS as OF_TIMERS
+
+log = logging.getLogger(__name__)
+
+
+class Calls:
+    """The calls of these services. Use it on their event loop."""
+
+    def __init__(self, services: Sequence[Service]) -> None:
+        acts = {(route.method, route.template): route.act for service in services for route in service.routes}
+        paths = (*PATHS, *OF_RETENTION, *OF_TIMERS)
+        self._acts = {path.call: acts[key] for path in paths if (key := (path.method, path.template)) in acts}
+
+    async def carry_out(self, call: Any, hung_up: asyncio.Event) -> Any:
+        """Return the response. A long poll ends early when `hung_up` is set.
+
+        Retries and errors are those of a client over HTTP, so that programs behave the same with a server's URL.
+        """
+        act, request = self._acts[type(call)], _make_request(hung_up)
+        attempts = 0
+        while True:
+            try:
+                return await act(call, request)
+            except (Busy, StoreUnavailable):
+                attempts += 1
+                if attempts == ATTEMPTS or hung_up.is_set():
+                    raise
+            except LoomError:
+                raise
+            except Exception as error:
+                log.exception("the call %s failed", type(call).__name__)
+                raise StoreUnavailable(f"the call failed with {type(error).__name__}: read the log") from None
+            await pause_after(attempts)
+
+
+def _make_request(hung_up: asyncio.Event) -> Request:
+    async def receive() -> Message:
+        await hung_up.wait()
+        return {"type": "http.disconnect"}
+
+    return Request(
+        method="",
+        path="",
+        raw_path=b"",
+        query=b"",
+        headers=[],
+        body=b"",
+        caller=None,
+        receive=receive,
+        may_wait=lambda: True,
+        take_room=_take_no_room,
+    )
+
+
+async def _take_no_room(size: int) -> None:
+    """Do nothing, because the response isn't copied."""

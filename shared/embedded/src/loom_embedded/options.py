@@ -1,0 +1,22 @@
+"""The choices of an embedded process. The services read all other settings from the environment."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from loom.embedding import CONNECTIONS
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Options:
+    """`leads`: the process may relay hints, sweep and fire timers. On SQLite it always does, because it is alone.
+
+    `creates` and `migrates`: what it may do to the schemas of a Postgres database. `connections`: the size of its pool.
+    `address`: the host and port on which it serves the console and REST.
+    """
+
+    leads: bool
+    creates: bool = True
+    migrates: bool = False
+    connections: int = CONNECTIONS
+    address: tuple[str, int] | None = None

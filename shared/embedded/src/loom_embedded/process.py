@@ -1,0 +1,63 @@
+"""The running services of an embedded process. Everything here happens on their thread."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import AsyncIterator, Sequence
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, asynccontextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import get_args
+
+from loom.errors import StoreUnavailable
+from loom_embedded.calls import Calls
+from loom_embedded.cluster import open_cluster
+from loom_embedded.folder import FolderHeld, hold_folder
+from loom_embedded.options import Options
+from loom_embedded.shared_cluster import open_shared_cluster
+from loom_embedded.web import Web
+from loom_servicekit.bus.topics import ServiceName
+from loom_servicekit.database.sqlite import UnknownFile
+from loom_servicekit.service import Lifecycle, Service
+
+Cluster = AbstractAsyncContextManager[Sequence[Service]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Process:
+    """The two ways to reach the services."""
+
+    calls: Calls
+    web: Web
+
+
+def open_data(data: str | Path, options: Options) -> Cluster:
+    """Return the services on a Postgres database, or on the files of a folder."""
+    return _open_folder(data) if isinstance(data, Path) else open_shared_cluster(data, os.environ, options)
+
+
+@asynccontextmanager
+async def run_services(cluster: Cluster, address: tuple[str, int] | None) -> AsyncIterator[Process]:
+    """Run the services during the block. With an `address`, also serve their console and REST API there."""
+    async with cluster as services, AsyncExitStack() as stack:
+        life = Lifecycle(services)
+        web = Web(services, life, os.environ)
+        port = None if address is None else web.make_port(*address)
+        for part in (life, port) if port else (life,):
+            stack.push_async_callback(part.stop)
+            await part.start()
+        yield Process(calls=Calls(services), web=web)
+
+
+@asynccontextmanager
+async def _open_folder(folder: Path) -> AsyncIterator[Sequence[Service]]:
+    try:
+        with hold_folder(folder, f"loom.embedded, process {os.getpid()}"):
+            async with open_cluster(folder, os.environ, get_args(ServiceName)) as services:
+                yield services
+    except FolderHeld as held:
+        raise StoreUnavailable(
+            f"{folder} is in use by {held}, and SQLite allows only one process: use Postgres for several"
+        ) from None
+    except UnknownFile as error:
+        raise StoreUnavailable(f"{folder} can't be used: {error}") from None

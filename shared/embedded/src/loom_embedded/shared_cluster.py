@@ -1,0 +1,52 @@
+"""All four services in each of any number of processes, on an application's Postgres database."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
+from dataclasses import replace
+
+from loom_embedded.bus import CHANNEL, PostgresBus
+from loom_embedded.cluster import Storage, build_services, read_cluster_settings
+from loom_embedded.options import Options
+from loom_embedded.schemas import SCHEMAS
+from loom_embedded.stand_by import MARK, StandByStore
+from loom_retention.schema import SCHEMA as RETENTION
+from loom_servicekit.database import guest
+from loom_servicekit.database.notifications import Listener
+from loom_servicekit.database.postgres import open_pool
+from loom_servicekit.database.storage import tables_in
+from loom_servicekit.replicas.leadership import new_owner
+from loom_servicekit.service import Service
+from loom_timers.schema import SCHEMA as TIMERS
+
+
+@asynccontextmanager
+async def open_shared_cluster(
+    url: str, environ: Mapping[str, str], options: Options
+) -> AsyncIterator[tuple[Service, ...]]:
+    """Prepare the database, and build the services on one pool. Raises StoreUnavailable and SettingsError."""
+    settings = read_cluster_settings(environ, url)
+    is_direct = settings.event_store.db_pooler == "session" and await guest.is_direct(url)
+    own = guest.list_settings(url) if is_direct else None
+    pool = await open_pool(
+        url, pooler="session" if is_direct else "transaction", size=options.connections, settings=own
+    )
+    store = StandByStore(pool, limits=settings.event_store.limits, leads=options.leads)
+    try:
+        await guest.prepare_schemas(
+            pool, url, SCHEMAS, creates=options.creates, migrates=options.migrates and is_direct
+        )
+        bus = PostgresBus(pool)
+        listeners = [Listener(url, own, CHANNEL, bus.receive, bus.note_gap)] if own else []
+        storage = Storage(store=store, timers=tables_in(pool, TIMERS), retention=tables_in(pool, RETENTION))
+        services = build_services(settings, storage, bus, MARK + new_owner(), is_alone=False)
+        own_parts = Service(name="database", background=(store, *listeners))
+        yield own_parts, *(services if options.leads else map(_idle, services))
+    finally:
+        await store.close()
+
+
+def _idle(service: Service) -> Service:
+    """Return the service for a process that only makes calls. That needs the event store's polls, and no other loop."""
+    return service if service.name == "event-store" else replace(service, background=())

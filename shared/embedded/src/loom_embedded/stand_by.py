@@ -1,0 +1,84 @@
+"""Embedded processes leave the leader leases to standalone services, whose hints only reach those on their own bus."""
+
+from __future__ import annotations
+
+import logging
+from contextlib import suppress
+from typing import TypeVar
+
+from loom.errors import LeaseHeld, Refused
+from loom.kernel import calls as c
+from loom.kernel.model.gates import NODE_LIVE_MS
+from loom.kernel.model.store_limits import Limits
+from loom_event_store.postgres.store import PostgresEventStore
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.database.postgres import Database
+from loom_servicekit.replicas.heartbeats import EVERY_MS
+
+log = logging.getLogger(__name__)
+
+MARK = "embedded_"
+"""Begins the name of each embedded process. Others begin with a host name, which has no underscore."""
+
+A = TypeVar("A")
+
+
+class StandByStore(PostgresEventStore):
+    """The event store of an embedded process, and a background that watches the fleet.
+
+    It refuses the leader leases of a service while that runs on its own, and gives up those that this process has when
+    they are renewed. So each job keeps a leader, whichever services are started. Without `leads`, it always refuses
+    those of the event store.
+    """
+
+    def __init__(self, database: Database, *, limits: Limits, leads: bool) -> None:
+        super().__init__(database, limits=limits)
+        self._leads = leads
+        self._standalone: frozenset[str] = frozenset()
+        self._held: set[str] = set()
+        self._loop = Loop("fleet", self.look, every_ms=EVERY_MS)
+
+    async def start(self) -> None:
+        await self._loop.start()
+        await self._loop.wait_for_rounds(1)
+
+    async def stop(self) -> None:
+        await self._loop.stop()
+
+    def why_unready(self) -> str | None:
+        return None
+
+    async def ask(self, call: c.Call[A]) -> A:
+        if isinstance(call, c.AcquireLeadership):
+            await self._check_turn(call)
+        return await super().ask(call)
+
+    async def look(self) -> None:
+        """Find out which services run on their own, and log a change."""
+        before, self._standalone = self._standalone, list_standalone(await self.ask(c.ReadStore()))
+        if self._standalone - before and self._leads:
+            log.warning(
+                "standalone services use this database (%s), so this process leaves their jobs to them and polls for "
+                "work, which takes up to 2 s: pass the event store's URL to loom.embedded",
+                ", ".join(sorted(self._standalone)),
+            )
+        if before and not self._standalone and self._leads:
+            log.warning("the standalone services are gone, so embedded processes do their jobs again")
+
+    async def _check_turn(self, call: c.AcquireLeadership) -> None:
+        """Raise LeaseHeld if the lease is for others, after resigning it."""
+        role = "event-store" if call.name == "relay" else call.name.partition(".")[0]
+        if role not in self._standalone and (self._leads or role != "event-store"):
+            return self._held.add(call.name)
+        if call.name in self._held:
+            with suppress(Refused):  # another process has it
+                await self.ask(c.ResignLeadership(name=call.name, owner=call.owner, term=call.term))
+            self._held.discard(call.name)
+        raise LeaseHeld(f"this process leaves the leader lease {call.name} to others")
+
+
+def list_standalone(info: c.StoreInfo) -> frozenset[str]:
+    """Return the services that run in a process which isn't embedded."""
+    assert info.now is not None
+    live = (node for node in info.fleet if node.seen_at > info.now - NODE_LIVE_MS)
+    return frozenset(node.role for node in live if not node.instance.startswith(f"{node.role}.{MARK}"))

@@ -1,0 +1,126 @@
+"""The console and REST of an embedded process: mounted in the application, or served on a port of their own."""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+import logging
+import socket
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+
+import uvicorn
+from fastapi import FastAPI
+from starlette.types import Receive, Scope, Send
+
+from loom.errors import Forbidden
+from loom_servicekit.access.gate import open_gate
+from loom_servicekit.access.settings import AccessSettings, why_closed
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.http.hosts import LoopbackHosts
+from loom_servicekit.http.problems import problem_response
+from loom_servicekit.process.app import create_app
+from loom_servicekit.process.server import DRAIN_S, KEEP_ALIVE_S, Server
+from loom_servicekit.service import Lifecycle, Service
+from loom_servicekit.settings import SettingsError, read_settings
+
+log = logging.getLogger(__name__)
+
+BACKLOG = 512
+BIND_MS = 1_000
+NO_KEYS = "Loom's console and REST API need keys: set LOOM_ACCESS_KEYS to a file that `loom key create` wrote"
+
+_KEPT = ("type", "asgi", "http_version", "method", "scheme", "query_string", "headers", "client", "server")
+"""The members of a request that don't belong to the application's framework."""
+
+
+class Web:
+    """The ASGI application of these services. Use it on their event loop. Raises SettingsError for unusable keys."""
+
+    def __init__(self, services: Sequence[Service], life: Lifecycle, environ: Mapping[str, str]) -> None:
+        self._services = services
+        self._life = life
+        self._access = read_settings(AccessSettings, environ, "LOOM_ACCESS_")
+        self._is_dev = environ.get("LOOM_DEV", "").lower() in ("1", "true")
+        self._gate = open_gate(self._access)
+
+    @cached_property
+    def _app(self) -> FastAPI:
+        app = create_app(self._services, gate=self._gate, life=self._life)
+        if self._gate is None:
+            app.add_middleware(LoopbackHosts)
+        return app
+
+    async def respond(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Respond to a request that the application has passed on. Anyone may have sent it, so it needs a key."""
+        app = problem_response(Forbidden(NO_KEYS), scope["path"]) if self._gate is None else self._app
+        await app(remove_prefix(scope), receive, send)
+
+    def make_port(self, host: str, port: int) -> Port:
+        """Return the server for this address. Raises SettingsError if it needs keys, as a service would."""
+        if reason := why_closed(self._access, host, dev=self._is_dev):
+            raise SettingsError(reason)
+        return Port(self._app, host, port)
+
+
+def remove_prefix(scope: Scope) -> Scope:
+    """Return the request without the path under which Loom is mounted, as a proxy would send it."""
+    prefix, path = scope.get("root_path", ""), scope["path"]
+    raw_path = scope.get("raw_path") or path.encode()
+    if prefix and f"{path}/".startswith(f"{prefix}/"):
+        path, raw_path = (
+            path.removeprefix(prefix) or "/",
+            b"/" + b"/".join(raw_path.split(b"/")[prefix.count("/") + 1 :]),
+        )
+    return {name: scope[name] for name in _KEPT if name in scope} | {"path": path, "raw_path": raw_path}
+
+
+class Port:
+    """A server on the address, as soon as that is free. So of an application's processes, one at a time serves it."""
+
+    def __init__(self, app: FastAPI, host: str, port: int) -> None:
+        self._address = host, port
+        # Any other options for logs would change the loggers of the application's own uvicorn.
+        self._server = Server(
+            uvicorn.Config(
+                app,
+                http="httptools",
+                lifespan="off",
+                log_config=None,
+                timeout_keep_alive=KEEP_ALIVE_S,
+                timeout_graceful_shutdown=DRAIN_S,
+                server_header=False,
+            )
+        )
+        self._serving: asyncio.Task[None] | None = None
+        self._loop = Loop("port", self._serve_if_free, every_ms=BIND_MS)
+
+    async def start(self) -> None:
+        """Raises OSError if this machine can never listen on the address."""
+        await self._serve_if_free()
+        if self._serving is None:
+            log.info("another process listens on %s:%d; this one serves the console when that ends", *self._address)
+            await self._loop.start()
+
+    async def stop(self) -> None:
+        """Finish the accepted requests. This also stops the backgrounds of the services, to end the long polls."""
+        await self._loop.stop()
+        if self._serving is not None:
+            self._server.should_exit = True
+            await self._serving
+
+    async def _serve_if_free(self) -> None:
+        if self._serving is None and (listening := _listen(*self._address)):
+            self._serving = asyncio.create_task(self._server.serve([listening]))
+
+
+def _listen(host: str, port: int) -> socket.socket | None:
+    """Return a listening socket, or None if the address is in use."""
+    try:
+        return socket.create_server(
+            (host, port), family=socket.AF_INET6 if ":" in host else socket.AF_INET, backlog=BACKLOG
+        )
+    except OSError as error:
+        if error.errno == errno.EADDRINUSE:
+            return None
+        raise

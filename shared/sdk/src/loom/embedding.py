@@ -1,0 +1,242 @@
+"""`loom.embedded`: the client, a worker and all of Loom's services in the process of an application."""
+
+from __future__ import annotations
+
+import asyncio
+import concurrent.futures.thread  # noqa: F401 - its hook for the exit must come before ours, so that it runs later
+import importlib
+import logging
+import os
+import re
+import threading
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, MutableMapping
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
+from pathlib import Path
+from typing import Any, Protocol
+
+from loom.client.event_store import HttpEventStore
+from loom.client.executions import UNCHOSEN, Client
+from loom.client.loop_thread import LoopThread
+from loom.client.values import Codec
+from loom.stores.event_store import EventStore
+from loom.worker.registry import Workflow
+from loom.worker.runner import Worker
+
+CONNECTIONS = 5
+READY_S = 5.0  # after this time, the application starts although its worker can't reach the server
+
+logger = logging.getLogger("loom.embedded")
+
+_SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
+_Send = Callable[[MutableMapping[str, Any]], Awaitable[None]]
+
+
+def embedded(
+    data: str | os.PathLike[str],
+    workflows: Iterable[Workflow[..., Any]] = (),
+    *,
+    namespace: str = UNCHOSEN,
+    codec: Codec | None = None,
+    migrate: bool = False,
+    connections: int = CONNECTIONS,
+    serve: str | None = None,
+    **options: Any,
+) -> Embedded:
+    """Run Loom inside your application, with nothing but a database.
+
+        async with loom.embedded("postgresql://app@db/shop", [order, invoice]) as client:
+            await client.start(order, "17")
+
+    - `data`: a Postgres URL, which any number of processes may share, or a folder for SQLite, which allows one. With
+      the URL of an event store, only the client and the worker run here
+    - `workflows`: those that this process runs. Without any, it only makes calls, and leaves all work to others
+    - `namespace`, `codec`: those of the client and the worker
+    - `migrate`: upgrade a Postgres database of an earlier version. Missing tables are always created
+    - `connections`: the size of the pool for Postgres. One more connection listens for notifications
+    - `serve`: an address for the console and the REST API, such as `127.0.0.1:7300`
+    - `options`: those of `loom.Worker`, such as `concurrency`
+
+    Nothing runs until you open the result. Raises ValueError for invalid arguments, and ImportError without the extra
+    `server`.
+    """
+    if connections < 2:
+        raise ValueError(f"connections must be at least 2, not {connections}")
+    workflows = tuple(workflows)
+    if options and not workflows:
+        raise ValueError(f"{', '.join(options)}: only a worker has such options, so pass its workflows, too")
+    services: _Services
+    if isinstance(data, str) and data.startswith(("http://", "https://")):
+        services = _Elsewhere(data)
+    else:
+        chosen = {"leads": bool(workflows), "migrates": migrate, "connections": connections}
+        services = _load_store().on(read_data(data), **chosen, address=None if serve is None else _read_address(serve))
+    return Embedded(services, Client(services, namespace=namespace, codec=codec), workflows, options)
+
+
+class Embedded:
+    """Loom in this process, as `loom.embedded` returns it. Open it with `async with`, `with` or `start`.
+
+        engine = loom.embedded("postgresql://app@db/shop", [order])
+        engine.start()
+        loom.wait(engine.client.start(order, "17"))
+
+    `client` works on any thread and event loop, while it is open. With `async with`, workflows and async steps run on
+    your event loop, and otherwise on a thread. When it closes, the worker finishes its running steps.
+
+    Opening raises StoreUnavailable if the data can't be used, ValueError for an invalid setting, and the errors of
+    `Worker.run`.
+    """
+
+    def __init__(
+        self, services: _Services, client: Client, workflows: tuple[Workflow[..., Any], ...], options: dict[str, Any]
+    ) -> None:
+        self.client = client
+        self._services = services
+        self._workflows = workflows
+        self._options = options
+        self._make_worker()  # raises for invalid options, before anything is opened
+        self._thread = LoopThread("loom-worker", self._open)
+        self._opened: list[AbstractAsyncContextManager[Client]] = []
+
+    @property
+    def app(self) -> Callable[..., Awaitable[None]]:
+        """The console and the REST API as an ASGI application, which needs keys: `app.mount("/loom", engine.app)`."""
+        return self._respond
+
+    def start(self) -> None:
+        """Open Loom from code without an event loop, until `stop` or the program's end: `engine.start()`.
+
+        If your server forks, call this in each of its processes.
+        """
+        try:
+            self._thread.start().result()
+        except KeyboardInterrupt:
+            self.stop()
+            raise
+        # With `atexit`, Python would already refuse the threads that steps and connections need.
+        threading._register_atexit(self.stop)  # type: ignore[attr-defined]
+
+    def stop(self) -> None:
+        """Finish the running steps and close what `start` has opened: `engine.stop()`."""
+        self._thread.stop().result()
+
+    def __enter__(self) -> Client:
+        self.start()
+        return self.client
+
+    def __exit__(self, *exc: object) -> None:
+        self.stop()
+
+    async def __aenter__(self) -> Client:
+        opened = self._open()
+        await opened.__aenter__()
+        self._opened.append(opened)
+        return self.client
+
+    async def __aexit__(self, *exc: object) -> None:
+        await self._opened.pop().__aexit__(None, None, None)
+
+    @asynccontextmanager
+    async def _open(self) -> AsyncIterator[Client]:
+        worker = self._make_worker()
+        async with self._services, _run_worker(worker, self._services):
+            yield self.client
+
+    def _make_worker(self) -> Worker | None:
+        return Worker(self.client, self._workflows, **self._options) if self._workflows else None
+
+    async def _respond(self, scope: MutableMapping[str, Any], receive: Callable[[], Any], send: _Send) -> None:
+        if scope["type"] == "http":
+            await self._services.respond(scope, receive, send)
+
+
+class _Services(EventStore, Protocol):
+    """The services, as `loom_embedded.store.EmbeddedStore` offers them."""
+
+    async def __aenter__(self) -> object: ...
+
+    async def __aexit__(self, *exc: object) -> None: ...
+
+    async def end_claims(self) -> None: ...
+
+    async def respond(self, scope: MutableMapping[str, Any], receive: Callable[[], Any], send: _Send) -> None: ...
+
+
+class _Elsewhere(HttpEventStore):
+    """Services that run on their own."""
+
+    async def end_claims(self) -> None:
+        """Do nothing: a poll that is cut off could lose what it has claimed."""
+
+    async def respond(self, scope: MutableMapping[str, Any], receive: Callable[[], Any], send: _Send) -> None:
+        await send({"type": "http.response.start", "status": 404, "headers": [(b"content-type", b"text/plain")]})
+        await send({"type": "http.response.body", "body": b"Loom's services run on their own: use their address\n"})
+
+
+@asynccontextmanager
+async def _run_worker(worker: Worker | None, services: _Services) -> AsyncIterator[None]:
+    if worker is None:
+        yield
+        return
+    working = asyncio.create_task(worker.run(), name="loom worker")
+    try:
+        await _wait_until_ready(worker, working)
+        working.add_done_callback(_report_end)
+        yield
+    finally:
+        worker.stop()
+        try:
+            await services.end_claims()
+            await asyncio.wait([working])
+        finally:
+            working.cancel()  # if the stop itself was cancelled
+            await asyncio.wait([working])
+
+
+async def _wait_until_ready(worker: Worker, working: asyncio.Task[None]) -> None:
+    """Raises the error with which the worker ends at its start."""
+    with suppress(TimeoutError):
+        async with asyncio.timeout(READY_S):
+            while worker.why_unready and not working.done():
+                await asyncio.wait([working], timeout=0.005)
+    if working.done():
+        working.result()
+
+
+def _report_end(working: asyncio.Task[None]) -> None:
+    if not working.cancelled() and (error := working.exception()):
+        logger.error("the worker has ended, so this process runs no more workflows", exc_info=error)
+
+
+def is_database(url: str) -> bool:
+    """Return whether this is meant as the URL of a Postgres database."""
+    return _SCHEME.match(url.strip()) is not None
+
+
+def read_data(data: object) -> str | Path:
+    """Return a Postgres URL without the name of SQLAlchemy's driver, or a folder. No error quotes a password."""
+    if isinstance(data, os.PathLike):
+        return Path(data).expanduser().absolute()
+    if isinstance(data, str) and is_database(data):
+        return _SCHEME.sub("postgresql://", data.strip(), count=1)
+    if not isinstance(data, str) or not data.strip() or re.search(r"[:=]", data):
+        raise ValueError(
+            "the first argument is neither a Postgres URL nor a folder: use the form "
+            "postgresql://USER:PASSWORD@HOST:PORT/DATABASE, or a pathlib.Path for SQLite"
+        )
+    return read_data(Path(data))
+
+
+def _read_address(address: object) -> tuple[str, int]:
+    found = re.fullmatch(r"\[?(.+?)\]?:([0-9]{1,5})", address) if isinstance(address, str) else None
+    if found is None or not 0 < int(found[2]) < 65_536:
+        raise ValueError(f"serve={address!r} isn't a host with a port: use the form '127.0.0.1:7300'")
+    return found[1], int(found[2])
+
+
+def _load_store() -> Any:
+    """Import the services by name, because a worker's installation may lack their requirements."""
+    try:
+        return importlib.import_module("loom_embedded.store").EmbeddedStore
+    except ModuleNotFoundError as error:
+        raise ImportError(f"loom.embedded needs {error.name}: install Loom again, with its extra `server`") from None

@@ -1,0 +1,80 @@
+"""Notifications of Postgres, by which the processes of one database wake each other. Any of them may get lost."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Mapping, Sequence
+
+import asyncpg
+
+from loom.errors import StoreUnavailable
+from loom_servicekit.background.loops import Loop
+from loom_servicekit.database.connecting import FAULTS, connect
+from loom_servicekit.database.postgres import CALL_S, Database
+from loom_servicekit.database.tables import read_statements
+
+PAYLOAD_BYTES = 7_999  # the limit of Postgres
+PROBE_MS = 5_000
+
+_SQL = read_statements(__package__, "loom")
+
+
+async def notify(database: Database, channel: str, payloads: Sequence[str]) -> None:
+    """Send the payloads in a transaction of their own. In a writer's, they would make all commits take turns."""
+    await database.run(lambda connection: connection.execute(_SQL["notify"].text, channel, payloads))
+
+
+class Listener:
+    """A background that listens on a connection of its own, which must bypass any pooler, and replaces a lost one.
+
+    `on_gap` is called whenever it begins to listen, because it has missed what was sent before.
+    """
+
+    def __init__(
+        self,
+        url: str,
+        settings: Mapping[str, str],
+        channel: str,
+        on_payload: Callable[[str], None],
+        on_gap: Callable[[], None],
+    ) -> None:
+        self._url = url
+        self._settings = dict(settings)
+        self._channel = channel
+        self._on_payload = on_payload
+        self._on_gap = on_gap
+        self._connection: asyncpg.Connection[asyncpg.Record] | None = None
+        self._loop = Loop("notifications", self._step, every_ms=PROBE_MS, cap_ms=PROBE_MS, stop_ms=1_000)
+
+    async def start(self) -> None:
+        await self._loop.start()
+        await self._loop.wait_for_rounds(1)
+
+    async def stop(self) -> None:
+        await self._loop.stop()
+        self._disconnect()
+
+    def why_unready(self) -> str | None:
+        """Return None: polls and sweeps make up for notifications."""
+        return None
+
+    async def _step(self) -> None:
+        try:
+            async with asyncio.timeout(CALL_S):
+                if self._connection is None or self._connection.is_closed():
+                    await self._listen()
+                else:
+                    await self._connection.execute(_SQL["probe"].text)  # a lost server may not close the connection
+        except FAULTS as error:
+            self._disconnect()
+            raise StoreUnavailable(f"can't listen to the database ({type(error).__name__})") from None
+
+    async def _listen(self) -> None:
+        self._connection = await connect(self._url, server_settings=self._settings)
+        self._connection.add_termination_listener(lambda _: self._loop.wake())
+        await self._connection.add_listener(self._channel, lambda _, __, ___, payload: self._on_payload(str(payload)))
+        self._on_gap()
+
+    def _disconnect(self) -> None:
+        if self._connection is not None:
+            self._connection.terminate()

@@ -1,0 +1,2 @@
+-- name: notify
+SELECT pg_notify(:channel, payload) FROM unnest(CAST(:payloads AS text[])) AS payload;
