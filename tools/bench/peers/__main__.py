@@ -3,7 +3,7 @@
     make bench-peers ARGS="--only loom,dbos --shapes three --workers 1 --rounds 3"
 
 The systems take turns, so that a noisy machine affects all of them alike. Each step leaves a mark in a file, and the
-run fails if a mark is missing.
+turn fails if a mark is missing. After the downloads, everything runs in a network that has only loopback.
 
 To see where Loom's CPU time goes, sample its Python processes with `py-spy record --gil` during a run. For Postgres,
 read the shares of its functions in `pg_stat_user_functions`.
@@ -16,70 +16,54 @@ import sys
 import tempfile
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
-from itertools import product
 from pathlib import Path
 
+from tests.fixtures.conda import NoPackage
 from tools.bench.document import wait_until_quiet
 from tools.bench.peers.document import keep
 from tools.bench.peers.machine import describe_run
-from tools.bench.peers.marks import SPANS, read_latencies
+from tools.bench.peers.network import NoNamespace, leave_network
 from tools.bench.peers.protocol import POINTS
+from tools.bench.peers.ratios import format_headline, format_ratios
 from tools.bench.peers.results import Results
-from tools.bench.peers.systems import SYSTEMS
-from tools.bench.peers.tables import LONG_SHAPES, NAMES, SHAPES, format_latencies, format_shapes
-from tools.bench.peers.turn import Turn, run_turn
-
-PAUSE_MS = 150  # before a message, so that the workflow already waits for it
-ONE_S = 0.1  # long enough to start one workflow, and too short for a long one to end
+from tools.bench.peers.rounds import Plan, Rounds
+from tools.bench.peers.systems import SYSTEMS, install_systems
+from tools.bench.peers.tables import format_latencies, format_shapes
 
 
-def main(options: argparse.Namespace) -> None:
-    """Start the systems, measure them and print the results. The page keeps those of a complete, quiet run."""
+def main(options: argparse.Namespace) -> int:
+    """Start the systems, measure them and print the results. Return 1 if a system has failed.
+
+    The page keeps the results of a quiet run of all systems and shapes. It gets them after each round, so that an
+    interrupted run isn't lost.
+    """
+    install_systems(options.only)
+    leave_network()
     writes = set(options.only) == set(SYSTEMS) and set(options.shapes) == set(POINTS) and wait_until_quiet()
+    plan = Plan(
+        shapes=options.shapes,
+        workers=options.workers,
+        seconds=options.seconds,
+        in_flight=options.in_flight,
+        long_rounds=options.long_rounds or options.rounds,
+    )
     with ExitStack() as opened:
         folder = Path(opened.enter_context(tempfile.TemporaryDirectory(prefix="loom-peers-")))
-        results = Results(facts=describe_run(folder, sys.argv[1:]))
-        systems = {}
+        rounds = Rounds(plan=plan, folder=folder, results=Results(facts=describe_run(folder, sys.argv[1:])))
+        opened.callback(print_results, rounds.results)
         for name in options.only:
-            (folder / name).mkdir()
-            systems[name] = opened.enter_context(SYSTEMS[name](folder / name, options.in_flight))
-        for number, workers, name in product(range(options.rounds), options.workers, systems):
-            print(f"round {number + 1} of {options.rounds}: {NAMES[name]}, workers: {workers}", file=sys.stderr)
-            shapes = [shape for shape in options.shapes if shape in systems[name].shapes]
-            short = [shape for shape in shapes if shape not in LONG_SHAPES] or systems[name].shapes[:1]
-            with run_turn(systems[name], workers, short, folder) as turn:
-                measure_rates(turn, results, (name, workers), shapes, options)
-                if workers == options.workers[0]:
-                    measure_latencies(turn, results, name, shapes, options.seconds / 2)
-                    measure_long_ones(turn, results, (name, workers), shapes)
-    print(*format_shapes(results).values(), format_latencies(results), sep="\n\n")
-    if writes:
-        keep(results)
+            rounds.start(name, SYSTEMS[name], opened)
+        for number in range(1, options.rounds + 1):
+            rounds.run_round(number)
+            if writes:
+                keep(rounds.results)
+    return 1 if rounds.failures else 0
 
 
-def measure_rates(
-    turn: Turn, results: Results, of: tuple[str, int], shapes: Sequence[str], options: argparse.Namespace
-) -> None:
-    """Measure many workflows at a time."""
-    for shape in [shape for shape in SHAPES if shape in shapes]:
-        found = turn.measure(shape, seconds=options.seconds, in_flight=options.in_flight)
-        results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
-
-
-def measure_latencies(turn: Turn, results: Results, system: str, shapes: Sequence[str], seconds: float) -> None:
-    """Measure one workflow at a time."""
-    for shape in {shape for shape, _ in SPANS.values()} & set(shapes):
-        found = turn.measure(shape, seconds=seconds, in_flight=1, pause_ms=PAUSE_MS)
-        for span, (of, _) in SPANS.items():
-            if of == shape:
-                results.latency_of(system, span).took_ms.extend(read_latencies(found.marks, span))
-
-
-def measure_long_ones(turn: Turn, results: Results, of: tuple[str, int], shapes: Sequence[str]) -> None:
-    """Measure one long workflow of each shape."""
-    for shape in [shape for shape in LONG_SHAPES if shape in shapes]:
-        found = turn.measure(shape, seconds=ONE_S, in_flight=1)
-        results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
+def print_results(results: Results) -> None:
+    """Print the tables of the page."""
+    tables = [*format_shapes(results).values(), format_latencies(results), format_ratios(results)]
+    print(*tables, format_headline(results), sep="\n\n")
 
 
 def _words(of: Sequence[str]) -> Callable[[str], list[str]]:
@@ -102,6 +86,10 @@ if __name__ == "__main__":
     parser.add_argument("--shapes", type=_words([*POINTS]), default=[*POINTS], help="shapes, such as three,message")
     parser.add_argument("--workers", type=_numbers, default=[1, 2], help="numbers of workers (default: 1,2)")
     parser.add_argument("--rounds", type=int, default=3, help="rounds (default: 3)")
+    parser.add_argument("--long-rounds", type=int, help="rounds that have the long shapes (default: all)")
     parser.add_argument("--seconds", type=float, default=2, help="seconds of each measurement (default: 2)")
     parser.add_argument("--in-flight", type=int, default=64, help="workflows at the same time (default: 64)")
-    main(parser.parse_args())
+    try:
+        sys.exit(main(parser.parse_args()))
+    except (NoNamespace, NoPackage) as error:
+        sys.exit(str(error))

@@ -9,11 +9,13 @@ import venv
 from functools import cache
 from pathlib import Path
 
+from tests.fixtures import conda
 from tests.fixtures.caches import cache_folder, lock_folder
 from tests.fixtures.paths import PINS, ROOT
 
 LOCK = ROOT / "requirements-peers.txt"
 RESTATE = PINS / "restate"
+TEMPORAL = "temporalio-cli=1.7.0"
 
 
 @cache
@@ -44,3 +46,16 @@ def install_restate() -> Path:
             (folder / "installed").touch()
     (server,) = folder.glob("node_modules/@restatedev/*/bin/restate-server")
     return server
+
+
+@cache
+def install_temporal() -> Path:
+    """Return Temporal's command, which includes its development server. The first time, install it."""
+    folder = cache_folder("temporal", TEMPORAL.encode())
+    program = folder / "temporal"
+    with lock_folder(folder):
+        if not program.exists():
+            with conda.installed(TEMPORAL) as prefix:
+                shutil.copy(prefix / "bin" / "temporal", folder / "copy")
+            (folder / "copy").rename(program)
+    return program

@@ -14,11 +14,11 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import locate
-from tools.bench.peers.environment import LOCK, RESTATE
+from tools.bench.peers.environment import LOCK, RESTATE, TEMPORAL
 
 SYNCS = 200
 PAGE = b"\0" * 8192
-PEERS = ("dbos", "absurd-sdk", "restate-sdk", "pgqueuer")
+PEERS = ("dbos", "absurd-sdk", "restate-sdk", "temporalio", "pgqueuer")
 
 
 def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
@@ -36,7 +36,7 @@ def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
         "system": platform.platform(terse=True),
         "Python": platform.python_version(),
         "Postgres": re.sub(r"^\D+| .*", "", _run(locate("postgres"), "--version")),
-        "other systems": ", ".join([*_list_peers(), _find_restate()]),
+        "other systems": ", ".join([*_list_peers(), _find_restate(), TEMPORAL.replace("=", " ")]),
     }
 
 

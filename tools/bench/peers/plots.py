@@ -10,7 +10,7 @@ from tools.bench.peers.marks import SPANS
 from tools.bench.peers.results import GROUPS, Results, Throughput
 from tools.bench.peers.tables import NAMES, SHAPES
 
-WIDTH, MARGIN, LABELS, VALUES = 760, 20, 90, 110
+WIDTH, MARGIN, LABELS, VALUES = 760, 20, 110, 110
 BAR, ROW, HEAD = 14, 22, 34
 
 _STYLE = """

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import json
 import os
+import select
 import subprocess
 from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
@@ -15,10 +16,15 @@ from tools.bench.peers.protocol import MARKS, WORKER, WORKERS, Order, Report
 from tools.bench.peers.systems import System
 
 STOP_S = 40
+LATE_S = 120  # for a program to start, and for the workflows in flight to end when the time of an order is over
 
 
 class ProgramEnded(Exception):
     """A program has ended too early. The message contains its log."""
+
+
+class ProgramHung(Exception):
+    """A program hasn't responded in time, and was killed. The message contains its log."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,13 +40,16 @@ class Program:
         self.process.stdin.write(f"{json.dumps(asdict(order))}\n")
         self.process.stdin.flush()
 
-    def receive(self) -> Report:
-        """Wait for the client's report."""
-        return Report(**json.loads(self.read_line()))
+    def receive(self, due_s: float) -> Report:
+        """Wait for the client's report on an order of `due_s` seconds."""
+        return Report(**json.loads(self.read_line(due_s)))
 
-    def read_line(self) -> str:
-        """Wait for a line. Raises ProgramEnded."""
+    def read_line(self, due_s: float = 0) -> str:
+        """Wait for a line. Raises ProgramEnded, or ProgramHung if the line is LATE_S later than `due_s`."""
         assert self.process.stdout is not None
+        if not select.select([self.process.stdout], [], [], due_s + LATE_S)[0]:
+            self.process.kill()
+            raise ProgramHung(f"{self.process.args!r} is {LATE_S} s late: {self.log.read_text()[-4000:]}")
         line = self.process.stdout.readline()
         if not line:
             raise ProgramEnded(f"{self.process.args!r} has ended: {self.log.read_text()[-4000:]}")
@@ -49,7 +58,8 @@ class Program:
     def stop(self) -> None:
         """End a client by the end of its orders, and a worker by SIGTERM."""
         assert self.process.stdin is not None
-        self.process.stdin.close()
+        with suppress(BrokenPipeError):  # it has ended before it read an order
+            self.process.stdin.close()
         if self.process.stdout is None:
             self.process.terminate()
         else:

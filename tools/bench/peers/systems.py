@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import os
+import signal
 import subprocess
 import sys
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from loom.wire.scopes import Scope
@@ -18,11 +20,23 @@ from tests.fixtures.collector import running_collector
 from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.postgres import DURABLE, Postgres, running_postgres
+from tests.fixtures.reaper import killed_with_parent
 from tests.fixtures.stack import Stack, running_stack
-from tools.bench.peers.environment import install_peers, install_restate
+from tools.bench.peers.environment import install_peers, install_restate, install_temporal
 from tools.bench.peers.protocol import POINTS
 
 PROGRAM = "tools.bench.peers.loom_program"
+
+PREPARE_S = 60
+
+TEMPORAL_IN_FLIGHT = 16  # more would only wait for the server, and make each measurement longer
+TEMPORAL_SETTINGS = {
+    "frontend.enableServerVersionCheck": False,  # it would send usage data to Temporal's makers
+    "system.enableActivityEagerExecution": True,  # a worker gets its own activities without a poll
+    "history.transferProcessorMaxPollRPS": 1000,  # the default of 20 delays each task by up to 50 ms
+    "matching.numTaskqueueReadPartitions": 1,  # more partitions only help a server on several machines
+    "matching.numTaskqueueWritePartitions": 1,
+}
 
 WITHOUT_LIMITS = tuple(shape for shape in POINTS if shape != "tenants")
 
@@ -36,6 +50,7 @@ class System:
 
     `worker`, `client`: the commands of the programs. `worker` is empty if the clients run the workflows themselves.
     `shapes`: the workflows that the system can run.
+    `in_flight_max`: a limit for a system that more workflows at a time don't make faster.
     """
 
     servers: Servers
@@ -43,6 +58,7 @@ class System:
     worker: tuple[str, ...] = ()
     environ: Mapping[str, str] = field(default_factory=dict)
     shapes: Sequence[str] = tuple(POINTS)
+    in_flight_max: int = sys.maxsize
 
 
 @contextmanager
@@ -133,13 +149,13 @@ def running_pgqueuer(folder: Path, in_flight: int) -> Iterator[System]:
         yield _prepare(servers, "tools.bench.peers.pgqueuer_program", database, shapes=("sleep",))
 
 
-def _prepare(servers: Servers, program: str, database: str, shapes: Sequence[str] = WITHOUT_LIMITS) -> System:
-    """Let the program create what it needs in the database."""
+def _prepare(servers: Servers, program: str, address: str, shapes: Sequence[str] = WITHOUT_LIMITS) -> System:
+    """Let the program create what it needs in the database at this address, or wait for the server there."""
     command = (str(install_peers()), "-m", program)
     environ = {**os.environ, "PYTHONPATH": str(ROOT)}
-    subprocess.run([*command, "prepare", database], env=environ, check=True)
+    subprocess.run([*command, "prepare", address], env=environ, check=True, timeout=PREPARE_S)
     return System(
-        servers=servers, client=(*command, "client", database), worker=(*command, "worker", database), shapes=shapes
+        servers=servers, client=(*command, "client", address), worker=(*command, "worker", address), shapes=shapes
     )
 
 
@@ -156,7 +172,7 @@ def running_restate(folder: Path, in_flight: int) -> Iterator[System]:
     ingress, admin, node = keepable_ports(3)
     environ = {
         **os.environ,
-        "RESTATE_BASE_DIR": str(folder / "data"),
+        "RESTATE_BASE_DIR": str(folder / "server" / "data"),
         "RESTATE_BIND_IP": "127.0.0.1",
         "RESTATE_BIND_PORT": str(node),
         "RESTATE_INGRESS__BIND_PORT": str(ingress),
@@ -166,18 +182,43 @@ def running_restate(folder: Path, in_flight: int) -> Iterator[System]:
         "RESTATE_LOG_FILTER": "warn",
     }
     command = (str(install_peers()), "-m", "tools.bench.peers.restate_program")
-    with (folder / "server.log").open("wb") as log:
-        server = subprocess.Popen([install_restate()], stdout=log, stderr=log, env=environ, cwd=folder)
-    try:
+    with _running_server([install_restate()], environ, folder / "server") as servers:
         yield System(
-            servers={"services": (server.pid,)},
+            servers=servers,
             client=(*command, "client", f"http://127.0.0.1:{ingress}"),
             worker=(*command, "worker", f"http://127.0.0.1:{admin}"),
             shapes=WITHOUT_LIMITS,
         )
-    finally:
-        server.terminate()
-        server.wait()
+
+
+@contextmanager
+def running_temporal(folder: Path, in_flight: int) -> Iterator[System]:
+    """Run Temporal's development server on a file of SQLite. It flushes each commit, as Postgres does."""
+    (port,) = keepable_ports(1)
+    command = [
+        *(install_temporal(), "server", "start-dev", "--headless", "--ip=127.0.0.1", f"--port={port}"),
+        *("--db-filename=temporal.db", "--sqlite-pragma=journal_mode=WAL", "--sqlite-pragma=synchronous=FULL"),
+        *(f"--dynamic-config-value={name}={json.dumps(value)}" for name, value in TEMPORAL_SETTINGS.items()),
+    ]
+    with _running_server(command, os.environ, folder / "server") as servers:
+        system = _prepare(servers, "tools.bench.peers.temporal_program", f"127.0.0.1:{port}")
+        yield replace(system, in_flight_max=TEMPORAL_IN_FLIGHT)
+
+
+@contextmanager
+def _running_server(command: Sequence[str | Path], environ: Mapping[str, str], folder: Path) -> Iterator[Servers]:
+    """Run a server in a new folder. Its data is of no use afterwards, so it is killed, which can't hang."""
+    folder.mkdir()
+    with (
+        killed_with_parent(folder, signal.SIGKILL),
+        (folder / "log").open("wb") as log,
+        subprocess.Popen(command, stdout=log, stderr=log, env=environ, cwd=folder) as server,
+    ):
+        try:
+            (folder / "server.pid").write_text(f"{server.pid}\n")
+            yield {"services": (server.pid,)}
+        finally:
+            server.kill()
 
 
 def _pid_of(postgres: Postgres) -> int:
@@ -185,10 +226,21 @@ def _pid_of(postgres: Postgres) -> int:
     return postgres.process.pid
 
 
+def install_systems(names: Collection[str]) -> None:
+    """Download everything that these systems need, unless it is in the cache."""
+    if set(names) - {"loom", "embedded"}:
+        install_peers()
+    if "restate" in names:
+        install_restate()
+    if "temporal" in names:
+        install_temporal()
+
+
 SYSTEMS: dict[str, Callable[[Path, int], AbstractContextManager[System]]] = {
     "loom": running_loom,
     "dbos": running_dbos,
     "absurd": running_absurd,
     "restate": running_restate,
+    "temporal": running_temporal,
     "pgqueuer": running_pgqueuer,
 }

@@ -9,7 +9,15 @@ from tools.bench.peers.marks import SPANS
 from tools.bench.peers.protocol import MANY_CHILDREN, MESSAGES, TENANT_LIMIT, TENANTS
 from tools.bench.peers.results import GROUPS, Results, Throughput
 
-NAMES = {"loom": "Loom", "dbos": "DBOS", "absurd": "absurd", "restate": "Restate", "pgqueuer": "PgQueuer"}
+NAMES = {
+    "loom": "Loom",
+    "embedded": "Loom embedded",
+    "dbos": "DBOS",
+    "absurd": "absurd",
+    "restate": "Restate",
+    "temporal": "Temporal",
+    "pgqueuer": "PgQueuer",
+}
 SHAPES = {
     "three": "Three steps",
     "children": "A parent with five children",

@@ -15,9 +15,9 @@ from tools.bench.peers.protocol import Order, Report
 from tools.bench.peers.results import GROUPS
 from tools.bench.peers.systems import System
 
-WARM_S = 0.3
-WARM_UPS = 20
-WARM_IN_FLIGHT = 16
+WARM_S = 1.0
+WARM_UPS = 10
+WARM_IN_FLIGHT = 64
 
 
 class WorkerIdle(Exception):
@@ -62,32 +62,34 @@ class Turn:
         in_flight = max(1, order.in_flight // len(self.clients))
         for number, client in enumerate(self.clients):
             client.send(replace(order, batch=f"{order.batch}-{number}", in_flight=in_flight))
-        return [client.receive() for client in self.clients]
+        return [client.receive(order.seconds) for client in self.clients]
 
     def _read_cpu(self) -> dict[str, float]:
         return {group: sum(map(read_cpu_s, processes)) for group, processes in self.groups.items()}
 
-    def warm_up(self, shapes: Sequence[str]) -> None:
-        """Run some workflows of these shapes until every worker has taken part. Raises WorkerIdle if one never does."""
+    def warm_up(self, shapes: Sequence[str], in_flight: int = WARM_IN_FLIGHT) -> None:
+        """Run workflows of these shapes until every worker has taken part. Raises WorkerIdle if one never does.
+
+        Pass the `in_flight` of the measurements. Less would leave connections of the pools unused, and a statement
+        costs many times more when it first runs on a connection.
+        """
         for client in self.clients:
             client.read_line()  # "ready"
         for _ in range(WARM_UPS):
             for shape in shapes:
-                self.measure(shape, seconds=WARM_S, in_flight=WARM_IN_FLIGHT)
+                self.measure(shape, seconds=WARM_S, in_flight=in_flight)
             if set(self.groups["workers"]) <= list_processes(self.marks):
                 return
         raise WorkerIdle(f"a worker has run nothing, see its log: {self.clients[0].log.read_text()[-4000:]}")
 
 
 @contextmanager
-def run_turn(system: System, workers: int, shapes: Sequence[str], folder: Path) -> Iterator[Turn]:
-    """Run the programs of a system. They have run some workflows of these shapes when the block begins."""
+def run_turn(system: System, workers: int, folder: Path) -> Iterator[Turn]:
+    """Run the programs of a system. Warm them up before you measure."""
     marks = folder / "marks"
     marks.unlink(missing_ok=True)
     with running_programs(system, workers, marks, folder / "programs.log") as programs:
-        turn = Turn(clients=programs.clients, groups=_group_processes(system, programs), marks=marks)
-        turn.warm_up(shapes)
-        yield turn
+        yield Turn(clients=programs.clients, groups=_group_processes(system, programs), marks=marks)
 
 
 def _group_processes(system: System, programs: Programs) -> dict[str, list[int]]:

@@ -2,7 +2,7 @@ import pytest
 
 from tools.bench import document, sizes
 from tools.bench.document import BENCHMARKS, SIZING, wait_until_quiet
-from tools.bench.peers.document import update_document
+from tools.bench.peers.document import README, update_document
 from tools.bench.targets import retention
 from tools.bench.targets.measurements import Bench
 from tools.generate.sections import replace_sections, write_sections
@@ -25,13 +25,28 @@ def test_the_comparison_shows_the_results_that_were_kept(tmp_path):
     page = tmp_path / "benchmarks.md"
     page.write_text(BENCHMARKS.read_text().replace("| Loom  ", "| outdated"))
     (tmp_path / "images").mkdir()
+    readme = tmp_path / "README.md"
+    readme.write_text(README.read_text())
 
-    update_document(page)
+    update_document(page, readme)
 
+    assert readme.read_text() == README.read_text()
     assert page.read_text() == BENCHMARKS.read_text()
     assert {plot.name: plot.read_text() for plot in tmp_path.glob("images/*")} == {
         plot.name: plot.read_text() for plot in BENCHMARKS.parent.glob("images/benchmarks-*")
     }
+
+
+def test_a_readme_gets_the_headline_of_the_page(tmp_path):
+    """Both come from the same run."""
+    page, readme = tmp_path / "benchmarks.md", tmp_path / "README.md"
+    page.write_text(BENCHMARKS.read_text())
+    readme.write_text("<!-- generated: headline -->\noutdated\n<!-- end -->\n")
+    (tmp_path / "images").mkdir()
+
+    update_document(page, readme)
+
+    assert readme.read_text() in page.read_text()
 
 
 def test_the_benchmarks_of_sizes_write_every_section_of_their_page():

@@ -1,0 +1,50 @@
+"""The ratios between Loom and other systems, and the headline."""
+
+from tools.bench.peers.ratios import format_headline, format_ratios
+from tools.bench.peers.results import Results
+
+
+def read_rows(results):
+    """Return the cells of each row of the table of ratios."""
+    return [[cell.strip() for cell in line.split("|")[1:-1]] for line in format_ratios(results).splitlines()[2:]]
+
+
+def with_rates(**rates):
+    """Return results of three steps. With a second worker, all systems are equally fast."""
+    results = Results(facts={"CPU": "2 cores, a model"})
+    for system, rate in rates.items():
+        results.throughput_of(system, 2, "three").add(1, {})
+        results.throughput_of(system, 1, "three").add(rate, {})
+    return results
+
+
+def test_rates_are_compared_with_their_peer_and_one_worker():
+    """Another peer may be faster."""
+    results = with_rates(loom=200, embedded=450, dbos=100, restate=150)
+
+    assert read_rows(results) == [["three steps a second", "DBOS", "2.00", "≥ 3.0", "4.50", "≥ 5.0"]]
+
+
+def test_latencies_are_compared_with_the_fastest_peer():
+    """A form of Loom is no peer of the other one."""
+    results = Results(facts={})
+    for system, median in {"loom": 12, "embedded": 3, "dbos": 8, "restate": 6}.items():
+        results.latency_of(system, "start to first step").took_ms.extend([1, median, 99])
+
+    assert read_rows(results) == [["start to first step", "Restate", "2.00", "≤ 2.2", "0.50", "≤ 1.0"]]
+
+
+def test_missing_systems_leave_gaps():
+    """A system may have failed, or not have been chosen."""
+    assert read_rows(with_rates(loom=200, dbos=100))[0][2:] == ["2.00", "≥ 3.0", "", "≥ 5.0"]
+    assert read_rows(with_rates(loom=200)) == read_rows(Results(facts={})) == []
+    assert format_headline(with_rates(loom=200)) == format_headline(with_rates(dbos=100)) == ""
+
+
+def test_headline_names_every_peer_and_the_fastest_first():
+    """A headline that chose its peers could flatter Loom."""
+    headline = format_headline(with_rates(loom=200, embedded=450, dbos=100, restate=500)).replace("\n", " ")
+
+    assert "As services, Loom ran 200 " in headline
+    assert "Embedded, Loom ran 450 " in headline
+    assert headline.endswith("On the same 2 cores, the other systems reached: Restate 500, DBOS 100.")

@@ -1,0 +1,106 @@
+"""The rounds of a run, in which the systems take turns. If one of them fails, the others go on."""
+
+from __future__ import annotations
+
+import sys
+import traceback
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from dataclasses import dataclass, field
+from itertools import product
+from pathlib import Path
+
+from tools.bench.peers.marks import SPANS, read_latencies
+from tools.bench.peers.results import Results
+from tools.bench.peers.systems import System
+from tools.bench.peers.tables import LONG_SHAPES, NAMES, SHAPES
+from tools.bench.peers.turn import Turn, run_turn
+
+PAUSE_MS = 150  # before a message, so that the workflow already waits for it
+ONE_S = 0.1  # long enough to start one workflow, and too short for a long one to end
+FAILURES_MAX = 2  # then a system gets no more turns, because each hang costs minutes
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Plan:
+    """The measurements of each round. Latencies and long shapes only use the first number of `workers`.
+
+    `long_rounds`: the last round that has the long shapes.
+    """
+
+    shapes: Sequence[str]
+    workers: Sequence[int]
+    seconds: float
+    in_flight: int
+    long_rounds: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rounds:
+    """The systems that have started, and their results. `failures` counts failed starts and turns by system."""
+
+    plan: Plan
+    folder: Path
+    results: Results
+    systems: dict[str, System] = field(default_factory=dict)
+    failures: Counter[str] = field(default_factory=Counter)
+
+    def start(self, name: str, run: Callable[[Path, int], AbstractContextManager[System]], opened: ExitStack) -> None:
+        """Run the servers of a system until `opened` is closed."""
+        (self.folder / name).mkdir()
+        with self._surviving(name):
+            self.systems[name] = opened.enter_context(run(self.folder / name, self.plan.in_flight))
+
+    def run_round(self, number: int) -> None:
+        """Give each system a turn with each number of workers."""
+        for workers, name in product(self.plan.workers, self.systems):
+            if self.failures[name] < FAILURES_MAX:
+                print(f"round {number}: {NAMES[name]}, workers: {workers}", file=sys.stderr)
+                with self._surviving(name):
+                    self._take_turn(name, workers, with_long=number <= self.plan.long_rounds)
+        self.results.facts["rounds"] = str(number)
+
+    @contextmanager
+    def _surviving(self, name: str) -> Iterator[None]:
+        """Print an error of this system, and add it to the facts, so that the page doesn't hide it."""
+        try:
+            yield
+        except Exception:
+            print(f"{traceback.format_exc()}{NAMES[name]} has failed; the other systems go on", file=sys.stderr)
+            self.failures[name] += 1
+            counts = (f"{count} of {NAMES[each]}" for each, count in self.failures.items())
+            self.results.facts["failed starts and turns"] = ", ".join(counts)
+
+    def _take_turn(self, name: str, workers: int, *, with_long: bool) -> None:
+        system = self.systems[name]
+        shapes = [shape for shape in self.plan.shapes if shape in system.shapes]
+        short = [shape for shape in shapes if shape not in LONG_SHAPES] or system.shapes[:1]
+        in_flight = min(self.plan.in_flight, system.in_flight_max)
+        with run_turn(system, workers, self.folder / name) as turn:
+            turn.warm_up(short, in_flight)
+            self._measure_rates(turn, (name, workers), shapes, in_flight)
+            if workers == self.plan.workers[0]:
+                self._measure_latencies(turn, name, shapes)
+                if with_long:
+                    self._measure_long_ones(turn, (name, workers), shapes)
+
+    def _measure_rates(self, turn: Turn, of: tuple[str, int], shapes: Sequence[str], in_flight: int) -> None:
+        """Measure many workflows at a time."""
+        for shape in [shape for shape in SHAPES if shape in shapes]:
+            found = turn.measure(shape, seconds=self.plan.seconds, in_flight=in_flight)
+            self.results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
+
+    def _measure_latencies(self, turn: Turn, name: str, shapes: Sequence[str]) -> None:
+        """Measure one workflow at a time."""
+        for shape in sorted({shape for shape, _ in SPANS.values()} & set(shapes)):
+            found = turn.measure(shape, seconds=self.plan.seconds / 2, in_flight=1, pause_ms=PAUSE_MS)
+            for span, (of, _) in SPANS.items():
+                if of == shape:
+                    self.results.latency_of(name, span).took_ms.extend(read_latencies(found.marks, span))
+
+    def _measure_long_ones(self, turn: Turn, of: tuple[str, int], shapes: Sequence[str]) -> None:
+        """Measure one long workflow of each shape."""
+        for shape in [shape for shape in LONG_SHAPES if shape in shapes]:
+            found = turn.measure(shape, seconds=ONE_S, in_flight=1)
+            self.results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
