@@ -106,22 +106,27 @@ async def conversation(ctx: loom.Context, id: str) -> None:
 WORKFLOWS = {each.name: each for each in (three, tenants, parent, children, sleep, message, fanout, conversation)}
 
 
-async def start_workflows(url: str) -> None:
-    """Start workflows as a client."""
+async def connect(url: str) -> None:
+    """Be a client of the event store at this URL."""
     async with loom.Client(url) as client:
+        await start_workflows(client)
 
-        async def run(order: Order, id: str) -> None:
-            group = tenant_of(id) if order.shape == "tenants" else None
-            execution = await client.start(WORKFLOWS[order.shape].options(id=id, group=group), id)
-            if order.shape == "message":
-                await asyncio.sleep(order.pause_ms / 1000)
-                mark(id, "sent")
-                await client.send(id, "go")
-            if order.shape == "conversation":
-                await converse(id, lambda number: client.send(id, "go"))
-            await wait_for_result(execution)
 
-        await take_orders(run)
+async def start_workflows(client: loom.Client) -> None:
+    """Start the workflows of each order."""
+
+    async def run(order: Order, id: str) -> None:
+        group = tenant_of(id) if order.shape == "tenants" else None
+        execution = await client.start(WORKFLOWS[order.shape].options(id=id, group=group), id)
+        if order.shape == "message":
+            await asyncio.sleep(order.pause_ms / 1000)
+            mark(id, "sent")
+            await client.send(id, "go")
+        if order.shape == "conversation":
+            await converse(id, lambda number: client.send(id, "go"))
+        await wait_for_result(execution)
+
+    await take_orders(run)
 
 
 async def wait_for_result(execution: Execution[None]) -> None:
@@ -134,4 +139,4 @@ async def wait_for_result(execution: Execution[None]) -> None:
 
 
 if __name__ == "__main__":
-    asyncio.run(start_workflows(sys.argv[1]))
+    asyncio.run(connect(sys.argv[1]))

@@ -129,6 +129,14 @@ def _start_services(stack: Stack, url: str) -> None:
 
 
 @contextmanager
+def running_embedded(folder: Path, in_flight: int) -> Iterator[System]:
+    """Run a Postgres for Loom as a library, whose program creates the schemas."""
+    with _running_database() as (servers, database):
+        program = "tools.bench.peers.embedded_program"
+        yield System(servers=servers, client=(sys.executable, "-m", program, database, str(in_flight)))
+
+
+@contextmanager
 def running_dbos(folder: Path, in_flight: int) -> Iterator[System]:
     """Run a Postgres for DBOS, which has no services."""
     with _running_database() as (servers, database):
@@ -238,6 +246,7 @@ def install_systems(names: Collection[str]) -> None:
 
 SYSTEMS: dict[str, Callable[[Path, int], AbstractContextManager[System]]] = {
     "loom": running_loom,
+    "embedded": running_embedded,
     "dbos": running_dbos,
     "absurd": running_absurd,
     "restate": running_restate,

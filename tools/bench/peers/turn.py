@@ -16,6 +16,7 @@ from tools.bench.peers.results import GROUPS
 from tools.bench.peers.systems import System
 
 WARM_S = 1.0
+WARM_MARKS = 10  # for each workflow in flight, so that a slow system or machine warms up for longer
 WARM_UPS = 10
 WARM_IN_FLIGHT = 64
 
@@ -77,10 +78,15 @@ class Turn:
             client.read_line()  # "ready"
         for _ in range(WARM_UPS):
             for shape in shapes:
-                self.measure(shape, seconds=WARM_S, in_flight=in_flight)
+                self._warm_shape(shape, in_flight)
             if set(self.groups["workers"]) <= list_processes(self.marks):
                 return
         raise WorkerIdle(f"a worker has run nothing, see its log: {self.clients[0].log.read_text()[-4000:]}")
+
+    def _warm_shape(self, shape: str, in_flight: int) -> None:
+        missing = WARM_MARKS * in_flight
+        while missing > 0:
+            missing -= sum(map(len, self.measure(shape, seconds=WARM_S, in_flight=in_flight).marks.values()))
 
 
 @contextmanager
