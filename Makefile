@@ -80,7 +80,7 @@ STACK_FOLDER  := .loom-stack
 .PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dumps failover fuzz jaeger limits record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dist dumps failover fuzz jaeger limits record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -152,6 +152,7 @@ test-system: $(STAMP) ## Run the tests that start Loom's processes or a browser,
 
 test-long: ## Run all long proofs, which take hours
 	@$(MAKE) --no-print-directory --keep-going $(LONG)
+	@$(MAKE) --no-print-directory storm ARGS="--form embedded"
 	@$(MAKE) --no-print-directory schedules ARGS="--most 30"
 	@$(MAKE) --no-print-directory bench ARGS="--short --rounds 9"
 
@@ -243,7 +244,7 @@ cluster-e2e: $(STAMP) ## Install, use, upgrade and remove Loom on the Kubernetes
 	$(JAEGER)
 	@$(BIN)/python -m tools.drills.cluster
 
-storm: $(STAMP) ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter
+storm: $(STAMP) ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter, and ARGS="--form embedded" has four embedded processes
 	$(KAFKA)
 	@$(BIN)/python -m tools.drills.storm $(ARGS)
 

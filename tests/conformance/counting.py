@@ -6,7 +6,10 @@ import re
 from collections import Counter
 from collections.abc import Iterable
 
-STORES = ("memory", "sqlite", "postgres", "postgres-pgbouncer", "http-memory", "http-sqlite", "http-postgres")
+STORES = (
+    *("memory", "sqlite", "postgres", "postgres-pgbouncer"),
+    *("http-memory", "http-sqlite", "http-postgres", "embedded-postgres"),
+)
 _CASE = re.compile(r"conformance/test_(\w+)\.py::test_the_contract_holds")
 
 

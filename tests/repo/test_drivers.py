@@ -9,6 +9,7 @@ SPEAKS_SQL = (
     "shared/servicekit/src/loom_servicekit/database/connecting.py",
     "shared/servicekit/src/loom_servicekit/database/inspection.py",
     "shared/servicekit/src/loom_servicekit/database/migrations.py",
+    "shared/servicekit/src/loom_servicekit/database/notifications.py",
     "shared/servicekit/src/loom_servicekit/database/postgres.py",
     "shared/servicekit/src/loom_servicekit/database/roles.py",
     "shared/servicekit/src/loom_servicekit/database/sqlite.py",

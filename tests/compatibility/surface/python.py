@@ -54,7 +54,7 @@ RETURNED = {
 }  # fmt: skip
 """Classes that programs get from public calls. Nobody imports them, so they may move to any module of their package."""
 
-NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided"}
+NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided", "Embedded"}
 """Classes that programs import, but only for annotations."""
 
 INTERNAL = {

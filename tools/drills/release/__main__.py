@@ -11,8 +11,9 @@ import time
 from pathlib import Path
 
 from tests.fixtures.paths import ROOT
-from tests.fixtures.postgres import free_port
+from tests.fixtures.postgres import free_port, running_postgres
 from tools.drills.release.quick_start import Broken, run, run_quick_start
+from tools.drills.release.rolling_restart import FRAMEWORKS, restart_under_load
 
 DIST = ROOT / "dist"
 FIRST_WORKFLOW_S = 60
@@ -24,7 +25,7 @@ def main() -> int:
     wheel = build()
     with tempfile.TemporaryDirectory(prefix="loom-dist-") as folder:
         try:
-            for check in (check_sdist, check_first_workflow, check_client):
+            for check in (check_sdist, check_first_workflow, check_embedded, check_client):
                 place = Path(folder, check.__name__)
                 place.mkdir()
                 print(f"ok: {check(wheel, place)}", flush=True)
@@ -70,6 +71,13 @@ def check_first_workflow(wheel: Path, folder: Path) -> str:
     return f"the README's first workflow printed {result} after {took}{busy}"
 
 
+def check_embedded(wheel: Path, folder: Path) -> str:
+    """Install Loom beside gunicorn and Django, and restart the manual's applications while executions are under way."""
+    environ = install(f"{wheel}[server]", folder, "gunicorn", "django")
+    with running_postgres() as server:
+        return "; ".join(restart_under_load(name, folder / name, environ, server) for name in FRAMEWORKS)
+
+
 def is_busy() -> bool:
     """Return whether other programs slow this one down, so that its time says nothing about Loom."""
     return os.getloadavg()[0] > (os.cpu_count() or 1)
@@ -85,15 +93,20 @@ def check_client(wheel: Path, folder: Path) -> str:
     advice = run(["loom", "dev"], folder, environ, code=2)
     if "extra `server`" not in advice:
         raise Broken(f"loom dev gave no advice: {advice}")
+    embedding = run(["python", "-c", "import loom; loom.embedded('data')"], folder, environ, code=1)
+    if "extra `server`" not in embedding:
+        raise Broken(f"loom.embedded gave no advice: {embedding}")
     return f"without extras, workers and the client's commands run, and: {advice}"
 
 
-def install(requirement: str, folder: Path) -> dict[str, str]:
+def install(requirement: str, folder: Path, *others: str) -> dict[str, str]:
     """Install a package in a new environment, and return the variables of a shell in which it is active."""
     subprocess.run([sys.executable, "-m", "venv", folder / "venv"], check=True)
     programs = folder / "venv" / "bin"
     quietly = ["--quiet", "--disable-pip-version-check"]
-    subprocess.run([programs / "python", "-m", "pip", "install", *quietly, requirement], cwd=folder, check=True)
+    subprocess.run(
+        [programs / "python", "-m", "pip", "install", *quietly, requirement, *others], cwd=folder, check=True
+    )
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(("LOOM_", "PYTHON", "OTEL_"))}
     return {**inherited, "PATH": f"{programs}{os.pathsep}{os.environ['PATH']}"}
 

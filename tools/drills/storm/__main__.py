@@ -11,7 +11,7 @@ from random import SystemRandom
 
 from tools.drills.storm.course import storm
 from tools.drills.storm.findings import Findings
-from tools.drills.storm.forms import CONTROL, FORMS
+from tools.drills.storm.forms import CONTROL, EMBEDDED, FORMS
 from tools.drills.storm.reports import list_faults, list_findings, list_violations
 from tools.drills.storm.schedules import storm_schedules
 
@@ -31,6 +31,8 @@ def main() -> int:
         if findings.missing:
             print(f"too few faults happened to prove anything: {'; '.join(findings.missing)}")
             return TOO_FEW_FAULTS
+        if FORMS[options.form] is EMBEDDED:  # the other parts are the same for every form
+            return 0 if findings.holds else 1
         if not findings.holds or not _storm_schedules(options):
             return 1
     print("\nnegative control: a store that doesn't check the grants of writes", flush=True)
@@ -53,7 +55,7 @@ def _options() -> Namespace:
     parser.add_argument(
         "--seed", type=int, default=SystemRandom().randrange(10**6), help="repeat the storm of this seed"
     )
-    parser.add_argument("--form", choices=sorted(FORMS), default="long", help="length of the storm (default: long)")
+    parser.add_argument("--form", choices=sorted(FORMS), default="long", help="kind of storm (default: long)")
     parser.add_argument("--broken", action="store_true", help="run only the negative control")
     parser.add_argument("--schedules", action="store_true", help="run only the storm of schedules")
     return parser.parse_args()

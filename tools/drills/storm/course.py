@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import shutil
 import tempfile
 import time
-from collections.abc import AsyncIterator, Callable
-from contextlib import suppress
+from collections.abc import AsyncIterator, Callable, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from random import Random
+from unittest.mock import patch
 
+import loom
 from loom_servicekit.database.connecting import FAULTS
+from tests.fixtures.postgres import free_port
 from tests.fixtures.replicas import Process
 from tests.fixtures.stack import Stack, running_stack
 from tests.fixtures.sweeping import count_found_by_sweeps
@@ -19,10 +23,10 @@ from tools.drills.storm.audits import Audits
 from tools.drills.storm.checker import check
 from tools.drills.storm.faults import REPLICAS, faults_of
 from tools.drills.storm.findings import Findings
-from tools.drills.storm.forms import Form
+from tools.drills.storm.forms import EMBEDDED, Form
 from tools.drills.storm.gauges import Gauges
 from tools.drills.storm.history import read_histories
-from tools.drills.storm.injector import FaultInjector
+from tools.drills.storm.injector import EmbeddedInjector, FaultInjector
 from tools.drills.storm.load import Load
 from tools.drills.storm.mutants import without_guard
 from tools.drills.storm.quorum import Progress, list_missing
@@ -30,6 +34,7 @@ from tools.drills.storm.replicas import WorkerReplica
 from tools.drills.storm.slots import choose_group, set_limits
 
 KAFKA_SESSION_MS = "6000"
+PROCESSES = 4  # of the embedded form
 REPORT_EVERY_S = 30
 READY_S = 10.0
 """Time that a service has to become ready once all faults are over."""
@@ -41,9 +46,8 @@ def storm(form: Form, seed: int, *, broken: bool = False, say: Callable[[str], N
     The stack's folder is kept if anything is wrong.
     """
     folder = Path(tempfile.mkdtemp(prefix="loom-storm-"))
-    environ = {"LOOM_KAFKA_SESSION_MS": KAFKA_SESSION_MS}
-    with running_stack(replicas=REPLICAS, environ=environ, folder=folder) as stack:
-        findings = asyncio.run(_storm(stack, form, seed, broken, say))
+    with (_open_embedded if form is EMBEDDED else _open_services)(folder) as (stack, url):
+        findings = asyncio.run(_storm(stack, url, form, seed, broken, say))
     if findings.holds or broken:
         shutil.rmtree(folder)
     else:
@@ -51,17 +55,38 @@ def storm(form: Form, seed: int, *, broken: bool = False, say: Callable[[str], N
     return findings
 
 
-async def _storm(stack: Stack, form: Form, seed: int, broken: bool, say: Callable[[str], None]) -> Findings:
+@contextmanager
+def _open_services(folder: Path) -> Iterator[tuple[Stack, str]]:
+    """Yield the stack, and the URL for its clients."""
+    environ = {"LOOM_KAFKA_SESSION_MS": KAFKA_SESSION_MS}
+    with running_stack(replicas=REPLICAS, environ=environ, folder=folder) as stack:
+        yield stack, stack.url
+
+
+@contextmanager
+def _open_embedded(folder: Path) -> Iterator[tuple[Stack, str]]:
+    """Yield a stack with only Postgres. Its clients call this process, which never leads."""
+    address = f"127.0.0.1:{free_port()}"
+    with (
+        running_stack(replicas=0, with_kafka=False, folder=folder) as stack,
+        patch.dict(os.environ, LOOM_DEV="1"),
+        loom.embedded(stack.owner_url, serve=address),
+    ):
+        yield stack, f"http://{address}"
+
+
+async def _storm(stack: Stack, url: str, form: Form, seed: int, broken: bool, say: Callable[[str], None]) -> Findings:
     if broken:
         await stack.postgres.execute(without_guard(), stack.database)
-    return await Storm(stack, form, seed, say).run()
+    return await Storm(stack, url, form, seed, say).run()
 
 
 class Storm:
     """The course of one storm on a running stack."""
 
-    def __init__(self, stack: Stack, form: Form, seed: int, say: Callable[[str], None]) -> None:
+    def __init__(self, stack: Stack, url: str, form: Form, seed: int, say: Callable[[str], None]) -> None:
         self._stack = stack
+        self._url = url
         self._form = form
         self._seed = seed
         self._say = say
@@ -70,13 +95,16 @@ class Storm:
         self._over = asyncio.Event()
         self._progress = Progress()
         self._gauges = Gauges(stack)
-        self._audits = Audits(stack.url)
+        self._audits = Audits(url)
         self._load = Load(
-            stack.url, self._gauges, self._histories / "client.jsonl", Random(f"{seed} load"), group_of=choose_group
+            url, self._gauges, self._histories / "client.jsonl", Random(f"{seed} load"), group_of=choose_group
         )
-        self._workers = {f"worker-{number}": self._worker(f"worker-{number}") for number in range(1, REPLICAS + 1)}
+        names = [f"worker-{number + 1}" for number in range(PROCESSES if form is EMBEDDED else REPLICAS)]
+        self._workers = {name: self._worker(name) for name in names}
         everybody: dict[str, Process] = {**stack.replicas, **self._workers}
-        self._injector = FaultInjector(stack, everybody, self._progress, self._over)
+        self._injector = (EmbeddedInjector if form is EMBEDDED else FaultInjector)(
+            stack, everybody, self._progress, self._over
+        )
         self._began = time.monotonic()
 
     def _worker(self, name: str) -> WorkerReplica:
@@ -84,13 +112,13 @@ class Storm:
             name=name,
             log=self._stack.folder / f"{name}.log",
             histories=self._histories,
-            store_url=self._stack.url,
+            store_url=self._stack.owner_url if self._form is EMBEDDED else self._url,
             lease_ms=self._form.lease_ms,
         )
 
     async def run(self) -> Findings:
         """Run the whole storm and return its findings."""
-        await set_limits(self._stack.url)
+        await set_limits(self._url)
         for worker in self._workers.values():
             worker.start()
         try:
@@ -162,7 +190,7 @@ class Storm:
             progress=self._progress,
             missing=missing,
             refusals=self._gauges.refusals or {},
-            swept=count_found_by_sweeps(self._stack),
+            swept=count_found_by_sweeps(self._stack, self._workers.values()),
             reopened=self._load.reopened,
             fell=tuple(self._injector.fell),
             unready=unready,

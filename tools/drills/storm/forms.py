@@ -74,4 +74,25 @@ CONTROL = Form(
 )
 """For a store without a guard. Suspended owners that write after a takeover are the only faults it needs."""
 
-FORMS = {form.name: form for form in (LONG, SHORT)}
+EMBEDDED = Form(
+    name="embedded",
+    lease_ms=5_000,
+    length_s=150,
+    limit_s=330,
+    calm_s=240,
+    lanes=(Lane("leader", 2, 2, RELAY_S), Lane("follower", 6, 8, 8.0), Lane("postgres", 1, 0, 0)),
+    quorum=Quorum(
+        parents=100,
+        kills=2,
+        freezes=2,
+        restarts=1,
+        takeovers=20,
+        refusals=20,
+        late_appends=10,
+        roles=("leader", "follower"),
+        servers=("postgres",),
+    ),
+)
+"""Four embedded processes, and no standalone service. The leader is whichever has the relay's lease at that time."""
+
+FORMS = {form.name: form for form in (LONG, SHORT, EMBEDDED)}

@@ -27,6 +27,7 @@ _UNFINISHED = """
 SELECT count(*) FROM event_store.heads
  WHERE workflow = 'storm.parent' AND status IN ('pending', 'running', 'parked')
 """
+_LEADER = "SELECT owner FROM event_store.leader_leases WHERE name = 'relay'"
 _BLOCKED = """
 SELECT namespace, execution_id, incarnation, park_seq FROM event_store.heads
  WHERE status = 'parked' AND waits @? '$[*] ? (exists(@.operator))'
@@ -51,6 +52,11 @@ class Gauges:
             self.takeovers = await connection.fetchval(_TAKE_OVERS)
             self.unfinished = await connection.fetchval(_UNFINISHED)
             self.refusals = {row["surface"]: row["times"] for row in await connection.fetch(_REFUSALS)}
+
+    async def read_leader(self) -> str:
+        """Return the owner of the relay's lease, or an empty text."""
+        async with self._owner() as connection:
+            return await connection.fetchval(_LEADER) or ""
 
     async def list_resumes(self) -> list[c.Resume]:
         """Return the resume call for each park that only an operator can end."""

@@ -7,9 +7,12 @@ import time
 from collections.abc import Iterable, Mapping
 from contextlib import nullcontext
 
+from loom_embedded.stand_by import MARK
+from loom_servicekit.database.connecting import FAULTS
 from tests.fixtures.replicas import Process, Replica
 from tests.fixtures.stack import Stack
-from tools.drills.storm.faults import Fault
+from tools.drills.storm.faults import SERVERS, Fault
+from tools.drills.storm.gauges import Gauges
 from tools.drills.storm.holding import holding_results
 from tools.drills.storm.quorum import Progress
 from tools.drills.storm.replicas import WorkerReplica
@@ -81,3 +84,36 @@ class FaultInjector:
             if status == 200:
                 return
             await asyncio.sleep(0.1)
+
+
+class EmbeddedInjector(FaultInjector):
+    """Applies each fault of the roles `leader` and `follower` to a process that has this role at that time."""
+
+    def __init__(self, stack: Stack, replicas: Mapping[str, Process], progress: Progress, over: asyncio.Event) -> None:
+        super().__init__(stack, replicas, progress, over)
+        self._spared = list(replicas.values())  # those without a fault, the longest spared first
+
+    async def _do(self, fault: Fault) -> bool:
+        if fault.role in SERVERS:
+            return await super()._do(fault)
+        while (replica := await self._take(fault.role)) is None:
+            if await is_set_within(self._over, 0.5):
+                return False
+        try:
+            if fault.act == "freeze":
+                return await self._freeze(replica, fault.for_s)
+            await self._kill(replica, fault.for_s)
+            return True
+        finally:
+            self._spared.append(replica)
+
+    async def _take(self, role: str) -> Process | None:
+        """Return a process with this role that has no fault now, or None."""
+        try:
+            leader = await Gauges(self._stack).read_leader()
+        except FAULTS:
+            return None
+        fitting = (each for each in self._spared if leader.startswith(f"{MARK}{each.pid}-") == (role == "leader"))
+        if replica := next(fitting, None):
+            self._spared.remove(replica)
+        return replica

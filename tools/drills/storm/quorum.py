@@ -23,6 +23,8 @@ class Quorum:
     takeovers: int
     refusals: int
     late_appends: int
+    roles: tuple[str, ...] = ROLES
+    servers: tuple[str, ...] = SERVERS
 
 
 @dataclass(slots=True)
@@ -48,8 +50,10 @@ def list_missing(quorum: Quorum, progress: Progress) -> Iterator[str]:
     """Yield what has not happened often enough."""
     if progress.started < quorum.parents:
         yield f"parents {progress.started} of {quorum.parents}"
-    wanted = {(role, act): n for role in ROLES for act, n in (("kill", quorum.kills), ("freeze", quorum.freezes))}
-    wanted |= {(server, "restart"): quorum.restarts for server in SERVERS}
+    wanted = {
+        (role, act): n for role in quorum.roles for act, n in (("kill", quorum.kills), ("freeze", quorum.freezes))
+    }
+    wanted |= {(server, "restart"): quorum.restarts for server in quorum.servers}
     for (role, act), least in wanted.items():
         if progress.done[role, act] < least:
             yield f"{role}: {act} {progress.done[role, act]} of {least}"

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from tools.drills.storm.faults import ROLES, SERVERS
 from tools.drills.storm.findings import Findings
 
 
@@ -14,7 +13,7 @@ def list_faults(findings: Findings) -> Iterator[str]:
     done, length = findings.progress.done, f"{findings.seconds:.0f} s"
     yield f"form {findings.form.name}, seed {findings.seed}, {length}"
     yield f"  {'role':12} {'killed':>7} {'frozen':>7} {'restarted':>10}"
-    for role in (*ROLES, *SERVERS):
+    for role in (*findings.form.quorum.roles, *findings.form.quorum.servers):
         yield f"  {role:12} " + " ".join(
             f"{done[role, act] or '':>{width}}" for act, width in (("kill", 7), ("freeze", 7), ("restart", 10))
         )

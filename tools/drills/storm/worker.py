@@ -9,6 +9,8 @@ from pathlib import Path
 
 import loom
 from loom.client.event_store import HttpEventStore
+from loom.embedding import is_database
+from loom_cli.frame.command import embed
 from tools.drills.storm.holding import HoldingStore
 from tools.drills.storm.workflows import WORKFLOWS
 
@@ -17,8 +19,8 @@ POLL_WAIT_MS = 2_000
 
 
 async def work(url: str, history: Path, lease_ms: int) -> None:
-    """Run a worker until it is stopped or killed."""
-    async with HttpEventStore(url) as server:
+    """Run a worker until it is stopped or killed. With the URL of a database, it holds all services, too."""
+    async with embed(url, leads=True) if is_database(url) else HttpEventStore(url) as server:
         store = HoldingStore(server, history)
         worker = loom.Worker(store, WORKFLOWS, ttl_ms=lease_ms, concurrency=CONCURRENCY, poll_wait_ms=POLL_WAIT_MS)
         await worker.run(owns_process=True)
@@ -26,4 +28,5 @@ async def work(url: str, history: Path, lease_ms: int) -> None:
 
 if __name__ == "__main__":
     logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(levelname)s %(name)s %(message)s")
+    logging.getLogger("loom_servicekit.replicas.sweeps").setLevel(logging.INFO)  # the storm counts their findings
     asyncio.run(work(sys.argv[1], Path(sys.argv[2]), int(sys.argv[3])))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import replace
@@ -40,7 +41,7 @@ async def open_shared_cluster(
         bus = PostgresBus(pool)
         listeners = [Listener(url, own, CHANNEL, bus.receive, bus.note_gap)] if own else []
         storage = Storage(store=store, timers=tables_in(pool, TIMERS), retention=tables_in(pool, RETENTION))
-        services = build_services(settings, storage, bus, MARK + new_owner(), is_alone=False)
+        services = build_services(settings, storage, bus, f"{MARK}{os.getpid()}-{new_owner()}", is_alone=False)
         own_parts = Service(name="database", background=(store, *listeners))
         yield own_parts, *(services if options.leads else map(_idle, services))
     finally:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Self, TypeVar
 
@@ -75,14 +76,17 @@ class EmbeddedStore:
         loop = asyncio.get_running_loop()
         await self._thread.run(lambda process: process.web.respond(scope, _bind(receive, loop), _bind(send, loop)))
 
-    async def _claim(self, process: Process, call: c.Call[Any], hung_up: asyncio.Event) -> Any:
-        if (claims := self._claims) is None:
-            return c.Claims(items=())
-        claims.add(hung_up)
-        try:
-            return await _carry_out(process, call, hung_up)
-        finally:
-            claims.discard(hung_up)
+    async def _claim(self, process: Process, call: Any, hung_up: asyncio.Event) -> Any:
+        """After `end_claims`, ask once more with the same secret: a write may have claimed for the poll meanwhile."""
+        if (claims := self._claims) is not None:
+            claims.add(hung_up)
+            try:
+                found = await _carry_out(process, call, hung_up)
+            finally:
+                claims.discard(hung_up)
+            if found.items or self._claims is not None:
+                return found
+        return await _carry_out(process, replace(call, wait_ms=0), hung_up)
 
 
 class _Timers:

@@ -86,6 +86,21 @@ class _Connection(asyncpg.Connection):
         return ""
 
 
+class _PooledConnection(_Connection):
+    """A connection to a pooler, whose sessions an application may use, too."""
+
+    async def _introspect_types(self, *arguments: Any) -> Any:
+        """The driver turns `jit` off for this, and on again. Only a transaction makes both reach the same session."""
+        driver: Any = super()
+        if self.is_in_transaction():
+            return await driver._introspect_types(*arguments)
+        protocol = cast(Any, self)._protocol  # the public methods refuse to run inside another one
+        await protocol.query("BEGIN", None)
+        found = await driver._introspect_types(*arguments)
+        await protocol.query("COMMIT", None)
+        return found
+
+
 async def open_pool(
     url: str,
     *,
@@ -129,7 +144,7 @@ def make_pool(
         max_size=size,
         connect=cast(Any, connect),  # the stubs ask for every parameter of the driver
         init=cast(Any, init),
-        connection_class=_Connection,
+        connection_class=_PooledConnection if pooler == "transaction" else _Connection,
         max_inactive_connection_lifetime=0,
         statement_cache_size=0 if pooler == "transaction" else 512,
         server_settings=None if settings is None else dict(settings),

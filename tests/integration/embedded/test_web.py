@@ -1,0 +1,151 @@
+"""The console, REST and the commands of an embedded Loom."""
+
+import asyncio
+import json
+import logging
+from urllib.parse import urljoin
+
+import httpx
+import pytest
+from fastapi import FastAPI
+
+import loom
+from loom.client.event_store import HttpEventStore
+from loom_cli.__main__ import main
+from loom_embedded.web import remove_prefix
+from tests.fixtures.bus.waiting import until
+from tests.fixtures.console_forms import write_keys
+from tests.fixtures.embedded import PATIENCE_S, WORKFLOWS, empty_database, hello, party, query, throw_party
+from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.postgres import free_port
+
+
+@pytest.fixture
+def key(tmp_path, monkeypatch):
+    """Return a key that the services accept."""
+    monkeypatch.setenv("LOOM_ACCESS_KEYS", str(tmp_path / "keys"))
+    return write_keys(tmp_path / "keys", ada="read,start,send,work")["ada"]
+
+
+def mount(engine):
+    """Return the transport to an application that has a middleware, and Loom below /ops/loom."""
+    app = FastAPI()
+    app.mount("/ops/loom", engine.app)
+
+    @app.middleware("http")
+    async def pass_on(request, call_next):
+        return await call_next(request)
+
+    return httpx.ASGITransport(app)
+
+
+async def test_mounted_api_serves_clients_with_a_key(tmp_path, key):
+    """A name with a slash survives the removal of the prefix."""
+    engine = loom.embedded(tmp_path, WORKFLOWS)
+    async with engine, httpx.AsyncClient(transport=mount(engine), base_url="http://shop/ops/loom/v1") as http:
+        async with HttpEventStore("http://shop/ops/loom", key=key, transport=OverHttpx(mount(engine))) as store:
+            result = await throw_party(loom.Client(store))
+        await engine.client.start(party.options(id="open"))
+        path = "/namespaces/default/executions/open/send/a%2Fb"
+        refused = await http.post(path, json=1)
+        sent = await http.post(path, json=1, headers={"Authorization": f"Bearer {key}"})
+
+    assert (result, refused.status_code, sent.is_success) == ("Hello, Ada!", 401, True)
+
+
+async def test_mounted_console_keeps_its_prefix(tmp_path, key):
+    """The login leads back below it, and the cookie isn't sent to the application's own pages."""
+    engine = loom.embedded(tmp_path, WORKFLOWS)
+    async with engine, httpx.AsyncClient(transport=mount(engine), base_url="http://shop.test") as http:
+        await throw_party(engine.client)
+        login = await http.post("/ops/loom/console/login", data={"key": key})
+        page = await http.get(urljoin(str(login.url), login.headers["location"]), follow_redirects=True)
+
+    assert (page.status_code, page.url.path.startswith("/ops/loom/console")) == (200, True)
+    assert [cookie.path for cookie in http.cookies.jar] == ["/ops/loom/console"]
+
+
+async def test_mount_without_keys_refuses_everyone(tmp_path, monkeypatch):
+    """LOOM_DEV doesn't help: nobody knows where the application listens."""
+    monkeypatch.setenv("LOOM_DEV", "1")
+    engine = loom.embedded(tmp_path)
+    async with engine, httpx.AsyncClient(transport=mount(engine), base_url="http://localhost/ops/loom") as http:
+        responses = [await http.get(path) for path in ("/v1/namespaces", "/console")]
+
+    assert [response.status_code for response in responses] == [403, 403]
+    assert "LOOM_ACCESS_KEYS" in responses[0].text
+
+
+@pytest.mark.parametrize(
+    ("root", "path", "left"),
+    [("/loom", "/loom/v1/x", "/v1/x"), ("/loom", "/loom", "/"), ("/c", "/console", "/console"), ("", "/v1", "/v1")],
+)
+def test_prefix_is_removed_only_if_the_framework_has_left_it(root, path, left):
+    """Some frameworks remove it themselves. Their own members of the request are dropped."""
+    scope = {"type": "http", "root_path": root, "path": path, "raw_path": path.encode(), "router": object()}
+
+    assert remove_prefix(scope) == {"type": "http", "path": left, "raw_path": left.encode()}
+
+
+@pytest.mark.parametrize(("host", "dev"), [("127.0.0.1", ""), ("0.0.0.0", "1")])
+async def test_port_needs_keys_as_a_service_does(tmp_path, monkeypatch, host, dev):
+    """It refuses before it listens."""
+    monkeypatch.setenv("LOOM_DEV", dev)
+
+    with pytest.raises(ValueError, match="LOOM_ACCESS_KEYS"):
+        await loom.embedded(tmp_path, serve=f"{host}:{free_port()}").__aenter__()
+
+
+async def test_next_process_takes_over_the_port(url, key, monkeypatch):
+    """A third one has grown up, and only has a client and a worker. The application's access log stays on."""
+    monkeypatch.setenv("LOOM_API_KEY", key)
+    address, access = f"127.0.0.1:{free_port()}", logging.getLogger("uvicorn.access")
+    monkeypatch.setattr(access, "propagate", True)
+    first, grown = loom.embedded(url, serve=address), loom.embedded(f"http://{address}", [party], poll_wait_ms=100)
+
+    async def is_ready():
+        try:
+            return (await http.get(f"http://{address}/healthz/ready")).is_success
+        except httpx.TransportError:
+            return False
+
+    await first.__aenter__()
+    async with loom.embedded(url, [hello], serve=address), httpx.AsyncClient(trust_env=False) as http:
+        await until(is_ready)
+        await first.__aexit__()
+        await until(is_ready)
+        async with grown as client:
+            result = await throw_party(client)
+        mounted = await httpx.AsyncClient(transport=mount(grown)).get("http://shop/ops/loom/console")
+
+    assert (result, mounted.status_code, access.propagate) == ("Hello, Ada!", 404, True)
+
+
+async def run(capsys, *words):
+    """Run a command on a thread, and return its exit code and all that it has printed."""
+    code = await asyncio.to_thread(main, words)
+    return code, "".join(capsys.readouterr())
+
+
+async def test_commands_take_the_url_of_the_database(url, capsys, monkeypatch):
+    """They reach timers and retention, too, and never print a URL that is in the environment."""
+    monkeypatch.setenv("LOOM_URL", f"{url}?password=hunter2")
+    async with loom.embedded(url, WORKFLOWS) as client:
+        await client.start(party.options(id="p"))
+        results = [
+            await run(capsys, *words.split())
+            for words in ("why p", "send p guest Ada", f"result p --timeout {PATIENCE_S} --json", "policy sweep")
+        ]
+
+    assert [code for code, _ in results] == [0] * 4, results
+    assert "Hello, Ada!" in json.dumps(json.loads(results[2][1]))
+    assert "hunter2" not in str(results)
+
+
+async def test_command_creates_nothing_in_a_wrong_database(postgres, capsys):
+    """Only a process that runs workflows does."""
+    async with empty_database(postgres) as url:
+        code, printed = await run(capsys, "list", "--url", url)
+
+        assert (code, "has no tables of Loom" in printed) == (7, True)
+        assert await query(url, "SELECT FROM pg_namespace WHERE nspname = 'loom'") == []

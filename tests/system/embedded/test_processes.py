@@ -1,0 +1,155 @@
+"""Embedded Loom in real processes: scripts, forks, gunicorn, and the services that an application grows into."""
+
+import asyncio
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+import loom
+from loom_embedded.stand_by import MARK
+from tests.fixtures.bus.waiting import until
+from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ
+from tests.fixtures.cli.processes import loom as run_loom
+from tests.fixtures.documents import list_blocks
+from tests.fixtures.embedded import WORKFLOWS, empty_database, party, read_leaders
+from tests.fixtures.paths import ROOT
+from tests.fixtures.stack import migrate, running_stack
+from tools.drills.release.rolling_restart import FRAMEWORKS, restart_under_load
+
+FORKS = """
+import os, sys, warnings, loom
+from tests.fixtures.embedded import WORKFLOWS, throw_party
+
+warnings.simplefilter("ignore", DeprecationWarning)  # of a fork beside threads
+engine = loom.embedded(sys.argv[1], WORKFLOWS)
+engine.start()
+if os.fork() == 0:
+    try:
+        loom.wait(engine.client.get("a"))
+    except RuntimeError as error:
+        print(error)
+    engine.start()
+    print(loom.wait(throw_party(engine.client, "child")))
+    sys.exit()
+print(os.waitstatus_to_exitcode(os.wait()[1]), loom.wait(throw_party(engine.client, "parent")))
+"""
+
+KILLS = """
+import os, sys, time, loom
+
+@loom.step
+def crash():
+    if "LOOM_TRIAL" not in os.environ:
+        os._exit(9)
+    return "alone"
+
+@loom.workflow
+async def risky(ctx):
+    return await crash()
+
+if __name__ == "__main__":
+    with loom.embedded(sys.argv[1], [risky], ttl_ms=2000) as client:
+        loom.wait(client.start(risky.options(id="r", if_exists="return")))
+        while loom.wait(client.get("r")).quarantined_at is None:
+            time.sleep(0.1)
+"""
+
+
+@pytest.fixture
+async def url(postgres):
+    """Yield the URL of an empty database."""
+    async with empty_database(postgres) as url:
+        yield url
+
+
+def run_python(folder, program, *arguments):
+    """Run a program in this folder, with the repository's tests on its path."""
+    (folder / "main.py").write_text(program)
+    words, variables = [sys.executable, "main.py", *arguments], environ(PYTHONPATH=str(ROOT))
+    return subprocess.run(words, cwd=folder, env=variables, capture_output=True, text=True, timeout=2 * PATIENCE_S)
+
+
+def test_example_of_the_readme_runs(tmp_path):
+    """It prints nothing else."""
+    run_loom("new", "hello", cwd=tmp_path)
+
+    result = run_python(tmp_path, *list_blocks("README.md", "Use it as a library"))
+
+    assert (result.stdout, result.stderr) == ("Hello, Ada!\n", "")
+
+
+def test_forked_process_opens_its_own_and_leaves_the_parent_working(url, tmp_path):
+    """Before that, it gets an error that names the fix."""
+    result = run_python(tmp_path, FORKS, url)
+
+    advice, *results = result.stdout.splitlines()
+    assert "post_worker_init" in advice
+    assert (results, result.stderr) == (["Hello, Ada!", "0 Hello, Ada!"], "")
+
+
+def test_execution_that_kills_two_processes_waits_for_loom_run(url, tmp_path):
+    """The third process lives, and `loom run` with the database's URL runs the execution in a process of its own."""
+    codes = [run_python(tmp_path, KILLS, url).returncode for _ in range(3)]
+    needs = run_loom("needs", "--url", url, cwd=tmp_path).stdout
+    words = [*LOOM, "run", "main.py", "--lease", "4s"]
+    with subprocess.Popen(words, cwd=tmp_path, env=environ(LOOM_URL=url), stderr=subprocess.PIPE) as worker:
+        try:
+            result = run_loom("result", "r", "--url", url, cwd=tmp_path).stdout
+        finally:
+            worker.terminate()
+        log = worker.communicate()[1].decode()
+
+    assert (codes, "quarantine" in needs, "alone" in result, worker.returncode) == ([9, 9, 0], True, True, 0)
+    assert url not in log
+
+
+@pytest.mark.parametrize("framework", FRAMEWORKS)
+def test_application_survives_a_rolling_restart(postgres, tmp_path, framework):
+    """`make dist` does the same with an installed package."""
+    variables = environ(PATH=f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}")
+
+    assert "once each" in restart_under_load(framework, tmp_path / "shop", variables, postgres)
+
+
+async def test_application_grows_up_and_back_with_executions_under_way(caplog):
+    """The database is one that the application has created. Each execution begins in one stage and ends in the next."""
+
+    async def is_led_by(embedded):
+        leaders = await read_leaders(url)
+        owners = [leaders.get(name) for name in ("relay", "supervisor.satisfied", "timers.overdue")]
+        return all(owner and owner.startswith(MARK) == embedded for owner in owners)
+
+    async def finish(client, id):
+        await client.send(id, "guest", id)
+        return await client.result(id, timeout=PATIENCE_S)
+
+    stacks = running_stack(start=False)
+    stack = await asyncio.to_thread(stacks.__enter__)
+    try:
+        url = stack.owner_url
+        await stack.postgres.execute("DROP SCHEMA loom, event_store, timers, retention CASCADE", stack.database)
+        async with loom.embedded(url, WORKFLOWS) as client:
+            await client.start(party.options(id="a"))
+            await client.start(party.options(id="b"))
+            await until(lambda: is_led_by(True))
+            await asyncio.to_thread(migrate, url, {})
+            for replica in stack.replicas.values():
+                replica.start()
+            await asyncio.to_thread(stack.await_ready)
+            await until(lambda: is_led_by(False))
+            results = [await finish(client, "a")]
+        async with loom.embedded(stack.url, WORKFLOWS) as client:
+            results.append(await finish(client, "b"))
+            await client.start(party.options(id="c"))
+        async with loom.embedded(url, WORKFLOWS) as client:
+            await asyncio.to_thread(stack.stop)
+            results.append(await finish(client, "c"))
+            await until(lambda: is_led_by(True), within_s=2 * PATIENCE_S)
+    finally:
+        await asyncio.to_thread(stacks.__exit__, None, None, None)
+
+    assert results == ["Hello, a!", "Hello, b!", "Hello, c!"]
+    assert "standalone services use this database" in caplog.text
