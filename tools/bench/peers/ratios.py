@@ -13,6 +13,7 @@ from tools.bench.peers.tables import NAMES
 FORMS = {"loom": "As services", "embedded": "Embedded"}
 """The forms of Loom, with the words that begin a sentence about them."""
 
+IN_HEADLINE = {**NAMES, "temporal": "Temporal's development server"}  # the README has no list of caveats
 LINE = 120
 
 
@@ -75,6 +76,6 @@ def format_headline(results: Results) -> str:
     if not forms or not peers:
         return ""
     ours = " ".join(f"{FORMS[form]}, Loom ran {rates[form]:.0f} workflows of three steps a second." for form in forms)
-    theirs = ", ".join(f"{NAMES[peer]} {rates[peer]:.0f}" for peer in peers)
+    theirs = ", ".join(f"{IN_HEADLINE[peer]} {rates[peer]:.0f}" for peer in peers)
     cores = results.facts["CPU"].partition(",")[0]
     return textwrap.fill(f"{ours} On the same {cores}, the other systems reached: {theirs}.", LINE)

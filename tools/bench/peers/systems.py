@@ -34,6 +34,7 @@ TEMPORAL_SETTINGS = {
     "frontend.enableServerVersionCheck": False,  # it would send usage data to Temporal's makers
     "system.enableActivityEagerExecution": True,  # a worker gets its own activities without a poll
     "history.transferProcessorMaxPollRPS": 1000,  # the default of 20 delays each task by up to 50 ms
+    "history.timerProcessorMaxTimeShift": "250ms",  # the shortest timer; the default of 1 s would limit sleeps
     "matching.numTaskqueueReadPartitions": 1,  # more partitions only help a server on several machines
     "matching.numTaskqueueWritePartitions": 1,
 }
