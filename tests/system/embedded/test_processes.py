@@ -42,9 +42,9 @@ import os, sys, time, loom
 
 @loom.step
 def crash():
-    if "LOOM_TRIAL" not in os.environ:
+    if __name__ == "__main__":
         os._exit(9)
-    return "alone"
+    return os.getppid()
 
 @loom.workflow
 async def risky(ctx):
@@ -102,7 +102,8 @@ def test_execution_that_kills_two_processes_waits_for_loom_run(url, tmp_path):
             worker.terminate()
         log = worker.communicate()[1].decode()
 
-    assert (codes, "quarantine" in needs, "alone" in result, worker.returncode) == ([9, 9, 0], True, True, 0)
+    assert (codes, int(result), worker.returncode) == ([9, 9, 0], worker.pid, 0)
+    assert "quarantine" in needs
     assert url not in log
 
 
