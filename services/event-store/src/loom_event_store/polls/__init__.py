@@ -2,6 +2,7 @@
 
 - `long_polls.py` holds each poll until it has something to return.
 - `waiting_claims.py` lends the polls that wait for work to the writes that make some.
+- `recent_looks.py` saves a poll its first read if this process has just seen that there is nothing.
 - `wakeups.py` decides whom a write wakes: a poll in this process, the relay, or both.
 - `relay.py` publishes the outbox to the bus, which reaches the polls of other replicas.
 - `end_hints.py` announces the end of an execution, without a row in the outbox.

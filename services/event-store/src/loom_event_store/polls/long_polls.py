@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS
 from loom.kernel.model.hints import REPLIED, ChildDone, Hint, NotifyResume
 from loom.stores.event_store import EventStore, is_enough
+from loom_event_store.polls.recent_looks import RecentLooks
 from loom_event_store.polls.waiting_claims import HandsOver, WaitingClaims
 from loom_servicekit.bus.port import MessageBus, Subscription
 
@@ -67,6 +68,8 @@ class LongPolls:
     was lost. Polls for pending work don't: the next renewal of the lease returns what they missed.
 
     While a poll for claims waits, a store that hands work over may claim for it in the transaction of a write.
+
+    A poll waits before it asks the store if one of the recent `looks` has found nothing for it.
     """
 
     def __init__(self, store: EventStore, bus: MessageBus, *, look_again_s: float = LOOK_AGAIN_S) -> None:
@@ -74,6 +77,7 @@ class LongPolls:
         self._bus = bus
         self._waiting_claims = store.waiting_claims if isinstance(store, HandsOver) else WaitingClaims()
         self._look_again_s = look_again_s
+        self.looks = RecentLooks(lambda: asyncio.get_running_loop().time())
         self._queues: defaultdict[_Subject, defaultdict[Hashable, _PollQueue]] = defaultdict(
             lambda: defaultdict(_PollQueue)
         )
@@ -148,9 +152,8 @@ class LongPolls:
             execution_id = getattr(write, "execution_id", None)
             if execution_id is not None:
                 self._notify(("events", call.namespace, execution_id))
-                end = ("end", call.namespace, execution_id)
-                if (end in self._queues or end in self._watchers) and may_end(write):
-                    self._notify(end)
+                if may_end(write):
+                    self._notify(("end", call.namespace, execution_id))
                 if ("replies", call.namespace, execution_id) in self._queues:
                     self._notify_replies(call.namespace, execution_id, None if may_end(write) else list_replied(write))
                 if getattr(call, "credential", None) is None:
@@ -203,14 +206,20 @@ class LongPolls:
 
     def _notify_all(self) -> None:
         """Let one poll of every queue ask the store, because hints may have been lost."""
+        self.looks.forget_all()
         for subject in {*self._queues, *self._watchers}:
             self._notify(subject)
 
     def _notify(self, subject: _Subject) -> None:
+        what, namespace, name = subject
+        if what == "claims":
+            self.looks.forget_queues(namespace)
+        elif what == "end":
+            self.looks.forget_running(namespace, name)
         for queue in self._queues[subject].values() if subject in self._queues else ():
             queue.notify_next()
         for on_end in self._watchers.get(subject, ()):
-            on_end(subject[2])
+            on_end(name)
 
     async def _hold(self, call: _Poll, receive: Receive) -> _Found:
         clock = asyncio.get_running_loop()
@@ -224,21 +233,43 @@ class LongPolls:
         hung_up = asyncio.create_task(_wait_for_hang_up(receive, waiter))
         served = True  # unless the store says otherwise; if it fails, the next poll must ask
         try:
-            found: _Found = await self._store.ask(call)
-            while not is_enough(found) and not self.stopping:
+            handed = await self._wait_first(call, waiter, deadline)
+            if hung_up.done() and isinstance(call, c.ClaimRunnable):
+                return c.Claims(items=())
+            found = handed or await self._look(call)
+            while not is_enough(found) and not self.stopping and not hung_up.done():
                 async with self._waiting_claims.open(call, waiter) as waiting:
                     is_turn = await self._wait_for_turn(own_queue, waiter, deadline)
                 if not (is_turn or waiter.is_set()) or hung_up.done():
                     break
                 waiter.clear()
-                found = waiting.claims if waiting and waiting.claims else await self._store.ask(call)
+                handed = waiting.claims if waiting else None
+                found = handed or await self._look(call)
             served = is_enough(found)
+            if isinstance(call, c.ClaimRunnable) and _has_left_nothing(call, found, handed):
+                self.looks.note_empty(call)
             return found
         finally:
             hung_up.cancel()
             for subject, queue in zip(subjects, queues, strict=True):
                 queue.leave(waiter, served=served)
                 self._drop_if_empty(subject, kind)
+
+    async def _wait_first(self, call: _Poll, waiter: asyncio.Event, deadline: float) -> c.Claims | None:
+        """If a recent look has found nothing, wait until the next one is due. Return what a write has handed over."""
+        looked_at = self.looks.take(call)
+        if looked_at is None or self.stopping:
+            return None
+        async with self._waiting_claims.open(call, waiter) as waiting:
+            await self._wait_for_turn(None, waiter, min(deadline, looked_at + self._look_again_s))
+        waiter.clear()
+        return waiting.claims if waiting else None
+
+    async def _look(self, call: _Poll) -> _Found:
+        if isinstance(call, c.ClaimRunnable):
+            self.looks.begin(call)
+        found: _Found = await self._store.ask(call)
+        return found
 
     async def _wait_for_turn(self, queue: _PollQueue | None, waiter: asyncio.Event, deadline: float) -> bool:
         """Wait until this poll should ask the store: when notified, or regularly if it is the first in `queue`.
@@ -281,6 +312,11 @@ async def _wait_for_hang_up(receive: Receive, waiter: asyncio.Event) -> None:
     while (await receive())["type"] != "http.disconnect":
         pass
     waiter.set()
+
+
+def _has_left_nothing(call: c.ClaimRunnable, found: _Found, handed: c.Claims | None) -> bool:
+    """Room in other responses proves nothing: they skip locked executions, and a retry only returns what it holds."""
+    return len(handed.items) < call.max if handed else not is_enough(found)
 
 
 def _subjects_of(call: _Poll) -> list[_Subject]:

@@ -54,10 +54,19 @@ class Wakeups:
             self._polls.notify_freed(call.namespace, call.execution_id)
         if isinstance(call, c.Append) and not self._polls.is_awaited(call):
             self._ends.announce(call)
-        if self._polls.was_handed_over(call) or self._wake_worker(call, answer) or _can_wait(call, answer):
+        is_handed_over = self._polls.was_handed_over(call)
+        self._update_looks(call, answer, is_handed_over=is_handed_over)
+        if is_handed_over or self._wake_worker(call, answer) or _can_wait(call, answer):
             self._relay.wake_soon()
         else:
             self._relay.wake()
+
+    def _update_looks(self, call: Any, answer: Any, *, is_handed_over: bool) -> None:
+        """Only a hand-over shows that a start is new. Its retry has the same response, even after the end."""
+        if is_handed_over and isinstance(call, c.Start):
+            self._polls.looks.note_running(call.namespace, call.execution_id)
+        if not is_handed_over and not _is_end_of_run(call, answer):
+            self._polls.looks.forget_queues(getattr(call, "namespace", ""))
 
     def _wake_worker(self, call: Any, answer: Any) -> bool:
         """Wake a poll for the work that the call has made runnable. Return False if there is no such work or poll."""
@@ -87,6 +96,11 @@ class NotifyingStore:
         if not isinstance(call, c.Query):
             self.on_write(call, answer)
         return answer
+
+
+def _is_end_of_run(call: Any, answer: Any) -> bool:
+    """Return whether an owner has ended or parked its execution. Hints announce any work that follows from that."""
+    return isinstance(call, c.Append) or (isinstance(call, c.Park) and answer.answered_seq is None)
 
 
 def _can_wait(call: Any, answer: Any) -> bool:
