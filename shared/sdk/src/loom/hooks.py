@@ -51,6 +51,8 @@ def call_within(hooks: Sequence[Hook], call: Callable[[], Any]) -> Any:
 
 async def await_within(hooks: Sequence[Hook], call: Callable[[], Awaitable[Any]]) -> Any:
     """Await a call inside the hooks, and return its result."""
+    if not hooks:
+        return await call()
     async with AsyncExitStack() as stack:
         for hook in hooks:
             if isinstance(manager := _open(hook), AbstractAsyncContextManager):

@@ -19,7 +19,7 @@ from loom.client.payloads.encoded_bytes import note_bytes
 from loom.client.payloads.expected import Expected
 from loom.client.payloads.notes import NO_NOTE, Note, read_item_note
 from loom.client.payloads.packing import Packer
-from loom.client.payloads.plain import encode_form, encode_plain, refusing_cycles
+from loom.client.payloads.plain import TOO_DEEP, encode_form, encode_plain
 from loom.client.payloads.unpacking import unpack
 from loom.errors import UnsupportedValue
 from loom.kernel.model.canonical_json import make_canonical
@@ -76,11 +76,12 @@ class Converter:
     def _pack(self, value: Any, subject: str, receive: Callable[[Any, Note], object] | None) -> Packed:
         packer = Packer(has_codec=self._has_codec)
         try:
-            with refusing_cycles():
-                form, note = packer.describe(value)
-                packed = Packed(encode_form(form), encode_note(note))
+            form, note = packer.describe(value)
+            packed = Packed(encode_form(form), encode_note(note))
             if packer.has_losses:
                 _check_arrival(receive or packer.restore_on_trial, packed)
+        except RecursionError:
+            raise UnsupportedValue(TOO_DEEP).about(subject) from None
         except UnsupportedValue as error:
             raise error.about(subject) from None
         return packed

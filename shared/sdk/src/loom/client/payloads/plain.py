@@ -6,7 +6,7 @@ import json
 import math
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, KeysView, Mapping, ValuesView
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from enum import Enum
 from typing import Any, TypeVar
 
@@ -27,6 +27,9 @@ ATOMS = frozenset({type(None), bool, int, str})
 LISTED = (list, tuple, deque, set, frozenset, Iterator, KeysView, ValuesView)
 """Types whose JSON is a list."""
 
+TOO_DEEP = "it can't be serialized to JSON: it contains itself or is nested too deeply"
+"""The reason to give instead of a RecursionError."""
+
 dump_sorted = json.JSONEncoder(sort_keys=True).encode
 """Returns JSON text that doesn't depend on the order of keys."""
 
@@ -36,8 +39,10 @@ def encode_plain(value: Any) -> RawJson:
 
     Raises UnsupportedValue for an object that has no JSON.
     """
-    with refusing_cycles():
+    try:
         return escape_look_alikes(encode_form(make_plain(value)))
+    except RecursionError:
+        raise UnsupportedValue(TOO_DEEP) from None
 
 
 def encode_form(form: Any) -> RawJson:
@@ -51,15 +56,6 @@ def encode_form(form: Any) -> RawJson:
 def escape_look_alikes(text: RawJson) -> RawJson:
     """Return the same JSON, written so that no part of it looks like a marker of Loom's. Every parser undoes this."""
     return RawJson(text.replace('{"loom.', r'{"loom\u002e')) if '{"loom.' in text else text
-
-
-@contextmanager
-def refusing_cycles() -> Iterator[None]:
-    """Raise UnsupportedValue instead of a RecursionError."""
-    try:
-        yield
-    except RecursionError:
-        raise UnsupportedValue("it can't be serialized to JSON: it contains itself or is nested too deeply") from None
 
 
 def dump_record(record: Any, **options: Any) -> Any:

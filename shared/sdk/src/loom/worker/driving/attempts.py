@@ -140,7 +140,7 @@ class Attempts:
     @property
     def has_cancelled(self) -> bool:
         """True while a step runs that is cancelled, or began before a cancel request. A thread can't be stopped."""
-        return bool(self._leaving) or any(not running.has_left for running in self._unwanted)
+        return bool(self._leaving or (self._unwanted and any(not running.has_left for running in self._unwanted)))
 
     def launch(self, command: Command) -> None:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
@@ -285,10 +285,12 @@ class Attempts:
         running.call.add_done_callback(return_late)
 
     def _leave(self, running: RunningAttempt) -> None:
+        was_awaited = self.has_cancelled  # new commands wait for cancelled steps; `_on_done` reports all others
         running.has_left = True
         self._leaving.discard(running)
         self._put_back(running)
-        self._wake.set()
+        if was_awaited:
+            self._wake.set()
 
     def _put_back(self, running: RunningAttempt) -> None:
         if running.has_place:

@@ -32,7 +32,7 @@ class BlockedSteps:
         return ((command, error) for command, error in self._errors.items() if command.open)
 
     def __bool__(self) -> bool:
-        return any(True for _ in self)
+        return bool(self._errors) and any(True for _ in self)
 
     def apply_retry(self, command: Command, payload: Any) -> None:
         """Note a failed attempt at this step."""

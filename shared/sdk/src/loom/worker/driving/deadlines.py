@@ -18,7 +18,7 @@ class Deadlines:
         self._added = itertools.count()  # breaks ties: the command that was added first comes first
 
     def __bool__(self) -> bool:
-        return self.first is not None
+        return bool(self._heap) and self.first is not None
 
     def __iter__(self) -> Iterator[Command]:
         return (command for _, _, command in self._heap if command.open)
@@ -36,5 +36,5 @@ class Deadlines:
 
     def take(self, now: Instant) -> Command | None:
         """Remove and return the command that is due first, or None if none is due yet."""
-        first = self.first
+        first = self.first if self._heap else None
         return None if first is None or first > now else heapq.heappop(self._heap)[-1]

@@ -64,21 +64,20 @@ class WorkflowInstance:
     """
 
     def __init__(self, workflow: Workflow[..., Any], head: Head, *, has_codec: bool = True) -> None:
+        rules = head.replay_rules
         self.loop = WorkflowLoop()
-        self.converter = choose_converter(head.replay_rules, has_codec=has_codec)
+        self.converter = choose_converter(rules, has_codec=has_codec)
         self.defaults = defaults.Defaults(self.converter)
-        self.commands = Commands(self.loop, self.converter, head.replay_rules)
-        self.context = Context(self.commands, head.ref, head.link, head.replay_rules, workflow)
+        self.commands = Commands(self.loop, self.converter, rules)
+        self.context = Context(self.commands, head.ref, head.link, rules, workflow)
         self.cancels = self.context.cancels
         self.is_too_late = False  # for its schedule, so the function doesn't run
         self._claimed = head
-        self._has_stops = head.replay_rules >= 7
+        self._has_stops = rules >= 7
         self._has_earlier_runs = head.link > 1
-        self._records_defaults = head.replay_rules > 3
+        self._records_defaults = rules > 3
         self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
-        self._uses_cancel_heard = (
-            head.replay_rules > 2
-        )  # CANCEL_HEARD delivers cancel requests (`loom.kernel.model.gates`)
+        self._uses_cancel_heard = rules > 2  # CANCEL_HEARD delivers cancel requests (`loom.kernel.model.gates`)
         self.child_waits = ChildWaits()
         self._payload_bytes = 0
         self.blocked_steps = BlockedSteps()
@@ -212,6 +211,8 @@ class WorkflowInstance:
 
     def take_new_commands(self) -> list[Command]:
         """Return the commands since the last call, in the order in which they were made, without cancelled ones."""
+        if not self.commands.new and not self.cancels.held:
+            return []
         self._index_new_commands()
         new_commands, self.commands.new, self._indexed = self.commands.new, [], 0
         taken = self.cancels.let_pass([command for command in new_commands if command.open])
@@ -248,6 +249,8 @@ class WorkflowInstance:
 
         The store ignores the other members of a group itself, but only if the park has named them.
         """
+        if not self._left_over:
+            return set()
         left_over, self._left_over = self._left_over, set()
         return {key for key in left_over if not self.child_waits.locate_watcher(key)}
 

@@ -95,7 +95,7 @@ class Cancels:
         self._awaits: dict[Awaiting, None] = {}  # the open ones, oldest first
         self._stops: dict[_Stop, None] = {}
         self._is_requested = False
-        self._held: list[Command] = []
+        self.held: list[Command] = []  # by `let_pass`
         self._calls: deque[Command] = deque()
 
     def awaiting(self, keys: Sequence[str], *, is_own: bool = False) -> Awaiting:
@@ -214,19 +214,19 @@ class Cancels:
 
     def let_pass(self, commands: list[Command]) -> list[Command]:
         """Keep those of the new commands that a stop holds. Return the others, and those that it no longer holds."""
-        if not self._stops and not self._held:
+        if not self._stops and not self.held:
             return commands
-        waiting_ones = sorted((*self._held, *commands), key=lambda command: command.future.number)
+        waiting_ones = sorted((*self.held, *commands), key=lambda command: command.future.number)
         passed: list[Command] = []
-        self._held = []
+        self.held = []
         for command in waiting_ones:
             if command.open:
-                (self._held if self._is_held(command) else passed).append(command)
+                (self.held if self._is_held(command) else passed).append(command)
         return passed
 
     def list_released(self) -> list[Command]:
         """Return the commands that `let_pass` has kept, and would now return."""
-        return [command for command in self._held if command.open and not self._is_held(command)]
+        return [command for command in self.held if command.open and not self._is_held(command)]
 
     def _is_held(self, command: Command) -> bool:
         """The withdrawal of an approval passes, or people could still decide it in vain."""
@@ -238,5 +238,5 @@ class Cancels:
     def close(self) -> None:
         """Drop all references to commands, which refer to the context."""
         self._stops.clear()
-        self._held.clear()
+        self.held.clear()
         self._calls.clear()

@@ -6,7 +6,7 @@ import asyncio
 import contextvars
 import math
 import sys
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -484,7 +484,7 @@ class Commands:
         self.maps: Maps | None = None
         self.marks_cleanups = replay >= 7  # older event stores would reject the mark
         self.cleanups = 0  # how many its cancelled tasks have begun
-        self._counts: Counter[tuple[str, str]] = Counter()
+        self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
         loop.call_step = self.call_step
 
     def call_step(
@@ -527,7 +527,7 @@ class Commands:
             self.cleanups += task.note_command(sys.exception())
             command.is_cleanup = self.marks_cleanups and task.is_of_cleanup
             self.add(command)
-            if self.maps:
+            if self.maps and self.maps.is_used:
                 self.maps.count(branch, request.TYPE, command)
         return future
 

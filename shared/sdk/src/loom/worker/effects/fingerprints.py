@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Mapping
 from typing import Any
 
-from loom.client.payloads.plain import convert_at, dump_record, dump_sorted, make_plain, refusing_cycles
+from loom.client.payloads.plain import TOO_DEEP, convert_at, dump_record, dump_sorted, make_plain
 from loom.client.payloads.records import list_excluded, read_fields
 from loom.errors import UnsupportedValue
 
@@ -24,8 +24,10 @@ class Fingerprint:
 
     def __init__(self, arguments: Mapping[str, Any]) -> None:
         self._fields: dict[str, list[str]] = {}
-        with refusing_cycles():
+        try:
             outlines = {name: convert_at(name, make_plain, value, self._outline) for name, value in arguments.items()}
+        except RecursionError:
+            raise UnsupportedValue(TOO_DEEP) from None
         self._digests = {name: _digest(outline) for name, outline in outlines.items()}
         self._outlines = outlines if self._fields else None
         self.digest = _digest(self._digests)

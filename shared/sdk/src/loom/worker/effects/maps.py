@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from itertools import islice
@@ -28,10 +28,11 @@ class Maps:
 
     def __init__(self, patches: Patches) -> None:
         self.events = 0
+        self.is_used = False  # the function has begun a map, or the log has the progress of one
         self.room = Room()
         self._patches = patches
         self._running: dict[str, Progress] = {}  # by the branch that awaits it, oldest first
-        self._counts: Counter[tuple[str, str]] = Counter()
+        self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
         self._limits: defaultdict[str, dict[int, int]] = defaultdict(dict)  # by map, and by its finished items
         self._new_limits: list[tuple[str, int, int]] = []
         self._logged: Any = []
@@ -40,7 +41,7 @@ class Maps:
     @contextmanager
     def track(self, branch: str, name: str, total: int, limit: int) -> Iterator[Progress]:
         """Count a map as running during this block."""
-        name = name[:NAME_CHARS_MAX]
+        self.is_used, name = True, name[:NAME_CHARS_MAX]
         self._counts[branch, name] += 1
         id = f"{branch}/{name}/{self._counts[branch, name] - 1}"
         progress = self._running[branch] = Progress(id, name, total, wanted=limit, limit=limit)
@@ -106,7 +107,7 @@ class Maps:
         """Count an event, with its payload if a worker has written it for a step."""
         self.events += 1
         if payload is not None and MEMBER in payload:
-            self._logged, self._logged_at = payload[MEMBER], self.events
+            self.is_used, self._logged, self._logged_at = True, payload[MEMBER], self.events
 
     def describe_news(self) -> dict[str, Any]:
         """Return the member for an event. Empty if the log has this progress among its last events."""

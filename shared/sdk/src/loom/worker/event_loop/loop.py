@@ -11,9 +11,9 @@ import itertools
 import logging
 import sys
 import threading
-from collections import Counter, deque
+from collections import defaultdict, deque
 from collections.abc import AsyncGenerator, Callable, Collection, Coroutine, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from contextvars import Context
 from types import FrameType
 from typing import Any, cast
@@ -75,7 +75,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         self._ready: deque[asyncio.Handle] = deque()
         self._idlers: deque[WorkflowFuture] = deque()
         self._open: dict[int, WorkflowTask] = {}  # in order of creation; also keeps unreferenced tasks alive
-        self._children: Counter[str] = Counter()
+        self._children: defaultdict[str, int] = defaultdict(int)
         self._numbers = itertools.count()
         self._refusals = 0
 
@@ -102,9 +102,11 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
                 if not self._ready:
                     return
                 handle = self._ready.popleft()
-                if not handle.cancelled():
-                    with suppress(SystemExit, KeyboardInterrupt):
+                try:
+                    if not handle.cancelled():
                         handle._run()  # private, but every loop calls it; it reports errors to call_exception_handler
+                except (SystemExit, KeyboardInterrupt):
+                    continue
         if self._ready:
             self._poison(NotReplaySafe("a loop that never waits", "an await of what the loop polls for"))
 

@@ -33,16 +33,16 @@ class Keeper:
         self._shelf = shelf
         self._others = others
         self._now = now
-        self._children: deque[tuple[int, Item, Command | None]] = deque()  # to take, each from a time on
+        self.children: deque[tuple[int, Item, Command | None]] = deque()  # to take, each from a time on
 
     def begin(self) -> None:
         """Plan the reruns of the children that the copied log has started. Call this after the replay."""
-        self._children += ((0, item, None) for item in self._shelf.stopped.values())
+        self.children += ((0, item, None) for item in self._shelf.stopped.values())
 
     @property
     def due_at(self) -> Instant | None:
         """When the next child is to be taken, or None if none waits for that."""
-        return Instant(self._children[0][0]) if self._children else None
+        return Instant(self.children[0][0]) if self.children else None
 
     async def take(self, command: Command, item: Item) -> None:
         """Record the old outcome of a command that has started. Raises Question if its child is of no use."""
@@ -53,9 +53,9 @@ class Keeper:
 
     async def take_due(self, *, is_cancelled: bool) -> bool:
         """Take the next child that is due, and return whether there was one. After a cancel request none is rerun."""
-        if not self._children or self._children[0][0] > self._now():
+        if not self.children or self.children[0][0] > self._now():
             return False
-        _, item, command = self._children.popleft()
+        _, item, command = self.children.popleft()
         if command.open if command else not is_cancelled:
             await self._take_child(item, command)
         else:
@@ -70,7 +70,7 @@ class Keeper:
         except (Refused, Invalid) as error:
             return await self._do_without(item, command, error)
         if taken.seq is None:
-            return self._children.append((self._now() + PAUSE_MS, item, command))
+            return self.children.append((self._now() + PAUSE_MS, item, command))
         payload = {"key": call.child_key, "child": taken.child, "workflow": item.name, MEMBER: item.id}
         await self._log.apply_recorded(item.child.event_kind, encode(payload), taken.seq)
         self._log.pending, self._log.has_unchecked_work = None, True  # it may have its outcome already

@@ -287,8 +287,9 @@ class Run:
         """Take one action after another until the run ends.
 
         Two at once could wake tasks in a different order than a replay does. The workflow function gets everything that
-        has finished before its new commands start.
+        has finished before its new commands start. Each step takes three turns, so unused features aren't asked.
         """
+        maps = self._instance.context.maps
         while True:
             self._log.wake.clear()
             self._log.check_owned()
@@ -302,13 +303,13 @@ class Run:
                 await self._log.record(event_factory.defaults_made(await self._log.values.write_packed(made), now))
             for name in self._instance.context.patches.take_new():
                 await self._announcer.record_patch(name)
-            if await self._keeper.take_due(is_cancelled=self._log.cancel_seq is not None):
+            if self._keeper.children and await self._keeper.take_due(is_cancelled=self._log.cancel_seq is not None):
                 continue
             if self._instance.done and not self._is_undoing:
                 if result := await self._settle():
                     return result
                 continue
-            if overfull := await self._make_room():
+            if (maps.is_used or self._undos) and (overfull := await self._make_room()):
                 return await self._block_for(overfull)
             if self._log.has_unseen_cancel():
                 self._attempts.note_running()
@@ -330,8 +331,8 @@ class Run:
                 await self._wait_until(min(wait_ms / 1000, math.inf if due_s is None else due_s))
             elif (new_commands := self._instance.take_new_commands()) or not self._has_begun:
                 await self._start(new_commands)
-            elif news := self._instance.context.maps.describe_news():
-                await self._log.record(event_factory.progress_made(self._instance.context.maps.events, **news))
+            elif maps.is_used and (news := maps.describe_news()):
+                await self._log.record(event_factory.progress_made(maps.events, **news))
             elif self._log.has_unwritten and (self._is_busy() or not self._log.can_carry):
                 await self._catch_up()  # the response may report new messages or outcomes
             elif self._is_busy():
@@ -399,7 +400,8 @@ class Run:
                 self._undated.append((command, due_at))
 
     def _make_start_events(self, new_commands: list[Command]) -> Iterable[tuple[NewEvent, ...]]:
-        now, news = self._now(), self._instance.context.maps.describe_news()
+        now, maps = self._now(), self._instance.context.maps
+        news = maps.describe_news() if maps.is_used else {}
         for command in new_commands:
             if isinstance(command.request, Emit):
                 yield event_factory.emitted_events(command, now)

@@ -13,11 +13,8 @@ class StoreClock:
 
     def __init__(self, claimed: c.Claimed) -> None:
         self._loop = asyncio.get_running_loop()
-        self._offset_ms = claimed.lease_until - claimed.ttl_ms - self._read_loop_ms()
+        self._offset_ms = claimed.lease_until - claimed.ttl_ms - round(self._loop.time() * 1000)
 
     def now(self) -> Instant:
         """Return the time. It never goes back, even if this machine's clock is set."""
-        return Instant(self._read_loop_ms() + self._offset_ms)
-
-    def _read_loop_ms(self) -> int:
-        return round(self._loop.time() * 1000)
+        return Instant(round(self._loop.time() * 1000) + self._offset_ms)
