@@ -1,6 +1,7 @@
-"""The commits of whole workflows on Postgres, with one event store and one idle worker."""
+"""The commits and statements of whole workflows on Postgres, with one event store and one idle worker."""
 
-import asyncio
+from dataclasses import replace
+from functools import partial
 
 import asyncpg
 import pytest
@@ -8,7 +9,10 @@ import pytest
 import loom
 from loom.clock import SystemClock
 from loom.stores.timer_store import MemoryTimerStore
+from loom_event_store import app
 from loom_event_store.app import build_service
+from loom_event_store.polls import long_polls
+from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.wakeups import NotifyingStore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.settings import EventStoreSettings
@@ -20,7 +24,9 @@ from loom_supervisor.settings import SupervisorSettings
 from tests.fixtures.console_server import run_server
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.served_store import run_worker
+from tests.fixtures.shapes import WORKFLOWS, children, message, three
 
+NEVER_S = 3600.0
 COUNTER = """
 CREATE TABLE public.commits (id xid8 PRIMARY KEY);
 CREATE FUNCTION public.note() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
@@ -32,38 +38,6 @@ END $$;
     f"CREATE TRIGGER counted AFTER INSERT OR UPDATE ON event_store.{table} FOR EACH ROW EXECUTE FUNCTION note();"
     for table in ("heads", "events", "inbox")
 )
-
-
-@loom.step
-async def work() -> None:
-    """Do nothing."""
-
-
-@loom.workflow
-async def three(ctx: loom.Context) -> None:
-    """Run three steps."""
-    for _ in range(3):
-        await work()
-
-
-@loom.workflow
-async def message(ctx: loom.Context) -> None:
-    """Wait for a message, then run a step."""
-    await ctx.receive("go")
-    await work()
-
-
-@loom.workflow
-async def child(ctx: loom.Context) -> None:
-    """Run a step."""
-    await work()
-
-
-@loom.workflow
-async def children(ctx: loom.Context) -> None:
-    """Run five children at once, then a step."""
-    await asyncio.gather(*(ctx.run_child(child) for _ in range(5)))
-    await work()
 
 
 @pytest.fixture
@@ -110,9 +84,60 @@ async def test_workflow_needs_few_commits(served, workflow, most):
         await execution.result()
         return await owner.fetchval("SELECT count(*) FROM public.commits")
 
-    async with loom.Client(url) as client, run_worker(url, (three, message, child, children)):
+    async with loom.Client(url) as client, run_worker(url, WORKFLOWS):
         counts = [await count_commits()]
         while counts[-1] > most and len(counts) < 10:
             counts.append(await count_commits())
 
     assert counts[-1] <= most, counts
+
+
+@pytest.fixture
+def statements(monkeypatch):
+    """Return a list that gets each statement which this process sends to Postgres, even BEGIN and COMMIT."""
+    sent = []
+
+    def note_calls(send):
+        def note(connection, text, *arguments, **options):
+            sent.append(text)
+            return send(connection, text, *arguments, **options)
+
+        return note
+
+    for name in ("execute", "executemany", "fetch", "fetchrow", "fetchval"):
+        monkeypatch.setattr(asyncpg.Connection, name, note_calls(getattr(asyncpg.Connection, name)))
+    return sent
+
+
+@pytest.fixture
+async def served_without_loops(postgres, monkeypatch):
+    """Yield the URL of an event store that does nothing unless it is called, and its store."""
+    monkeypatch.setattr(app, "LongPolls", partial(LongPolls, look_again_s=NEVER_S))
+    monkeypatch.setattr(long_polls, "HELD_S", NEVER_S)
+    async with migrated_database(postgres) as database:
+        store = await PostgresEventStore.open(database.application)
+        service = build_service(EventStoreSettings(dev=True), store=store, bus=InProcessBus())
+        polls = [each for each in service.background if isinstance(each, LongPolls)]
+        async with run_server(create_app([replace(service, background=polls)])) as server:
+            yield server.url, store
+        await store.close()
+
+
+async def test_three_steps_need_six_statements(served_without_loops, statements):
+    """They are five commits, and the read of the result. The fewest of some runs count: a worker's start has others."""
+    url, store = served_without_loops
+
+    async def is_idle():
+        return "default" in store.waiting_claims
+
+    async def list_statements():
+        assert await poll(is_idle, every_s=0.01, within_s=30)
+        statements.clear()
+        await (await client.start(three)).result()
+        assert await poll(is_idle, every_s=0.01, within_s=30)
+        return list(statements)
+
+    async with loom.Client(url) as client, run_worker(url, WORKFLOWS, poll_wait_ms=120_000):
+        runs = [await list_statements() for _ in range(5)]
+
+    assert min(map(len, runs)) == 6, runs[-1]
