@@ -1,5 +1,6 @@
 # One image for all services and commands, such as `loom event-store`, `loom supervisor` and `loom migrate`.
 # The result doesn't depend on the time of the build, so that two builds of a commit can give the same image.
+# For Python 3.14, set BASE to python:3.14-slim-trixie.
 ARG BASE=python:3.13-slim-trixie
 
 FROM ${BASE} AS build

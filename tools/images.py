@@ -102,7 +102,7 @@ def main(words: Sequence[str]) -> int:
     parser = ArgumentParser(prog="make image", description=__doc__)
     parser.add_argument("--engine", choices=ENGINES, default=locate_engine() or "buildah", help="what builds it")
     parser.add_argument("--missing", action="store_true", help="print the Debian packages to install first")
-    parser.add_argument("--base", default="", help="the image to build on")
+    parser.add_argument("--base", default="", help="the image to build on, such as python:3.14-slim-trixie")
     parser.add_argument("--twice", action="store_true", help="build it twice and compare the digests")
     args = parser.parse_args(words)
     if args.missing:
