@@ -3,7 +3,7 @@
 
 import asyncio
 import threading
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass
 
 import pytest
@@ -17,6 +17,7 @@ from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.undos import Undos
+from loom.worker.running.run import Run
 from loom.worker.undos import bind_undo
 from loom.worker.warm import Warm
 
@@ -224,6 +225,49 @@ def test_a_cancel_gives_a_waiting_step_no_attempt(options):
         return await cancel_after(60)(env, execution)
 
     assert play(scenario, patient) == ("cancelled", ["charge a", "refund a"])
+
+
+@pytest.mark.parametrize("timeout", [None, 1.5 * HOUR])
+def test_a_step_whose_turn_came_during_an_outage_gets_no_attempt_either(timeout):
+    """No worker was there to begin it, so a cancel or a timeout must not charge, only to refund."""
+    rated = pay.options(rate=loom.Rate("cards", 1, per=HOUR))
+
+    @loom.workflow
+    async def patient(ctx: loom.Context):
+        await rated("a")
+        async with ctx.timeout(timeout) if timeout else nullcontext():
+            await rated("b")
+
+    async def scenario(env, execution):
+        await env.until("w", "parked")
+        await env.stop(env.worker)
+        await asyncio.sleep(2 * HOUR)
+        await execution.cancel()
+        env.work(patient)
+        return await to_its_end(env)
+
+    assert play(scenario, patient)[1] == ["charge a", "refund a"]
+
+
+def test_a_step_whose_worker_died_after_its_turn_is_finished_and_undone():
+    """Its attempt has left no trace in the log."""
+    rated = pay.options(rate=loom.Rate("cards", 1, per=HOUR))
+
+    @loom.workflow
+    async def patient(ctx: loom.Context):
+        await rated("a")
+        await rated("b")
+
+    async def scenario(env, execution):
+        await env.until("w", "parked")
+        await env.stop(env.worker)
+        env.work(patient, crash_at="STEP_COMPLETED")
+        await asyncio.sleep(HOUR + 10)
+        await execution.cancel()
+        env.work(patient)
+        return await to_its_end(env)
+
+    assert play(scenario, patient) == ("cancelled", ["charge a", "charge b", "refund b", "refund a"])
 
 
 @pytest.mark.parametrize("error", [ConnectionError, loom.Fatal, KeyError, asyncio.CancelledError])
@@ -492,6 +536,18 @@ MUTANTS = {
         "_give_up",
         lambda self, step: step in self._unended and self._unended.update({step: True}),
         lambda: test_a_cancel_gives_a_waiting_step_no_attempt({"rate": loom.Rate("cards", 1, per=HOUR)}),
+    ),
+    "no run is idle": (
+        Run,
+        "_is_idle_with_undos",
+        lambda _: False,
+        lambda: test_a_step_whose_turn_came_during_an_outage_gets_no_attempt_either(None),
+    ),
+    "each run is idle": (
+        Run,
+        "_is_idle_with_undos",
+        lambda _: True,
+        test_a_step_whose_worker_died_after_its_turn_is_finished_and_undone,
     ),
     "the log fills up": (Undos, "locate_lack", lambda *_: None, test_a_log_keeps_room_for_its_undos),
     "a fork undoes its original": (

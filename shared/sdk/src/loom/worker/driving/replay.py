@@ -167,6 +167,7 @@ class WorkflowInstance:
             case EventKind.EXECUTION_SUSPENDED:
                 self._compare_park(event, payload)
             case EventKind.EXECUTION_RESUMED:
+                self.undos.is_idle = True
                 self._deliver_resume(event, payload)
             case EventKind.EXECUTION_PATCHED:
                 self.shelf.apply_patch()
@@ -179,11 +180,13 @@ class WorkflowInstance:
             case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
                 self._reset_lost_owners(event)
             case EventKind.CANCEL_HEARD if self._uses_cancel_heard:
+                self.undos.is_idle = "idle" in payload
                 self._request_cancel(Sequence(payload["request"]), Instant(payload["at"]))
             case EventKind.EXECUTION_CANCEL_REQUESTED if not self._uses_cancel_heard:
                 self._request_cancel(event.seq, event.recorded_at)
         if not self.done:  # after the return, other tasks could still change the returned object
             self.run()
+        self.undos.is_idle = False
 
     def run(self) -> None:
         """Run the function until it waits. Raises NotReplaySafe if it has used something that can't be repeated."""

@@ -27,6 +27,7 @@ class Undos:
 
     def __init__(self, commands: Commands, now: Callable[[], datetime]) -> None:
         self.has_begun = False  # the function's own commands are closed
+        self.is_idle = False  # the event that is being applied shows that no attempt is under way
         self.first: Command | None = None
         self._commands = commands
         self._now = now
@@ -124,7 +125,10 @@ class Undos:
         self.first = self._current = None
 
     def _give_up(self, step: Command) -> None:
-        """Note that the function no longer awaits a step. Unless it pauses, only its end shows what it has done."""
+        """Note that the function no longer awaits a step. Unless it pauses, only its end shows what it has done.
+
+        A pause that is over still counts if nobody has begun the next attempt, as during an outage.
+        """
         if step in self._unended and not self._unended[step]:
-            is_pausing = step.retry_at is not None and step.retry_at > self._now().timestamp() * 1000
+            is_pausing = step.retry_at is not None and (self.is_idle or step.retry_at > self._now().timestamp() * 1000)
             self._unended[step] = not is_pausing or step.lost_owners > 0

@@ -109,9 +109,10 @@ def add_duration(event: NewEvent, ran_ms: int) -> NewEvent:
     return replace(event, payload=RawJson(f'{event.payload[:-1]},"ran_ms":{ran_ms}}}'))
 
 
-def cancel_heard(request: Sequence, at: Instant) -> NewEvent:
+def cancel_heard(request: Sequence, at: Instant, *, is_idle: bool = False) -> NewEvent:
     """Build the event that fixes the place in the log where the workflow gets this cancel request."""
-    return NewEvent(kind=EventKind.CANCEL_HEARD, payload=encode({"request": request, "at": at}))
+    idle = {"idle": True} if is_idle else {}
+    return NewEvent(kind=EventKind.CANCEL_HEARD, payload=encode({"request": request, "at": at, **idle}))
 
 
 def patch_applied(name: str) -> NewEvent:

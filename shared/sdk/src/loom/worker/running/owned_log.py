@@ -284,12 +284,12 @@ class OwnedLog:
         self._unwritten.remove_last()
         return True
 
-    async def record_cancel(self, now: Instant) -> None:
-        """Pass the newest cancel request to the workflow function."""
+    async def record_cancel(self, now: Instant, *, is_idle: bool) -> None:
+        """Pass the newest cancel request to the workflow function. `is_idle`: no attempt can be under way."""
         if self._is_write_first:
             return await self.catch_up()
         assert self.cancel_seq is not None
-        await self.record(event_factory.cancel_heard(self.cancel_seq, now))
+        await self.record(event_factory.cancel_heard(self.cancel_seq, now, is_idle=is_idle))
 
     @property
     def has_unwritten(self) -> bool:

@@ -250,6 +250,11 @@ class Run:
         await self._log.release(delay_ms=DEADLINE_DELAY_MS)
         return RunResult.RELEASED
 
+    def _is_idle_with_undos(self) -> bool:
+        """Return whether there are undos, and no attempt runs here or may have been lost with an earlier owner."""
+        instance = self._instance
+        return bool(instance.undos) and not self._attempts.live and not instance.count_lost_owners(self._own.token)
+
     async def _check_crash_loop(self) -> RunResult | None:
         """Return a result if the execution may have killed its last owners, or None to run it here.
 
@@ -313,7 +318,7 @@ class Run:
                 return await self._block_for(overfull)
             if self._log.has_unseen_cancel():
                 self._attempts.note_running()
-                await self._log.record_cancel(self._now())
+                await self._log.record_cancel(self._now(), is_idle=self._is_idle_with_undos())
             elif stop := self._instance.cancels.take_call():
                 await self._others.stop_children(stop)
             elif misfit := self._instance.take_misfit():
