@@ -90,7 +90,8 @@ async def test_schema_of_the_application_is_left_alone(shop, thing):
     await query(shop, f"CREATE {thing}")
 
     with pytest.raises(StoreUnavailable, match="schema event_store, which holds other things"):
-        await loom.embedded(shop).__aenter__()
+        async with loom.embedded(shop):
+            pass
     assert await query(shop, SCHEMA_NAMES) == [("event_store",)]
 
 
