@@ -16,6 +16,7 @@ from loom.testing import run_virtually
 from loom.worker import runner
 from loom.worker import steps as step_module
 from loom.worker.driving.attempts import Attempts
+from loom.worker.driving.leftovers import Leftovers
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects import bugs, commands, fingerprints
 from loom.worker.event_loop import groups
@@ -261,6 +262,7 @@ def do_not_retry_contended_calls(patch: pytest.MonkeyPatch) -> None:
 
 def leave_branches_running(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(WorkflowInstance, "cancel_branches", lambda body: None)
+    patch.setattr(Leftovers, "wind_down", lambda leftovers: True)
 
 
 def keep_slot_while_waiting(patch: pytest.MonkeyPatch) -> None:
