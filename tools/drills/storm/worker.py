@@ -10,6 +10,7 @@ from pathlib import Path
 import loom
 from loom.client.event_store import HttpEventStore
 from loom.embedding import is_database
+from loom.worker.isolation.trial import is_trial
 from loom_cli.frame.command import embed
 from tools.drills.storm.holding import HoldingStore
 from tools.drills.storm.workflows import WORKFLOWS
@@ -20,7 +21,7 @@ POLL_WAIT_MS = 2_000
 
 async def work(url: str, history: Path, lease_ms: int) -> None:
     """Run a worker until it is stopped or killed. With the URL of a database, it holds all services, too."""
-    async with embed(url, leads=True) if is_database(url) else HttpEventStore(url) as server:
+    async with embed(url, leads=not is_trial()) if is_database(url) else HttpEventStore(url) as server:
         store = HoldingStore(server, history)
         worker = loom.Worker(store, WORKFLOWS, ttl_ms=lease_ms, concurrency=CONCURRENCY, poll_wait_ms=POLL_WAIT_MS)
         await worker.run(owns_process=True)
