@@ -50,11 +50,11 @@ RETURNED = {
         "RerunResult", "Resumed", "Sent", "Status", "Why",
     ),
     "loom.testing": ("Crash", "Ending", "Report"),
-    "loom": ("ExecutionRef",),
+    "loom": ("Embedded", "ExecutionRef"),
 }  # fmt: skip
 """Classes that programs get from public calls. Nobody imports them, so they may move to any module of their package."""
 
-NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided", "Embedded"}
+NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided"}
 """Classes that programs import, but only for annotations."""
 
 INTERNAL = {

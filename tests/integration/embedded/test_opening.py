@@ -206,6 +206,8 @@ async def test_failed_opening_leaves_nothing_running(tmp_path, monkeypatch):
         await loom.embedded(f"postgresql://app:hunter2@127.0.0.1:{free_port()}/shop", WORKFLOWS).__aenter__()
     with pytest.raises(WrongLease):
         await loom.embedded(tmp_path, WORKFLOWS, ttl_ms=1).__aenter__()
+    with pytest.raises(StoreUnavailable, match="can't be used"):
+        await loom.embedded(tmp_path / "lock").__aenter__()
     monkeypatch.setenv("LOOM_KEEP_COMPLETED", "soon")
     with pytest.raises(ValueError, match="LOOM_KEEP_COMPLETED"):
         loom.embedded(tmp_path).start()

@@ -60,7 +60,9 @@ async def test_mounted_console_keeps_its_prefix(tmp_path, key):
         await throw_party(engine.client)
         login = await http.post("/ops/loom/console/login", data={"key": key})
         page = await http.get(urljoin(str(login.url), login.headers["location"]), follow_redirects=True)
+        execution = await http.get("/ops/loom/console/executions/default/party")
 
+    assert "http://shop.test/ops/loom/v1/namespaces/" in execution.text
     assert (page.status_code, page.url.path.startswith("/ops/loom/console")) == (200, True)
     assert [cookie.path for cookie in http.cookies.jar] == ["/ops/loom/console"]
 
@@ -84,7 +86,7 @@ def test_prefix_is_removed_only_if_the_framework_has_left_it(root, path, left):
     """Some frameworks remove it themselves. Their own members of the request are dropped."""
     scope = {"type": "http", "root_path": root, "path": path, "raw_path": path.encode(), "router": object()}
 
-    assert remove_prefix(scope) == {"type": "http", "path": left, "raw_path": left.encode()}
+    assert remove_prefix(scope) == {"type": "http", "path": left, "raw_path": left.encode(), "app_root_path": root}
 
 
 @pytest.mark.parametrize(("host", "dev"), [("127.0.0.1", ""), ("0.0.0.0", "1")])
@@ -128,17 +130,23 @@ async def run(capsys, *words):
 
 
 async def test_commands_take_the_url_of_the_database(url, capsys, monkeypatch):
-    """They reach timers and retention, too, and never print a URL that is in the environment."""
+    """They reach timers and retention, too, and never print the URL."""
     monkeypatch.setenv("LOOM_URL", f"{url}?password=hunter2")
     async with loom.embedded(url, WORKFLOWS) as client:
         await client.start(party.options(id="p"))
         results = [
             await run(capsys, *words.split())
-            for words in ("why p", "send p guest Ada", f"result p --timeout {PATIENCE_S} --json", "policy sweep")
+            for words in (
+                f"why p --url {url}?password=hunter2&sslmode=disable",
+                "send p guest Ada",
+                f"result p --timeout {PATIENCE_S} --json",
+                "policy sweep",
+            )
         ]
 
     assert [code for code, _ in results] == [0] * 4, results
     assert "Hello, Ada!" in json.dumps(json.loads(results[2][1]))
+    assert "--url DATABASE_URL" in results[0][1]
     assert "hunter2" not in str(results)
 
 

@@ -4,8 +4,11 @@ import asyncio
 import os
 import subprocess
 import sys
+from contextlib import suppress
 from pathlib import Path
+from subprocess import PIPE
 
+import httpx
 import pytest
 
 import loom
@@ -13,9 +16,11 @@ from loom_embedded.stand_by import MARK
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ
 from tests.fixtures.cli.processes import loom as run_loom
+from tests.fixtures.console_forms import write_keys
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.embedded import WORKFLOWS, empty_database, party, read_leaders
 from tests.fixtures.paths import ROOT
+from tests.fixtures.postgres import free_port
 from tests.fixtures.stack import migrate, running_stack
 from tools.drills.release.rolling_restart import FRAMEWORKS, restart_under_load
 
@@ -35,6 +40,13 @@ if os.fork() == 0:
     print(loom.wait(throw_party(engine.client, "child")))
     sys.exit()
 print(os.waitstatus_to_exitcode(os.wait()[1]), loom.wait(throw_party(engine.client, "parent")))
+"""
+
+WEB = """
+import os, loom
+from contextlib import asynccontextmanager
+from fastapi import FastAPI
+from tests.fixtures.embedded import party as order
 """
 
 KILLS = """
@@ -81,6 +93,48 @@ def test_example_of_the_readme_runs(tmp_path):
     assert (result.stdout, result.stderr) == ("Hello, Ada!\n", "")
 
 
+async def test_open_pages_dont_keep_uvicorn_from_stopping(tmp_path):
+    """Each response ends in order. A client that waits for a result learns that it is still open."""
+    (manual,) = list_blocks("docs/embedded.md", "FastAPI")
+    (tmp_path / "web.py").write_text(WEB + manual)
+    port, key = free_port(), write_keys(tmp_path / "keys", ada="read,start")["ada"]
+    variables = environ(PYTHONPATH=str(ROOT), DATABASE_URL="data", LOOM_ACCESS_KEYS="keys")
+    words = ["-m", "uvicorn", "web:app", f"--port={port}"]
+    server = await asyncio.create_subprocess_exec(sys.executable, *words, cwd=tmp_path, env=variables, stderr=PIPE)
+    http = httpx.AsyncClient(base_url=f"http://127.0.0.1:{port}/loom", timeout=PATIENCE_S, trust_env=False)
+    http.headers["Authorization"], api, streams = (
+        f"Bearer {key}",
+        "/v1/namespaces/default",
+        {"Accept": "text/event-stream"},
+    )
+
+    async def start():
+        with suppress(httpx.TransportError):
+            return (await http.post(f"{api}/workflows/party?id=p", json=[])).is_success
+
+    try:
+        await until(start)
+        waiting = asyncio.create_task(http.get(f"{api}/executions/p/result?wait=5m"))
+        async with (
+            http.stream("GET", "/console", headers=streams) as page,
+            http.stream("GET", f"{api}/executions/p/updates", headers=streams) as updates,
+        ):
+            server.terminate()
+            async with asyncio.timeout(PATIENCE_S):
+                *_, result, (_, log) = await asyncio.gather(
+                    page.aread(), updates.aread(), waiting, server.communicate()
+                )
+    finally:
+        await http.aclose()
+        with suppress(ProcessLookupError):
+            server.kill()
+        await server.wait()
+
+    assert (page.status_code, updates.status_code, result.status_code) == (200, 200, 202)
+    assert b"Application shutdown complete" in log
+    assert b"ERROR" not in log
+
+
 def test_forked_process_opens_its_own_and_leaves_the_parent_working(url, tmp_path):
     """Before that, it gets an error that names the fix."""
     result = run_python(tmp_path, FORKS, url)
@@ -95,7 +149,7 @@ def test_execution_that_kills_two_processes_waits_for_loom_run(url, tmp_path):
     codes = [run_python(tmp_path, KILLS, url).returncode for _ in range(3)]
     needs = run_loom("needs", "--url", url, cwd=tmp_path).stdout
     words = [*LOOM, "run", "main.py", "--lease", "4s"]
-    with subprocess.Popen(words, cwd=tmp_path, env=environ(LOOM_URL=url), stderr=subprocess.PIPE) as worker:
+    with subprocess.Popen(words, cwd=tmp_path, env=environ(LOOM_URL=url), stderr=PIPE) as worker:
         try:
             result = run_loom("result", "r", "--url", url, cwd=tmp_path).stdout
         finally:

@@ -35,7 +35,7 @@ SECTIONS = {
     "steps": "loom.step Step loom.Retry loom.Rate loom.this_step ThisStep Checkpoint loom.hooks.*",
     "clients": "loom.Client Execution loom.wait loom.Outbox loom.reruns.*",
     "schedules": "loom.Cron loom.Every Schedule Firing loom.flow.*",
-    "workers": "loom.run_worker loom.Worker *.Warm loom.embedded loom.Embedded",
+    "workers": "loom.run_worker loom.Worker *.Warm loom.embedded Embedded",
     "codecs": "loom.Codec *.KeyedCodec",
     "testing": "loom.testing.Loom loom.testing.[a-z]* loom.testing.* Report Crash Ending",
     "responses": "Outcome Head Status Why Reason Cause LogEvent StepUpdate OpenApproval [A-Z]*",

@@ -59,5 +59,5 @@ async def _open_folder(folder: Path) -> AsyncIterator[Sequence[Service]]:
         raise StoreUnavailable(
             f"{folder} is in use by {held}, and SQLite allows only one process: use Postgres for several"
         ) from None
-    except UnknownFile as error:
+    except (UnknownFile, FileExistsError, NotADirectoryError) as error:
         raise StoreUnavailable(f"{folder} can't be used: {error}") from None

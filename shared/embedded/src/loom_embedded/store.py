@@ -13,6 +13,7 @@ from starlette.types import Receive, Scope, Send
 
 from loom.client.loop_thread import LoopThread
 from loom.kernel import calls as c
+from loom_embedded.host_request import HostRequest
 from loom_embedded.options import Options
 from loom_embedded.process import Cluster, Process, open_data, run_services
 from loom_servicekit.database.urls import check_url
@@ -73,8 +74,9 @@ class EmbeddedStore:
 
     async def respond(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Let the console or the REST API respond to a request of the application's ASGI server."""
-        loop = asyncio.get_running_loop()
-        await self._thread.run(lambda process: process.web.respond(scope, _bind(receive, loop), _bind(send, loop)))
+        request = HostRequest(receive, send)
+        await self._thread.run(lambda process: process.web.respond(scope, request.receive, request.send))
+        await request.finish()
 
     async def _claim(self, process: Process, call: Any, hung_up: asyncio.Event) -> Any:
         """After `end_claims`, ask once more with the same secret: a write may have claimed for the poll meanwhile."""
@@ -98,12 +100,3 @@ class _Timers:
 
 def _carry_out(process: Process, call: c.Call[Any], hung_up: asyncio.Event) -> Awaitable[Any]:
     return process.calls.carry_out(call, hung_up)
-
-
-def _bind(function: Callable[..., Awaitable[A]], loop: asyncio.AbstractEventLoop) -> Callable[..., Awaitable[A]]:
-    """Return a function for another thread, which awaits `function` on its own `loop`."""
-
-    async def call(*arguments: Any) -> A:
-        return await function(*arguments)
-
-    return lambda *arguments: asyncio.wrap_future(asyncio.run_coroutine_threadsafe(call(*arguments), loop))

@@ -30,7 +30,7 @@ BACKLOG = 512
 BIND_MS = 1_000
 NO_KEYS = "Loom's console and REST API need keys: set LOOM_ACCESS_KEYS to a file that `loom key create` wrote"
 
-_KEPT = ("type", "asgi", "http_version", "method", "scheme", "query_string", "headers", "client", "server")
+_KEPT = ("type", "http_version", "method", "scheme", "query_string", "headers", "client", "server")
 """The members of a request that don't belong to the application's framework."""
 
 
@@ -72,7 +72,11 @@ def remove_prefix(scope: Scope) -> Scope:
             path.removeprefix(prefix) or "/",
             b"/" + b"/".join(raw_path.split(b"/")[prefix.count("/") + 1 :]),
         )
-    return {name: scope[name] for name in _KEPT if name in scope} | {"path": path, "raw_path": raw_path}
+    return {name: scope[name] for name in _KEPT if name in scope} | {
+        "path": path,
+        "raw_path": raw_path,
+        "app_root_path": prefix,  # for the commands that the console shows
+    }
 
 
 class Port:

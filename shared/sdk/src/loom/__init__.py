@@ -6,7 +6,7 @@ from loom.client.executions import Client
 from loom.client.timings import Cron, Every
 from loom.client.values import Codec
 from loom.client.workflow_ref import workflow_ref
-from loom.embedding import Embedded, embedded
+from loom.embedding import embedded
 from loom.errors import (
     ChildFailed,
     Detached,
@@ -34,7 +34,6 @@ __all__ = [
     "Context",
     "Cron",
     "Detached",
-    "Embedded",
     "Every",
     "ExecutionFailed",
     "Fatal",

@@ -131,6 +131,7 @@ def point_at(commands: Commands, url: str | None, namespace: str | None = None) 
     """Return the commands for this server and namespace. None means that of the environment.
 
     They name both, unless all shells have the same default: a variable may be set for one command, or in one terminal.
+    A placeholder stands for the URL of a database.
     """
     usual_url, usual_namespace = os.environ.get("LOOM_URL", DEFAULT_URL), os.environ.get("LOOM_NAMESPACE", "default")
     url, namespace = url or usual_url, namespace or usual_namespace
@@ -138,7 +139,7 @@ def point_at(commands: Commands, url: str | None, namespace: str | None = None) 
     is_implied = url == usual_url.rstrip("/") and (url == DEFAULT_URL or may_be_secret)
     return replace(
         commands,
-        url=None if is_implied else url,
+        url=None if is_implied else "DATABASE_URL" if is_database(url) else url,
         namespace=None if namespace == usual_namespace == "default" else namespace,
     )
 

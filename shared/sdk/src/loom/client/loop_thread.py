@@ -18,7 +18,7 @@ R = TypeVar("R")
 
 FINISH_S = 10.0  # for work that outlasts the context manager's exit; it is cancelled afterwards
 
-CLOSED = "this embedded Loom isn't open: call its start(), or use it inside `with` or `async with`"
+CLOSED = "this embedded Loom isn't open yet, or has closed: use it after its start(), or inside `with` or `async with`"
 FORKED = (
     "this embedded Loom was opened before the process forked, and its threads stayed with the parent: "
     "call its start() after the fork, such as in gunicorn's hook post_worker_init, or don't use --preload"
