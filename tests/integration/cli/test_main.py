@@ -159,7 +159,7 @@ def test_an_env_file_may_have_any_text_in_an_ascii_locale(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("url", ["postgresql://ada:hid den#\\/hidden@db/loom", "postgresql://db/loom?password=hidden"])
-@pytest.mark.parametrize("line", ["doctor URL", "doctor --url URL", "doctor --database=URL", "features URL"])
+@pytest.mark.parametrize("line", ["doctor URL", "dev --port URL", "doctor --database=URL", "features URL"])
 async def test_a_usage_error_does_not_print_the_password_of_a_url(
     shell: Shell, line: str, url: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -171,3 +171,10 @@ async def test_a_usage_error_does_not_print_the_password_of_a_url(
     assert "postgresql://…" in message
     assert "hid" not in message
     assert "begins with -" not in message
+
+
+def test_a_malformed_url_of_an_embedded_loom_is_not_printed(tmp_path: Path) -> None:
+    """The error says how to encode the password."""
+    result = loom("list", "--url", "postgresql://ada:hid den#/hidden@db/loom", cwd=tmp_path)
+
+    assert (result.returncode, "percent-encode" in result.stderr, "hid" in result.stderr) == (2, True, False)

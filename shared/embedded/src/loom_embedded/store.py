@@ -13,6 +13,7 @@ from starlette.types import Receive, Scope, Send
 
 from loom.client.loop_thread import LoopThread
 from loom.kernel import calls as c
+from loom.stores.event_store import SharedStore
 from loom_embedded.host_request import HostRequest
 from loom_embedded.options import Options
 from loom_embedded.process import Cluster, Process, open_data, run_services
@@ -21,7 +22,7 @@ from loom_servicekit.database.urls import check_url
 A = TypeVar("A")
 
 
-class EmbeddedStore:
+class EmbeddedStore(SharedStore):
     """An `EventStore` whose services run on a thread of their own, while it is open. Any event loop may call it.
 
     It also takes the calls of retention and timers. `open_cluster` is called on that thread.

@@ -13,6 +13,7 @@ from loom.client.polls import Polls, is_poll
 from loom.client.transport import Transport
 from loom.kernel.calls import Call, ReadEvents
 from loom.retention.paths import PATHS as FORWARDED
+from loom.stores.event_store import SharedStore
 from loom.stores.surfaces import Surface
 from loom.wire.paths import BY_CALL
 
@@ -21,7 +22,7 @@ A = TypeVar("A")
 _PATH_OF = BY_CALL | {path.call: path for path in FORWARDED}
 
 
-class HttpEventStore:
+class HttpEventStore(SharedStore):
     """An `EventStore` that calls the REST API at `url`. It also makes retention's calls, which that API forwards.
 
     `key`: an API key. Defaults to LOOM_API_KEY, or to the content of the file in LOOM_API_KEY_FILE. `transport`: sends

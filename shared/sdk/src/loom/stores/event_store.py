@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from typing import Any, Protocol, TypeVar, runtime_checkable
 
@@ -24,10 +25,10 @@ class EventStore(Protocol):
         """Make a call and return its answer: `started = await store.ask(Start(..))`. Raises a LoomError if it fails."""
 
 
-@runtime_checkable
-class SharedStore(EventStore, Protocol):
+class SharedStore(ABC):
     """A store that outlives this process, and that others use, too. A test's store in memory isn't one."""
 
+    @abstractmethod
     def clone(self) -> EventStore | None:
         """Return the store for another thread's event loop, or None if it can't be used there."""
 
