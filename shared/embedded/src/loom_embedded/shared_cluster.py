@@ -12,6 +12,7 @@ from loom_embedded.cluster import Storage, build_services, read_cluster_settings
 from loom_embedded.options import Options
 from loom_embedded.schemas import SCHEMAS
 from loom_embedded.stand_by import MARK, StandByStore
+from loom_event_store.postgres.warm_up import warm_up
 from loom_retention.schema import SCHEMA as RETENTION
 from loom_servicekit.database import guest
 from loom_servicekit.database.notifications import Listener
@@ -38,6 +39,8 @@ async def open_shared_cluster(
         await guest.prepare_schemas(
             pool, url, SCHEMAS, creates=options.creates, migrates=options.migrates and is_direct
         )
+        if options.leads:
+            await warm_up(pool)
         bus = PostgresBus(pool)
         listeners = [Listener(url, own, CHANNEL, bus.receive, bus.note_gap)] if own else []
         storage = Storage(store=store, timers=tables_in(pool, TIMERS), retention=tables_in(pool, RETENTION))

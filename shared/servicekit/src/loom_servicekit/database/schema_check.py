@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 
 from loom import metrics
@@ -28,15 +28,18 @@ log = logging.getLogger(__name__)
 EVERY_MS = 1_000
 UNCHECKED = "not checked yet"
 
+WarmUp = Callable[[Database], Awaitable[None]]
+"""Prepares the connections to a migrated database, before the service is ready."""
+
 
 @asynccontextmanager
 async def migrated_database(
-    url: str, schemas: Sequence[Schema], *, pooler: Pooler = "session"
+    url: str, schemas: Sequence[Schema], *, pooler: Pooler = "session", warm_up: WarmUp | None = None
 ) -> AsyncIterator[tuple[Database, Service]]:
     """Yield the database, which may still be down, and a check that is unready until it has these schemas."""
     database = await open_pool(url, pooler=pooler, wait=True)
     try:
-        check = SchemaCheck(database, schemas)
+        check = SchemaCheck(database, schemas, warm_up=warm_up)
         yield database, Service(name="database", background=(check,))
     finally:
         await database.close()
@@ -48,7 +51,10 @@ class SchemaCheck:
     The database may have newer migrations, too. It is also unready while a table lacks one of its keys.
     """
 
-    def __init__(self, database: Database, schemas: Sequence[Schema], *, every_ms: int = EVERY_MS) -> None:
+    def __init__(
+        self, database: Database, schemas: Sequence[Schema], *, every_ms: int = EVERY_MS, warm_up: WarmUp | None = None
+    ) -> None:
+        self._warm_up = warm_up
         self._database = database
         self._schemas = schemas
         self._needed = {schema.name: len(migrations_of(schema)) for schema in schemas}
@@ -94,6 +100,8 @@ class SchemaCheck:
         problem = different or damaged or (f"run `loom migrate`: {', '.join(behind)}" if behind else None)
         if self._problem and not problem:
             await self._database.renew()  # older connections don't have the role's new settings
+            if self._warm_up:
+                await self._warm_up(self._database)
         self._problem = problem
         return None
 

@@ -17,6 +17,7 @@ from loom_servicekit.settings import Pooler
 
 if TYPE_CHECKING:
     from loom_servicekit.database.postgres import Database
+    from loom_servicekit.database.schema_check import WarmUp
 
 log = logging.getLogger(__name__)
 
@@ -36,7 +37,7 @@ class StorageSettings(Protocol):
 
 @asynccontextmanager
 async def open_storage(
-    settings: StorageSettings, schema: Schema, *, sqlite: str | None = None
+    settings: StorageSettings, schema: Schema, *, sqlite: str | None = None, warm_up: WarmUp | None = None
 ) -> AsyncIterator[tuple[SqliteFile | Database, tuple[Service, ...]]]:
     """Yield the file or the database, and for a database a check that is unready until it is migrated.
 
@@ -55,7 +56,8 @@ async def open_storage(
     from loom_servicekit.database.schema_check import migrated_database
 
     log.info("%s stores its data in Postgres, at LOOM_DB_URL", schema.name)  # any part of a URL may be a password
-    async with migrated_database(settings.db_url, [schema], pooler=settings.db_pooler) as (database, check):
+    opened = migrated_database(settings.db_url, [schema], pooler=settings.db_pooler, warm_up=warm_up)
+    async with opened as (database, check):
         yield database, (check,)
 
 
