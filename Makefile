@@ -65,8 +65,8 @@ ARGS         ?=
 pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
-LONG := test-slow test-brokers test-databases test-s3 test-dumps test-versions chart agents laws conformance access boot-storm \
-        failover frozen limits asks killpoints neighbours upgrade fuzz soak storm
+LONG := test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions chart agents laws conformance \
+        access boot-storm failover frozen limits asks killpoints neighbours upgrade fuzz soak storm
 
 # How long `make laws` runs the simulation.
 MINUTES       ?= 15
@@ -77,7 +77,7 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
 bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dist dumps failover fuzz jaeger limits record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
@@ -174,6 +174,9 @@ test-s3: $(STAMP) ## Run the archive on SeaweedFS, a server with the API of S3, 
 
 test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
 	$(call pytest,tests/long/test_upgraded.py)
+
+test-embedded: $(STAMP) ## Run the SDK's tests with each call going through the thread and the routes of an embedded Loom
+	$(call pytest,tests/unit/sdk tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py) -p tests.fixtures.sdk.through_embedded
 
 test-versions: $(STAMP) ## Run Loom with the oldest and newest Python and libraries; ARGS=--short leaves out the SDK's tests
 	@$(BIN)/python -m tools.drills.versions $(ARGS)
