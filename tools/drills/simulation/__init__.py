@@ -9,6 +9,7 @@ A seed gives a *story*: random programs, and what an operator does to them. The 
 | `workflows.py` | The workflow that runs a program, and its steps |
 | `operator.py` | The operator, who carries out the actions |
 | `world.py`, `store.py` | Loom's real services and workers, and the faults between them |
+| `embedded.py` | The same as embedded processes, for a quarter of the stories |
 | `ledger.py` | The record of all that has happened, which Loom can't touch |
 | `laws/` | The statements that must hold for every ledger |
 | `trials.py`, `shrinking.py` | The run of a story, and the search for a shorter one that fails too |

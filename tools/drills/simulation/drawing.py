@@ -79,6 +79,7 @@ class _Author:
             keep=self._one_of(0, 0, 0, 0, 10),
             old_rules=self._chance(0.1) and not self._has_undo,
             short_logs=self._short_logs,
+            embedded=self._chance(0.25),
             seed=self._seed,
         )
 

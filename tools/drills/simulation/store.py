@@ -31,11 +31,12 @@ def draw(*facts: object) -> float:
 
 
 class WatchedStore(MemoryEventStore):
-    """The store in memory. It holds polls for work, as a server does, and calls `on_hint` after writing a hint."""
+    """The store in memory. It `holds_polls` for work, as a server does, and calls `on_hint` after writing a hint."""
 
     def __init__(self, story: Story, ledger: Ledger) -> None:
         super().__init__(LoopClock(), limits=SHORT_LOGS if story.short_logs else None, rng=Random(story.seed))
         self.on_hint: Callable[[], None] = lambda: None
+        self.holds_polls = True
         self._ledger = ledger
         self._changed = asyncio.Event()
         self._previewed: tuple[c.Rerun | None, c.RerunPreview | None] = None, None
@@ -55,7 +56,7 @@ class WatchedStore(MemoryEventStore):
         found = await super().ask(call)
         with suppress(TimeoutError):
             async with asyncio.timeout(call.wait_ms / 1000):
-                while not found.items:
+                while self.holds_polls and not found.items:
                     await self._changed.wait()
                     found = await super().ask(call)
         return found
@@ -159,7 +160,7 @@ class Link:
     def __init__(self, store: WatchedStore, story: Story) -> None:
         self.is_cut = False
         self.doom: tuple[KillWorker, Callable[[], None]] | None = None
-        self._store = store
+        self.store = store
         self._story = story
 
     async def ask(self, call: c.Call[Any]) -> Any:
@@ -170,9 +171,9 @@ class Link:
             await self._meet_doom(call)
         if self.is_cut:
             raise StoreUnavailable("the process was killed")
-        if is_write and self._story.lossy and draw(self._story.seed, name, self._store.rows.now()) < RETRIED_SHARE:
-            await self._store.ask(call)
-        return await self._store.ask(call)
+        if is_write and self._story.lossy and draw(self._story.seed, name, self.store.rows.now()) < RETRIED_SHARE:
+            await self.store.ask(call)
+        return await self.store.ask(call)
 
     async def _meet_doom(self, call: c.Call[Any]) -> None:
         if self.doom is None or not type(call).__name__.startswith(self.doom[0].call):
@@ -183,4 +184,4 @@ class Link:
             self.is_cut = True
             kill()
             if action.written:
-                await self._store.ask(call)
+                await self.store.ask(call)

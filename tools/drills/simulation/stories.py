@@ -170,6 +170,7 @@ class Story:
     `lossy`: hints get lost or repeated, and calls are retried. `seed` decides which. `codec`: one with a key for each
     order, or also with a random nonce. `keep`: the seconds until retention deletes what has completed, 0 for never.
     `old_rules`: the first order begins before the newest feature gate is on. `short_logs`: a map can overfill a log.
+    `embedded`: each worker's process has services of its own.
     """
 
     actions: tuple[Action, ...] = ()
@@ -180,4 +181,5 @@ class Story:
     keep: int = 0
     old_rules: bool = False
     short_logs: bool = False
+    embedded: bool = False
     seed: int = 0

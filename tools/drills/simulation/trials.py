@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import warnings
+from contextlib import nullcontext
 from dataclasses import dataclass
 
 from loom.testing import run_virtually
+from tools.drills.simulation.embedded import EmbeddedWorld, isolate_processes
 from tools.drills.simulation.ledger import Ledger
 from tools.drills.simulation.operator import Operator
 from tools.drills.simulation.reports import Reports, read_reports
@@ -27,7 +29,7 @@ def play(story: Story) -> Trial:
     ledger = Ledger()
 
     async def run() -> Reports:
-        world = World(story, ledger)
+        world = (EmbeddedWorld if story.embedded else World)(story, ledger)
         operator = Operator(world, ledger)
         await world.start()
         try:
@@ -38,6 +40,6 @@ def play(story: Story) -> Trial:
         finally:
             await world.stop()
 
-    with isolate(ledger), warnings.catch_warnings():
+    with isolate(ledger), isolate_processes() if story.embedded else nullcontext(), warnings.catch_warnings():
         warnings.simplefilter("ignore", RuntimeWarning)  # of coroutines that a cancelled program never awaits
         return Trial(story, ledger, run_virtually(run))

@@ -17,6 +17,7 @@ import loom
 from loom.errors import Contended
 from loom.kernel.model.hints import Envelope
 from loom.retention.policies import RetentionPolicy
+from loom.stores.event_store import EventStore
 from loom.stores.timer_store import MemoryTimerStore
 from loom.subjects import KeyedCodec, Shredded
 from loom.testing.virtual_time import LoopClock
@@ -26,7 +27,7 @@ from loom_retention.app import build_service as build_retention
 from loom_retention.policy import Policies
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.bus.in_process import InProcessBus
-from loom_servicekit.bus.port import PublishResult
+from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.service import Lifecycle, Service
 from loom_supervisor.app import build_redriver
@@ -118,8 +119,16 @@ class World:
 
     def _start_worker(self) -> None:
         link = Link(self.store, self.story)
-        worker = loom.Worker(
-            link,
+        worker, task = self._run_worker(link)
+        self._workers.append((worker, link, task))
+
+    def _run_worker(self, link: Link) -> tuple[loom.Worker, asyncio.Task[None]]:
+        worker = self._build_worker(link)
+        return worker, self.spawn(worker.run())
+
+    def _build_worker(self, store: EventStore) -> loom.Worker:
+        return loom.Worker(
+            store,
             [self.shop.build_workflow(self._deploys)],
             ttl_ms=LEASE_MS,
             concurrency=100,
@@ -128,27 +137,32 @@ class World:
             warm=Warm(events_min=0) if self.story.warm else None,
             rng=Random(next(self._processes)),
         )
-        self._workers.append((worker, link, self.spawn(worker.run())))
 
     async def _start_services(self) -> None:
         link, number = Link(self.store, self.story), next(self._processes)
         owner = f"process-{number}"
         relay = Relay(link, self.store, self._bus, owner, is_alone=True, monotonic=read_time, clock=LoopClock())
         self.store.on_hint = relay.wake
-        shared = {"store": link, "timers": self.timers, "bus": self._bus, "owner": owner, "rng": Random(number)}
+        services = [*self._build_services(link, self._bus, number), Service(name="relay", background=(relay,))]
+        self._services = Lifecycle(services), link
+        await self._services[0].start()
+
+    def _build_services(self, store: EventStore, bus: MessageBus, number: int) -> list[Service]:
+        """Build the supervisor, timers and retention of a process."""
+        owner = f"process-{number}"
+        shared = {"store": store, "timers": self.timers, "bus": bus, "owner": owner, "rng": Random(number)}
         services = [
             build_supervisor(SupervisorSettings(dev=True, sweep_ms=SWEEP_MS, audit_events_per_s=0), **shared),
             build_timers(
                 TimersSettings(dev=True, sweep_ms=SWEEP_MS, poll_ms=SWEEP_MS),
-                redrivers=[build_redriver(link)],
+                redrivers=[build_redriver(store)],
                 **shared,
             ),
-            Service(name="relay", background=(relay,)),
         ]
         if self.story.keep:
-            services.append(build_retention(self._choose_retention(), store=link, catalogue=NoCatalogue(), owner=owner))
-        self._services = Lifecycle([*map(_drop_heartbeats, services)]), link
-        await self._services[0].start()
+            settings = self._choose_retention()
+            services.append(build_retention(settings, store=store, catalogue=NoCatalogue(), owner=owner))
+        return [*map(_drop_heartbeats, services)]
 
     async def _stop_services(self) -> None:
         if self._services is not None:
