@@ -57,13 +57,17 @@ async def test_cases_of_mutants_pass_without_a_fault(case: str) -> None:
     assert not await fails_case(SOUND, CASES[case])
 
 
-async def test_surviving_mutant_is_reported_and_fails_the_run(capsys: pytest.CaptureFixture[str]) -> None:
+async def test_surviving_mutant_is_reported_and_fails_the_run(capsys, monkeypatch) -> None:
     """`make conformance` fails if no case notices a mutant, or another case than the named one."""
+    few = {id: case for id, case in CASES.items() if id == SOUND.case or id.startswith("timer")}
+    monkeypatch.setattr("tools.drills.conformance.mutant_runs.CASES", few)
     misplaced = Mutant(name="misplaced", case=SOUND.case, timers=EarlyTimers)
 
     assert not await kill(SOUND)
     assert not await kill(misplaced)
-    assert "mutant none: survived" in capsys.readouterr().out
+    printed = capsys.readouterr().out
+    assert "mutant none: survived" in printed
+    assert "mutant misplaced: killed by" in printed
 
 
 def test_failed_or_missing_case_fails_the_run() -> None:

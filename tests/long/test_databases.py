@@ -17,7 +17,7 @@ ON_POSTGRES = (
     "tests/integration/providers",
 )
 ON_SQLITE = (
-    "tests/conformance/test_sqlite.py",
+    "tests/system/conformance/test_sqlite.py",
     "tests/compatibility/dumps/test_sqlite_upgrades.py",
     "tests/integration/retention/test_store.py",
     "tests/integration/timers/test_store.py",

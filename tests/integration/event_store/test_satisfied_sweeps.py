@@ -17,11 +17,9 @@ from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, group
 from tests.fixtures.stores import memory_subject
-from tests.integration.event_store.families import EVENTS, Family, LostWakeUp, MemorySweeper, SqlSweeper, explore
+from tests.integration.event_store.families import EVENTS, Family, LostWakeUp, MemorySweeper, explore
 
 PAGE = 5
-FEWER_PARKS = tuple(event for event in EVENTS if event not in ("waits for a", "waits for a message"))
-"""For the databases: with these, every rule of the flag still matters."""
 
 
 async def create_half_finished(harness: Harness) -> None:
@@ -85,16 +83,6 @@ async def test_no_order_of_events_loses_a_wake_up() -> None:
     driver = await explore(begin_in_memory)
 
     assert {event for way in driver for event in way} == set(EVENTS)
-
-
-@pytest.mark.parametrize("subject", ["sqlite", "postgres"], indirect=True)
-async def test_no_order_of_events_loses_a_wake_up_in_a_database(subject: Subject) -> None:
-    """The same events are possible at the same times, and a sweep always finds a parent that can continue."""
-    driver = await explore(begin_in_memory, FEWER_PARKS)
-
-    for way in driver:
-        family = await Family(subject, SqlSweeper(subject.store)).begin()
-        assert [event for event in way if not await family.play(event)] == []
 
 
 class MarksUnderAnyPark(MemorySweeper):

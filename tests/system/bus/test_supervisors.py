@@ -23,7 +23,7 @@ from tests.fixtures.bus.ground import open_topics, read_group, read_lag, running
 from tests.fixtures.bus.waiting import LOOK_S, until
 from tests.fixtures.kafka import Kafka
 from tests.fixtures.ports import keepable_ports
-from tests.integration.bus.test_effects import READ, KafkaCluster, park_parent_on_child
+from tests.system.bus.test_effects import READ, KafkaCluster, park_parent_on_child
 
 GROUP = "loom-supervisor"
 PARENTS = 60

@@ -27,8 +27,8 @@ from loom.worker.running.run import Run
 from loom.worker.running.step_ends import StepEnds
 from loom.worker.step_calls.places import Seat
 from tests.fixtures.sdk.programs import Op, play
-from tests.integration.sdk import test_worker_watchdog as watchdog
 from tests.system.sdk import test_replay_laws as laws
+from tests.system.sdk import test_worker_watchdog as watchdog
 from tests.unit.sdk import test_step_calls as calls
 from tests.unit.sdk import test_worker_bugs as blocks
 from tests.unit.sdk import test_worker_claims as claims

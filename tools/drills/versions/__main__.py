@@ -18,7 +18,11 @@ from tools.drills.release.quick_start import Broken
 from tools.drills.versions.environments import ENVIRONMENTS, Environment, add_test_libraries, install
 from tools.drills.versions.first_workflow import check_commands, check_openapi, check_program
 
-SDK_TESTS = ("tests/unit/sdk", "tests/integration/sdk", "tests/system/sdk/test_agents.py")
+SDK_TESTS = (
+    "tests/unit/sdk",
+    "tests/integration/sdk",
+    *(f"tests/system/sdk/test_{name}.py" for name in ("agents", "worker_forks", "worker_process", "worker_watchdog")),
+)
 
 
 def main() -> int:

@@ -1,0 +1,3 @@
+from tests.integration.embedded.conftest import data, url, without_settings
+
+__all__ = ["data", "url", "without_settings"]

@@ -1,0 +1,3 @@
+from tests.integration.tracing.conftest import spans
+
+__all__ = ["spans"]
