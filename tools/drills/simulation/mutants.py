@@ -91,7 +91,7 @@ MUTANTS = {
     ),
     "shelf with other results": Mutant(
         "results_are_their_own",
-        872,
+        13632,
         _change_shelf(
             lambda shelf: {
                 "items": {at: replace(item, result=item.result and '"other"') for at, item in shelf.items.items()}
@@ -126,7 +126,7 @@ MUTANTS = {
     "rerun that asks under the old key": Mutant("decisions_answer_their_question", 30, _REUSE_KEYS),
     "missed times without a record": Mutant(
         "scheduled_times_are_used_or_reported",
-        42,
+        146,
         _change_result(firing_plans, "_catch_up", lambda call: replace(call, missed_until=None) if call.time else call),
     ),
     "start compared by its bytes": Mutant(
