@@ -21,7 +21,13 @@ CREATE OR REPLACE FUNCTION timers.loom_now() RETURNS bigint LANGUAGE sql STABLE 
 def shift_clock(offset: str) -> dict[str, str]:
     """Return the variables with which a process lives at another time, such as `-5y` or `+60`, through libfaketime."""
     library = subprocess.check_output(["faketime", "-m", "-f", offset, "printenv", "LD_PRELOAD"], text=True).strip()
-    return {"LD_PRELOAD": library, "FAKETIME": offset, "FAKETIME_DONT_FAKE_MONOTONIC": "1", "NO_FAKE_STAT": "1"}
+    return {
+        "LD_PRELOAD": library,
+        "FAKETIME": offset,
+        "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+        "FAKETIME_FORCE_MONOTONIC_FIX": "0",  # it disturbs the timed waits for the GIL, and threads then crawl
+        "NO_FAKE_STAT": "1",
+    }
 
 
 async def advance_database(server: Postgres, database: str, seconds: int) -> None:
