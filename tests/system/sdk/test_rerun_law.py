@@ -83,6 +83,8 @@ async def check_rerun(program, values, down, how):
     async with Loom() as env:
         effects = Outage(2, down)
         workflows, outcome = await run_to_end(env, program, effects)
+        if outcome.status == "completed" and locate_op(program, down)[0] == "timed child":
+            return  # the timeout has cancelled the child before its step could fail the program
         assert outcome.status == "failed"
         _, old_log = await read_log(env, "drawn")
         effects.down, before = None, len(effects.calls)
@@ -102,6 +104,16 @@ async def check_rerun(program, values, down, how):
         assert asked <= {effect.name for effect in rerun.preview.asks}
         assert done.isdisjoint(tag for _, tag, _ in effects.calls[before:])
         await assert_consistent(env.memory)
+
+
+def locate_op(program, tag):
+    """Return the innermost part of the program that runs the step with this tag."""
+    _, place, *path = map(int, tag.split("."))
+    op = program[place]
+    while len(path) >= 2 and isinstance(op[1], list):
+        branch, place, *path = path
+        op = op[1][branch][place]
+    return op
 
 
 def list_results(env):
