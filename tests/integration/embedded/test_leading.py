@@ -137,7 +137,7 @@ async def test_process_without_workflows_never_leads_and_is_woken_by_the_one_tha
 
 
 async def test_leases_of_a_service_are_given_up_while_it_runs_on_its_own(url, caplog):
-    """Those of the other services stay, and so do all beside another embedded process."""
+    """The leases of the other services stay, and so do all beside another embedded process."""
     store = StandByStore(await open_pool(url, settings=list_settings(url)), limits=Limits(), leads=True)
     leases = [Leadership(store, name, f"{MARK}1") for name in ("relay", "event-store.backlogs", "timers.overdue")]
 

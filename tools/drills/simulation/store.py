@@ -116,7 +116,8 @@ class WatchedStore(MemoryEventStore):
     def _note_claim(self, run: Run) -> None:
         others = [each for each in self._ledger.runs.values() if each is not run and each.head.group == run.head.group]
         begun = [each for each in others if each.has_begun and each.head.status in LIVE]
-        open = () if self._has_lost_slot(run) else tuple(each for each in begun if not self._has_lost_slot(each))
+        is_excused = any(map(self._has_lost_slot, [run, *self._list_parents(run)[-1:]]))
+        open = () if is_excused else tuple(each for each in begun if not self._has_lost_slot(each))
         running = tuple(
             each for each in begun if each.head.status is Status.RUNNING and each.head.holds_lease(self.rows.now())
         )
@@ -125,10 +126,13 @@ class WatchedStore(MemoryEventStore):
 
     def _has_lost_slot(self, run: Run) -> bool:
         """Return whether its parent has ended, or is a rerun that waits for a slot. docs/flow-control.md lists this."""
-        parents = self._ledger.list_runs(run.id.rpartition("~c")[0]) if run.head.shares_slot else []
+        parents = self._list_parents(run) if run.head.shares_slot else []
         return bool(parents) and (
             parents[-1].head.ended or not parents[-1].has_begun or self._has_lost_slot(parents[-1])
         )
+
+    def _list_parents(self, run: Run) -> list[Run]:
+        return self._ledger.list_runs(run.id.rpartition("~c")[0])
 
     def _note_events(self, run: Run, events: tuple[Event, ...], *, are_copies: bool) -> None:
         run.events += events

@@ -1,4 +1,7 @@
-"""Laws that compare a story with its twin, which lacks a feature that must make no difference."""
+"""Laws that compare a story with its twin, which lacks a feature that must make no difference.
+
+Embedded stories have no twin. Any further write shifts their polls, so the operator would meet other states.
+"""
 
 from __future__ import annotations
 
@@ -14,13 +17,14 @@ FOR_EVER_S = 10**6  # the twin has a retention service too, or its other loops w
 
 def warm_is_as_cold(trial: Trial) -> Iterator[str]:
     """Workers that keep executions warm have the same effects and ends as those that replay them each time."""
-    if trial.story.warm:
+    if trial.story.warm and not trial.story.embedded:
         yield from _compare(trial.ledger, play(replace(trial.story, warm=False)).ledger, "cold")
 
 
 def retention_changes_nothing(trial: Trial) -> Iterator[str]:
     """The effects and ends are the same without retention, unless the operator wants something that it has deleted."""
-    if any(run.is_deleted for run in trial.ledger.runs.values()) and not trial.ledger.met_deleted:
+    has_deleted = any(run.is_deleted for run in trial.ledger.runs.values())
+    if has_deleted and not trial.ledger.met_deleted and not trial.story.embedded:
         yield from _compare(trial.ledger, play(replace(trial.story, keep=FOR_EVER_S)).ledger, "without retention")
 
 
