@@ -176,7 +176,7 @@ test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the 
 	$(call pytest,tests/long/test_upgraded.py)
 
 test-embedded: $(STAMP) ## Run the SDK's tests with each call going through the thread and the routes of an embedded Loom
-	$(call pytest,tests/unit/sdk tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py) -p tests.fixtures.sdk.through_embedded
+	LOOM_TEST_PROGRAMS=10 $(call pytest,tests/unit/sdk tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py) -p tests.fixtures.sdk.through_embedded
 
 test-versions: $(STAMP) ## Run Loom with the oldest and newest Python and libraries; ARGS=--short leaves out the SDK's tests
 	@$(BIN)/python -m tools.drills.versions $(ARGS)
