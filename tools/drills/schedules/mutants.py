@@ -348,7 +348,7 @@ MUTANTS = (
     ),
     Mutant(
         "a schedule without its lock",
-        (_make_meeting(scenarios.free_schedule, ("fire_schedule", 0), ("pause_schedule", 0)),),
+        (_make_meeting(scenarios.free_schedule, ("fire_schedule", 0), ("delete_schedule", 0)),),
         hook=NoScheduleLock,
     ),
     Mutant(
