@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from itertools import product
+from math import inf
 from random import Random
 from typing import Any, get_args
 
@@ -151,8 +152,10 @@ def check_firings(tables: Tables, firsts: dict[str, int]) -> Iterator[str]:
         started = [firing_id(name, firing.time) for firing in each.firings if firing.outcome == "started"]
         if started != sorted(id for head in tables.heads.values() if (id := head.execution_id).startswith(f"{name}~")):
             yield f"the executions of {name} aren't those of its firings"
-        if timing.catch_up == "all" and timing.overlap in ("allow", "wait") and len(started) != len(times):
-            yield f"{name} has started {len(started)} of {len(times)} times"
+        paused_from = min((firing.time for firing in each.firings if firing.found == "paused"), default=inf)
+        due = [at for at in times if at < paused_from]  # the pause at the end records those that still wait as missed
+        if timing.catch_up == "all" and timing.overlap in ("allow", "wait") and len(started) != len(due):
+            yield f"{name} has started {len(started)} of {len(due)} times"
 
 
 def _list_times(each: WriteSchedule) -> list[int]:
