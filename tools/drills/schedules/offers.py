@@ -16,7 +16,7 @@ from loom.kernel.schedules.firing_plans import plan_firing
 from loom.kernel.store.digests import digest_of_text
 from loom.wire.paths import PATHS
 from loom_conformance.approvals import FOR_DECISION, KEY, requested, timed_out
-from loom_conformance.waits import awaited
+from loom_conformance.waits import awaited, batch
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
@@ -170,6 +170,8 @@ def park(scenario: Scenario) -> Iterator[Any]:
     if "it" in scenario.executions:
         seen_cancel_seq = scenario.it.head.cancel_seq
         yield scenario.it.park_call(timer(), message(), seen_cancel_seq=seen_cancel_seq)
+        if scenario.store.rows.waiting(scenario.it.head.row_id):
+            yield scenario.it.park_call(batch(2), seen_cancel_seq=seen_cancel_seq)
         if scenario.store.rows.approval_rows:
             yield scenario.it.park_call(FOR_DECISION)
         if {"child", "ended"} & set(scenario.executions):

@@ -16,7 +16,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import FOR_DECISION, requested
-from loom_conformance.waits import awaited, operator
+from loom_conformance.waits import awaited, batch, operator
 from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, event, group, message, timer
 from tools.drills.schedules.tables import Numbers
 
@@ -130,6 +130,11 @@ def parked_with_live_lease(scenario: Scenario) -> None:
 def parked_with_expired_lease(scenario: Scenario) -> None:
     """Park on a timer that is due and on a message; the owner's lease expired long ago."""
     scenario.put(it=scenario.start("a").claim(ttl_ms=1_000).park(timer(), message()))
+
+
+def parked_on_batch(scenario: Scenario) -> None:
+    """Park on a timer that is due and on a batch that lacks two messages."""
+    scenario.put(it=scenario.start("a").claim(ttl_ms=1_000).park(timer(), batch(2)))
 
 
 def acquired_park(scenario: Scenario) -> None:
@@ -348,6 +353,7 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     tombstone,
     overdue_cancel,
     parked_with_expired_lease,
+    parked_on_batch,
     overdue_deadline,
     open_approval_and_requests,
     parked_on_approval,

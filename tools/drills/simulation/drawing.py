@@ -60,6 +60,7 @@ class _Author:
         self._codec = self._one_of("", "", "keyed", "nonce")
         self._disturbances += [s.DestroyKey] if self._codec and self._chance(0.3) else []
         self._parts = 0
+        self._batch_rng = Random(f"batches {seed}")
 
     def write(self) -> s.Story:
         actions = [self._draw_action(s.SetLimit)] if self._has_group else []
@@ -182,7 +183,8 @@ class _Author:
             case p.Sleep:
                 return p.Sleep(self._one_of(2, 12, 40), self._one_of("for", "for", "for", "rest", "until"))
             case p.Receive:
-                return p.Receive(request=self._chance(0.5), patience=self._one_of(10, 40))
+                request, patience = self._chance(0.5), self._one_of(10, 40)
+                return p.Receive(request, patience, most=0 if request else self._batch_rng.choice((0, 0, 2, 3)))
             case p.Approve:
                 return p.Approve(patience=self._one_of(10, 60))
             case p.Step:

@@ -32,10 +32,14 @@ class Sleep:
 
 @dataclass(frozen=True)
 class Receive:
-    """A wait for a message, or for a request with its reply, and a step that handles it."""
+    """A wait for a message, or for a request with its reply, and a step that handles it.
+
+    With `most`, it waits for a batch of so many messages, and handles each.
+    """
 
     request: bool = False
     patience: int = 30
+    most: int = 0
 
 
 @dataclass(frozen=True)

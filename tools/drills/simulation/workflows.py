@@ -14,6 +14,7 @@ from tools.drills.simulation import programs as p
 from tools.drills.simulation.ledger import Applied, Attempt, Diary, Ledger, family_of, is_within
 from tools.drills.simulation.store import draw
 
+BATCH_S = 7
 RATE_S = 20
 RATE = loom.Rate("bank", 1, per=RATE_S)
 RETRY = loom.Retry(2, initial=1, jitter=False)
@@ -130,12 +131,22 @@ class _Interpreter:
 
     async def _receive(self, receive: p.Receive, place: str) -> None:
         with suppress(loom.MessageTimeout):
-            if receive.request:
+            if receive.most:
+                await self._receive_many(receive, place)
+            elif receive.request:
                 request = await self._ctx.request("ask", timeout=receive.patience)
                 await request.reply(await self._step(p.Step("handle"), place, request.payload["what"]))
             else:
                 message = await self._ctx.receive("note", timeout=receive.patience)
                 await self._step(p.Step("handle"), place, message["what"])
+
+    async def _receive_many(self, receive: p.Receive, place: str) -> None:
+        batch = []
+        with suppress(TimeoutError):
+            async with self._ctx.timeout(receive.patience):
+                batch = await self._ctx.receive_many("note", most=receive.most, within=BATCH_S)
+        for message in batch:
+            await self._step(p.Step("handle"), place, message["what"])
 
     async def _approve(self, approve: p.Approve, place: str) -> None:
         price = await self._step(p.Step("quote"), f"{place}/quote")

@@ -43,6 +43,11 @@ def message(name: str, key: str | None = None, *, id: str | None = None) -> park
     return parks.MessageWait(id=id or name, message=parks.Message(name=name, key=key))
 
 
+def batch(count: int, name: str = "mail", key: str | None = None) -> parks.MessageWait:
+    """Return a wait for so many unread messages."""
+    return message(name, key, id=f"batch{parks.UNREAD_MARK}{count}")
+
+
 def operator(reason: str = "a person must look", *, id: str = "operator", **facts: Any) -> parks.OperatorWait:
     """Return a wait for an operator."""
     return parks.OperatorWait(id=id, operator=parks.Operator(reason=reason, **facts))

@@ -16,7 +16,15 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent, kind_of
 from loom.kernel.model.heads import Status
 from loom.kernel.model.large_values import has_references
-from loom.kernel.model.parks import MessageWait, TimerWait, Wait, children_of, is_unnamed, why_unsatisfiable
+from loom.kernel.model.parks import (
+    MessageWait,
+    TimerWait,
+    Wait,
+    children_of,
+    count_batch,
+    is_unnamed,
+    why_unsatisfiable,
+)
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules.carried_events import can_carry
@@ -297,10 +305,10 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
 
 
 def _is_parkable(waits: tuple[Wait, ...]) -> bool:
-    """Return True if the function can park on these waits. Waits for an operator are rare, so the kernel does those."""
+    """Return True if the function can park on these waits. The kernel does the rare ones: for operators and batches."""
     known = bool(waits) and all(type(wait).__name__ in _WAIT_KINDS and not is_unnamed(wait) for wait in waits)
     distinct = len({wait.id for wait in waits}) == len(waits)
-    return known and distinct and all(why_unsatisfiable(wait) is None for wait in waits)
+    return known and distinct and all(why_unsatisfiable(wait) is None and not count_batch(wait) for wait in waits)
 
 
 def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Resumed] | None:

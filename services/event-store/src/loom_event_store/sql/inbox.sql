@@ -27,6 +27,16 @@ SELECT count(*) FROM own.inbox WHERE head = :head AND consumed_at_seq IS NULL;
 -- name: waiting_messages (sqlite)
 SELECT count(*) FROM inbox INDEXED BY inbox_waiting WHERE head = :head AND consumed_at_seq IS NULL;
 
+-- name: count_unread (postgres)
+-- any key if :key is null
+SELECT count(*) FROM own.inbox
+ WHERE head = :head AND name = :name AND consumed_at_seq IS NULL AND (:key::text IS NULL OR key = :key);
+
+-- name: count_unread (sqlite)
+-- any key if :key is null
+SELECT count(*) FROM inbox INDEXED BY inbox_waiting_by_name
+ WHERE head = :head AND name = :name AND consumed_at_seq IS NULL AND (:key IS NULL OR key = :key);
+
 -- name: inbox (postgres)
 -- as many as fit into a page; any name if :name is null, any key if :key is null
 SELECT * FROM (

@@ -227,6 +227,9 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
     def waiting_messages(self, head: int) -> int:
         return self._number("waiting_messages", head=head)
 
+    def count_unread(self, head: int, name: str, key: str | None) -> int:
+        return self._number("count_unread", head=head, name=name, key=key)
+
     def last_inbox_seq(self, head: int) -> int:
         return self._number("last_inbox_seq", head=head)
 

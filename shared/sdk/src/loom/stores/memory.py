@@ -184,6 +184,9 @@ class Rows(RateRows, ScheduleRows, FailureRows):
     def waiting_messages(self, head: int) -> int:
         return len(self.waiting(head))
 
+    def count_unread(self, head: int, name: str, key: str | None) -> int:
+        return sum(message.name == name and key in (None, message.key) for message in self.waiting(head))
+
     def last_inbox_seq(self, head: int) -> int:
         return max((message.inbox_seq for message in self.inboxes[head].values()), default=0)
 

@@ -19,6 +19,7 @@ from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import Continuation
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.model.events import Event, kind_of
+from loom.kernel.model.parks import UNREAD_MARK
 from loom.kernel.schedules.zones import decode_rules
 from loom.misuse import misuse, tolerate
 from loom.worker.approvals import Approvals
@@ -38,6 +39,7 @@ from loom.worker.effects.commands import (
     Emit,
     SendMessage,
     Sleep,
+    check_id,
     check_key,
     check_name,
 )
@@ -46,7 +48,7 @@ from loom.worker.effects.patches import Patches
 from loom.worker.effects.status import StatusBoard
 from loom.worker.event_loop import groups, mapping, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
-from loom.worker.received import Names, Received, match_types
+from loom.worker.received import Names, Received, describe_batch, match_types
 from loom.worker.requests import Request
 from loom.worker.steps import Step
 
@@ -183,6 +185,30 @@ class Context:
         if timeout_ms is not None:
             self._commands.ask(f"{called}~timeout", Sleep(timeout_ms, event=" or ".join(wait.types)), future)
         return future
+
+    @overload
+    def receive_many(
+        self, name: str, *, most: int = 100, within: Duration = 0, key: str | None = None, type: type[R]
+    ) -> asyncio.Future[list[R]]: ...
+    @overload
+    def receive_many(
+        self, name: str, *, most: int = 100, within: Duration = 0, key: str | None = None, type: Any = Any
+    ) -> asyncio.Future[list[Any]]: ...
+    def receive_many(
+        self, name: str, *, most: int = 100, within: Duration = 0, key: str | None = None, type: Any = Any
+    ) -> asyncio.Future[list[Any]]:
+        """Wait for a batch of messages and return their payloads, oldest first. The list is never empty.
+
+            clicks = await ctx.receive_many("click", most=500, within=10, type=Click)
+
+        You get the batch when it has `most` messages, or `within` seconds after the oldest one has arrived. Until then
+        they stay unread, so a cancel, a `ctx.timeout` or `continue_as_new` loses none. `key` and `type` are those of
+        `receive`. Raises ValueError unless `most` is 1 to 10,000.
+        """
+        wait, called = describe_batch(name, most, within, key, type), f"batch {name}"
+        if not self._commands.loop.is_detached:
+            check_id(f"{self._commands.peek_id(called)}{UNREAD_MARK}{most}")
+        return self._commands.ask(called, wait)
 
     @overload
     def request(

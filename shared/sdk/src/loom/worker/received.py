@@ -1,4 +1,4 @@
-"""A wait for one of several messages: the names and types that it takes, and the message that it returns."""
+"""Waits for one of several messages, or for a batch: the arguments that they take, and the message that they return."""
 
 from __future__ import annotations
 
@@ -6,11 +6,15 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, cast
 
+from loom.clock import Duration, ms_left
+from loom.kernel.model.store_limits import Limits
 from loom.misuse import misuse
-from loom.worker.effects.commands import check_name
+from loom.worker.effects.commands import AwaitBatch, check_key, check_name
 
 R_co = TypeVar("R_co", covariant=True)
 Names = list[str] | tuple[str, ...]
+
+BATCH_MAX = Limits().inbox_waiting  # a larger batch would never fill
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +40,19 @@ def match_types(names: str | Names, type: Any) -> dict[str, Any]:
     if unknown := [name for name in by_name if name not in listed]:
         raise misuse(f"`type` has the name {unknown[0]!r}, which isn't among the names to receive: {list(listed)}")
     return {check_name(name): by_name.get(name, Any) for name in listed}
+
+
+def describe_batch(name: object, most: object, within: Duration | None, key: str | None, type: Any) -> AwaitBatch:
+    """Return the wait of `ctx.receive_many`. Raises TypeError or ValueError for an argument that it can't use."""
+    if not isinstance(name, str):
+        raise TypeError(f"ctx.receive_many takes one name, not {name!r}: put the kind of a message into its payload")
+    if not isinstance(most, int) or isinstance(most, bool):
+        raise TypeError(f"`most` must be a whole number, not {most!r}")
+    if not 1 <= most <= BATCH_MAX:
+        raise misuse(f"`most` must be 1 to {BATCH_MAX}, which is the size of an inbox, not {most}")
+    if within is None:
+        raise TypeError("`within` needs a duration, not None: pass 0 to take the messages that are there")
+    return AwaitBatch(match_types(name, type), check_key(key), False, most, ms_left(within))
 
 
 def _are_names(given: object) -> bool:

@@ -1,6 +1,7 @@
 -- Put messages into the inboxes of different executions, or answer the parks that wait for them. Returns a row for each
 -- message that was delivered, with its number from 1. The kernel decides about the others: if the receiver has ended,
--- belongs to another chain or has a full inbox, if the sender's credential is invalid, or if the id was sent before.
+-- belongs to another chain or has a full inbox, if the sender's credential is invalid, if the id was sent before, or if
+-- the message fills a batch.
 -- Locking: leaves out the calls whose head is locked. A call that `waits` comes alone, and locks receiver and sender in
 -- order of `head`. Later statements read the locked rows, because the id may have a new run after a wait.
 -- Without sequential scans, because they look cheaper for two rows if the plan is made when the table is empty (H56).
@@ -47,6 +48,7 @@ DECLARE
     now bigint := instant();
     next_seq bigint;
     wait text;
+    fills_batch boolean;
     message event_store.inbox;
 BEGIN
     SELECT * INTO h FROM heads
@@ -63,13 +65,19 @@ BEGIN
     END IF;
     SELECT coalesce(max(i.inbox_seq), 0) + 1 INTO next_seq FROM inbox AS i WHERE i.head = h.head;
     IF h.status = 'parked' AND NOT h.unknown_tail THEN
-        SELECT w.form->>'id' INTO wait
-          FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS w (form, number)
+        SELECT w.form->>'id', batch IS NOT NULL INTO wait, fills_batch
+          FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS w (form, number),
+               substring(w.form->>'id' FROM '#unread:([1-9][0-9]{0,8})$') AS batch
          WHERE w.form->'message'->>'name' = given.name
            AND (w.form->'message'->>'key' IS NULL OR w.form->'message'->>'key' = given.key)
+           AND CASE WHEN batch IS NULL THEN true ELSE batch::bigint <= (
+                   SELECT count(*) + 1 FROM inbox AS i
+                    WHERE i.head = h.head AND i.name = given.name AND i.consumed_at_seq IS NULL
+                      AND (w.form->'message'->>'key' IS NULL OR i.key = given.key)
+               ) END
          ORDER BY w.number LIMIT 1;
     END IF;
-    IF wait IS NULL AND given.waiting_max <= (
+    IF fills_batch OR wait IS NULL AND given.waiting_max <= (
         SELECT count(*) FROM inbox AS i WHERE i.head = h.head AND i.consumed_at_seq IS NULL
     ) THEN
         RETURN;

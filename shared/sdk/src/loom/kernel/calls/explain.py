@@ -68,6 +68,7 @@ class Reason:
     execution waits for. With `no-worker`, `count` is the number of workers that are too old for its replay rules.
     With `blocked`, `key` is the name that a rerun asks about.
     `after`: the steps that a failed or cancelled run began after its failure or its cancel request.
+    With `message`, `total` is the size of a batch that has begun to fill.
     With `failed-children`, `count` is their number, and `total` is null if there are more.
     """
 

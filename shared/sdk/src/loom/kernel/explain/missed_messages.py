@@ -9,7 +9,7 @@ from loom.kernel.explain.text import format_messages
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import REPLY_KINDS, Event, EventKind
 from loom.kernel.model.heads import Head, Status
-from loom.kernel.model.parks import REQUEST_MARK, MessageWait, Wait, message_wait
+from loom.kernel.model.parks import REQUEST_MARK, MessageWait, Wait, list_matching
 from loom.kernel.store.view import View
 from loom.kernel.text.events import format_event, shorten
 from loom.kernel.text.missed_messages import list_names
@@ -26,7 +26,7 @@ def list_missed(view: View, head: Head, waits: tuple[Wait, ...], events: Sequenc
     unread = [
         (message.name, message.key)
         for message in view.inbox(head.row_id, None, None, 0, UNREAD_READ)
-        if message.name != DECISION and message_wait(waits, message.name, message.key) is None
+        if message.name != DECISION and not any(list_matching(waits, message.name, message.key))
     ]
     if unread:
         yield Reason(code="unread", detail=format_messages(unread))

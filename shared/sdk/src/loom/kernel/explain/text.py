@@ -24,6 +24,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
     match reason.code:
         case "blocked":
             return f"has been blocked for {past}: {reason.detail}"
+        case "message" if reason.total:
+            return f"collects a batch of up to {reason.total} messages {format_message(reason.message, reason.key)}"
         case "message" if head.status is Status.RUNNING:
             return f"waits for the message {format_message(reason.message, reason.key)}"
         case "timer" if head.status is Status.RUNNING:
@@ -168,8 +170,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "blocked":
             return "It stays blocked until you resume, cancel, fail or terminate it."
         case "message" if head.wake_at is not None and head.wake_at > now:
-            left = show_duration(head.wake_at - now)
-            return f"It continues when the message is sent, or when its timer fires in {left}."
+            left, cause = show_duration(head.wake_at - now), "batch is full" if reason.total else "message is sent"
+            return f"It continues when the {cause}, or when its timer fires in {left}."
         case "message" if head.cancel_deadline is not None and head.cancel_deadline <= now:
             return "The supervisor should terminate it, because it was cancelled. Check that the service is running."
         case "message" if head.cancel_deadline is not None:

@@ -21,6 +21,7 @@ from loom.kernel.model.parks import (
     Wait,
     answer_from_children,
     children_of,
+    count_batch,
     is_for_cancelled,
 )
 from loom.kernel.model.pins import AUDIT_OWNER
@@ -155,7 +156,8 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
             else:
                 yield Reason(code="timer-overdue", since=timer.wake_at)
         case MessageWait(message=message) if message.name != DECISION:
-            yield Reason(code="message", since=head.status_at, message=message.name, key=message.key)
+            total = count if (count := count_batch(wait)) != 1 else None
+            yield Reason(code="message", since=head.status_at, message=message.name, key=message.key, total=total)
         case OperatorWait(operator=operator):
             detail = describe_question([wait]) or format_block(operator)
             yield Reason(code="blocked", since=head.status_at, key=locate_question([wait]), detail=detail)

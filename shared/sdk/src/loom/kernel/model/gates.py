@@ -58,6 +58,7 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
    A cancel request and `ctx.timeout` cancel the awaited children, and wait for their end.
    A run only ends after the cleanups of its cancelled tasks.
    `ctx.scheduled_at` has the zone of the first event, and a start after its `expires_at` is dropped.
+   `ctx.receive_many` parks on a number of unread messages, and a STEP_COMPLETED ends its batch.
    Without a note, `{"base64": ...}` becomes bytes where these are expected.
 """
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import field
 from typing import Any, Literal, TypeGuard
 
@@ -47,7 +48,11 @@ class Group:
 
 @strict_dataclass
 class Message:
-    """A message with this name. Without a `key` any key will do."""
+    """A message with this name. Without a `key` any key will do.
+
+    If the id of the wait ends in `#unread:100`, it is over when 100 such messages are unread, and consumes none. This
+    needs `replay-7`.
+    """
 
     name: str
     key: str | None = None
@@ -320,9 +325,28 @@ REQUEST_MARK = "#request"
 """Ends the id of a wait whose message needs a reply. The event that consumes a message has the id of its wait."""
 
 
-def message_wait(waits: Iterable[Wait], name: str, key: str | None) -> MessageWait | None:
-    """Return the first wait that a message with this name and key answers, or None."""
+UNREAD_MARK = "#unread:"
+"""With a number, it ends the id of a wait for a batch of messages. Older clients would reject a new member."""
+
+WITHIN_MARK = "#within"
+"""Ends the id of the timer after which a worker takes a batch that isn't full."""
+
+_COUNTED = re.compile(rf"{UNREAD_MARK}([1-9][0-9]{{0,8}})\Z")  # send_v3.sql has it, too
+
+
+def count_batch(wait: Wait) -> int | None:
+    """Return how many unread messages end this wait. None if it isn't for a batch."""
+    found = _COUNTED.search(wait.id) if isinstance(wait, MessageWait) else None
+    return None if found is None else int(found[1])
+
+
+def list_matching(waits: Iterable[Wait], name: str, key: str | None) -> Iterator[MessageWait]:
+    """Yield the waits that are for a message with this name and key, alone or in a batch."""
     for wait in waits:
         if isinstance(wait, MessageWait) and wait.message.name == name and wait.message.key in (None, key):
-            return wait
-    return None
+            yield wait
+
+
+def message_wait(waits: Iterable[Wait], name: str, key: str | None) -> MessageWait | None:
+    """Return the first wait that consumes a message with this name and key, or None."""
+    return next((wait for wait in list_matching(waits, name, key) if count_batch(wait) is None), None)

@@ -98,7 +98,7 @@ def find_replaced(log: Sequence[Entry], results: Iterable[NewResult]) -> dict[st
 
 def _find_named(log: Sequence[Entry], name: str, end: int) -> Cut:
     """Cut at the end of the first command with this name, at the start of the first such child, or at a sequence."""
-    names = (name, f"{name}~timeout", *(f"{verb} {name}" for verb in ("approval", "send", "emit")))
+    names = (name, f"{name}~timeout", *(f"{verb} {name}" for verb in ("approval", "batch", "send", "emit")))
     for entry in log:
         if entry.kind == K.CHILD_STARTED and name in (entry.child, entry.form["workflow"]):
             return Cut(entry.seq, entry.child)

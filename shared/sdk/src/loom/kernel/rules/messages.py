@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from loom.errors import IllegalTransition, InboxFull, KeyReused
 from loom.ids import ANY
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, InboxMessage, Status
 from loom.kernel.model.legality import Writer
-from loom.kernel.model.parks import message_wait
+from loom.kernel.model.parks import list_matching, message_wait
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize, is_of_chain, of_chain
+from loom.kernel.rules.message_batches import answer_batch, locate_full_batch
 from loom.kernel.rules.resume import answer_with_message
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import start_if_absent
@@ -70,14 +73,17 @@ def _repeat_result(view: View, first: InboxMessage, call: c.Send) -> c.Sent:
 def _deliver(view: View, call: c.Send, tx: TxContext, head: Head) -> Change:
     message = _build_message(call, tx, inbox_seq=view.last_inbox_seq(head.row_id) + 1)
     changes = ChangeBuilder(view, tx, head)
-    wait = message_wait(head.waits, call.name, call.key) if head.status is Status.PARKED else None
-    if wait is not None and not head.unknown_tail:
+    waits = head.waits if head.status is Status.PARKED and not head.unknown_tail else ()
+    if wait := message_wait(waits, call.name, call.key):
         answer_with_message(changes, message, wait, by="send")
+    elif wait := locate_full_batch(changes, list_matching(waits, call.name, call.key), arriving=1):
+        changes.write_message(replace(message, resumed=True))
+        answer_batch(changes, wait, by="send")
     else:
         _check_room(view, head, tx)
         changes.write_message(message)
         changes.hint_owner("send")
-    return changes.change(c.Sent(inbox_seq=message.inbox_seq, resumed=wait is not None and not head.unknown_tail))
+    return changes.change(c.Sent(inbox_seq=message.inbox_seq, resumed=wait is not None))
 
 
 def _build_message(call: c.Send, tx: TxContext, *, inbox_seq: int) -> InboxMessage:

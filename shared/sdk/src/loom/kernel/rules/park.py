@@ -23,6 +23,7 @@ from loom.kernel.model.parks import (
     Wait,
     answer_from_children,
     children_of,
+    count_batch,
     earliest_wake,
     why_unsatisfiable,
 )
@@ -32,6 +33,7 @@ from loom.kernel.rules.carried_events import add_carried
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize_writer, check_own, require_live
 from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.message_batches import answer_batch, locate_full_batch
 from loom.kernel.rules.records import replace_meta
 from loom.kernel.rules.resume import answer_with_message, answer_with_outcomes, reopen, take_token
 from loom.kernel.store.change import Change, TxContext, WriteEvents
@@ -147,6 +149,8 @@ def _answer_at_once(changes: ChangeBuilder, call: c.Park) -> Sequence | None:
     found = _find_oldest_message(changes)
     if found is not None:
         return answer_with_message(changes, *found, by="park")
+    if batch := locate_full_batch(changes, changes.head.waits):
+        return answer_batch(changes, batch, by="park")
     for wait in changes.head.waits:
         edges = _list_usable_edges(changes, wait, call.take_outcomes)
         if (answer := answer_from_children(wait, edges)) is not None:
@@ -174,6 +178,7 @@ def _find_oldest_message(changes: ChangeBuilder) -> tuple[InboxMessage, MessageW
         (message, wait)
         for wait in changes.head.waits
         if isinstance(wait, MessageWait)
+        and count_batch(wait) is None
         and (message := changes.view.oldest_message(changes.head.row_id, wait.message.name, wait.message.key))
         is not None
     ]

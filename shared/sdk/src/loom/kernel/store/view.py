@@ -104,6 +104,9 @@ class View(FlowControlView, Protocol):
 
     def waiting_messages(self, head: int) -> int: ...
 
+    def count_unread(self, head: int, name: str, key: str | None) -> int:
+        """Count the unread messages with this name. Without a `key` any key will do."""
+
     def last_inbox_seq(self, head: int) -> int: ...
 
     def approval(self, chain: Chain, key: str) -> Approval | None: ...

@@ -247,7 +247,8 @@ def format_wait(wait: p.Wait) -> str:
         case p.MessageWait(message=message) if message.name == DECISION:
             return f"approval {message.key}"
         case p.MessageWait(message=message):
-            return f"message {message.name}" + (f" with key {message.key}" if message.key is not None else "")
+            what = f"{count} messages" if (count := p.count_batch(wait) or 1) > 1 else "message"
+            return f"{what} {message.name}" + (f" with key {message.key}" if message.key is not None else "")
         case p.OperatorWait(operator=operator):
             return f"operator: {format_block(operator)}"
 

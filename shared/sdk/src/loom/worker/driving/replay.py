@@ -15,11 +15,12 @@ from loom.kernel.model import questions
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
+from loom.kernel.model.parks import WITHIN_MARK
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import map_progress, rates, shelves
 from loom.worker.context import ChildHandle, Context
-from loom.worker.driving import child_waits, defaults
+from loom.worker.driving import child_waits, defaults, message_batches
 from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.driving.causes import list_causes
 from loom.worker.driving.child_waits import WAIT_IDS, ChildWaits
@@ -30,6 +31,7 @@ from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.commands import (
     Announce,
     AttachChild,
+    AwaitBatch,
     AwaitChild,
     AwaitDecision,
     AwaitGroup,
@@ -98,6 +100,7 @@ class WorkflowInstance:
         self._indexed = 0  # how many of the new commands are in the tables above
         self._counted_from = Token(0)  # the first owner after the last park or eviction
         self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
+        self.taken_messages: message_batches.Taken = {}
         self.unfit_requests: dict[Sequence, str] = {}  # by MESSAGE_CONSUMED: the ids of requests among them
         self.open_requests: dict[str, str] = {}  # by message id: the names of received requests without a reply
         self._parked = False  # the log is inside a park: groups are evaluated at its end, with all outcomes
@@ -305,6 +308,7 @@ class WorkflowInstance:
         self.loop.detach()
         self.commands.by_id.clear()
         self._taken.clear()
+        self.taken_messages.clear()
         self.blocked_steps.release()
         self.undos.close()
         self.commands.new.clear()
@@ -414,6 +418,9 @@ class WorkflowInstance:
             self._fulfil(command, command.failure)
         elif isinstance(command.request, Sleep):
             self._wake(command)
+        elif isinstance(command.request, AwaitBatch):
+            items = self.taken_messages.pop(command, [])
+            self._fulfil(command, message_batches.build_result(command, items, set(payload["set_aside"]), _at(event)))
         elif isinstance(command.request, StopRequest):
             self._fulfil(command, payload["found"])
         elif isinstance(command.request, ChildRequest):
@@ -481,6 +488,12 @@ class WorkflowInstance:
         if isinstance(command.request, AwaitDecision):
             value = self._decode(payload["payload"]["value"], event, receiver._replace(subject="the decision"))
             self._fulfil(command, value if isinstance(value, StepFailed) else (value, payload["payload"]["by"]))
+            return
+        if isinstance(command.request, AwaitBatch):
+            items = self.taken_messages.setdefault(command, [])
+            items.append(self._decode(payload["payload"], event, receiver._replace(id=f"{command.id}.{len(items)}")))
+            if isinstance(items[-1], StepFailed):
+                self._misfits[event.seq] = items[-1]
             return
         message = self._decode(payload["payload"], event, receiver)
         if isinstance(message, StepFailed):
@@ -566,6 +579,8 @@ class WorkflowInstance:
             if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith(rates.WAIT_PREFIX):
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
+            if isinstance(command.request, AwaitBatch) and wait["id"].endswith(WITHIN_MARK):
+                continue
             if not command.waits or _form_of(command.waits[0]) not in wait:
                 kind = next(name for name in wait if name != "id")
                 raise NonDeterminism(f"a {kind} wait {wait['id']}", command.label, _at(event))

@@ -25,6 +25,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import (
     REQUEST_MARK,
+    UNREAD_MARK,
+    WITHIN_MARK,
     Child,
     ChildWait,
     Group,
@@ -298,6 +300,14 @@ class AwaitRequest(AwaitMessage):
 
 
 @dataclass(frozen=True, slots=True)
+class AwaitBatch(AwaitMessage):
+    """Wait until `most` messages of one name are unread, or the oldest is `within_ms` old. Then take them all."""
+
+    most: int
+    within_ms: int
+
+
+@dataclass(frozen=True, slots=True)
 class AwaitDecision(AwaitMessage):
     """Wait for the decision of an approval. No second one can come, so one that doesn't fit its type ends the wait.
 
@@ -385,7 +395,7 @@ class Command:
     key: str | None = None  # the idempotency key instead, if it is from before a rerun
     is_cleanup: bool = False  # an undo, or of a cancelled task; it goes first at a rate
     kept: Item | None = None  # the old run's outcome, which a rerun takes instead of running it
-    wake_at: Instant | None = None  # deadline of a sleep, once it is in the log
+    wake_at: Instant | None = None  # deadline of a sleep, once it is in the log, or of a batch with a message
     tried_by: Token | None = None  # the owner that started it or recorded its last delay or failed attempt
     attempts: int = 0  # number of failed attempts in the log
     first_failed_at: Instant | None = None  # when the first of these ended
@@ -453,6 +463,11 @@ class Command:
             case Sleep(delay_ms=delay_ms, ends_at=ends_at):
                 at = self.wake_at or ends_at
                 return (TimerWait(id=self.id, timer=Timer(wake_at=at, delay_ms=delay_ms if at is None else None)),)
+            case AwaitBatch(types=names, key=key, most=most):
+                id = f"{self.id}{UNREAD_MARK}{1 if self.wake_at is None else most}"
+                unread = MessageWait(id=id, message=Message(name=next(iter(names)), key=key))
+                timer = TimerWait(id=self.id + WITHIN_MARK, timer=Timer(wake_at=self.wake_at))
+                return (unread,) if self.wake_at is None else (unread, timer)
             case AwaitMessage(types=names, key=key):
                 return tuple(
                     MessageWait(id=self.name_wait(nth), message=Message(name=name, key=key))
@@ -519,7 +534,7 @@ class Commands:
             branch = self.branch()
             nth = self._counts[branch, name]
             self._counts[branch, name] += 1
-            command = Command(_check_id(f"{branch}/{name}/{nth}"), branch, request, "", future)
+            command = Command(check_id(f"{branch}/{name}/{nth}"), branch, request, "", future)
             if compared is not None:
                 self._add_digest(command, compared)
             command.handled_bug = locate_bug(sys.exception())
@@ -600,7 +615,8 @@ def check_key(key: str | None) -> str | None:
     return key
 
 
-def _check_id(id: str) -> str:
+def check_id(id: str) -> str:
+    """Return `id` if a wait can have it. Raises ValueError if it is too long."""
     if len(id) > ID_CHARS_MAX:
         raise misuse(f"tasks are nested too deeply: the command's id would be too long: {id[:80]}…")
     return id

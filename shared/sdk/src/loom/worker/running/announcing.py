@@ -9,7 +9,7 @@ from loom.errors import AlreadyDecided, IllegalTransition, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import APPROVAL_KINDS
-from loom.kernel.model.gates import REPLAY_5
+from loom.kernel.model.gates import REPLAY_5, REPLAY_7
 from loom.worker.effects.commands import Announce, Command
 from loom.worker.requests import build_rejection, explain_misfit
 from loom.worker.running import event_factory
@@ -63,5 +63,17 @@ class Announcer:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_5:
-            remedy = f"upgrade the services, run `loom features on {REPLAY_5}`, and resume the execution"
-            raise StepFailed("the store", "FeatureOff", f"{feature} need the gate {REPLAY_5}: {remedy}")
+            raise _explain_gate(feature, REPLAY_5)
+
+    async def check_gate_of_batches(self) -> None:
+        """Ask the store, because an older one would hand a new message to the park, ahead of the unread ones."""
+        if self._replay >= 7 or self._gates.has_replay_7:
+            return
+        self._gates.note(await self._log.ask(c.ReadStore()))
+        if not self._gates.has_replay_7:
+            raise _explain_gate("batches of messages", REPLAY_7)
+
+
+def _explain_gate(feature: str, gate: str) -> StepFailed:
+    remedy = f"upgrade the services, run `loom features on {gate}`, and resume the execution"
+    return StepFailed("the store", "FeatureOff", f"{feature} need the gate {gate}: {remedy}")

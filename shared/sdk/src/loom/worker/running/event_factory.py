@@ -125,6 +125,11 @@ def message_consumed(command: Command, message_id: str) -> NewEvent:
     return NewEvent(kind=EventKind.MESSAGE_CONSUMED, message_id=message_id, wait=command.name_wait())
 
 
+def batch_ended(command: Command, set_aside: list[int], at: Instant) -> NewEvent:
+    """Build the event that passes the consumed messages to a batch, without those at the places `set_aside`."""
+    return _event(EventKind.STEP_COMPLETED, command, set_aside=set_aside, at=at)
+
+
 def message_set_aside(consumed_seq: Sequence, error: StepFailed) -> NewEvent:
     """Build the event that says why a message didn't end its wait."""
     failure = describe(error.type_name, error.message)

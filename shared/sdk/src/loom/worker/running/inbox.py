@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import InboxMessage
-from loom.worker.effects.commands import AwaitMessage, Command
+from loom.worker.effects.commands import AwaitBatch, AwaitMessage, Command
 from loom.worker.running.owned_log import OwnedLog
 
 PAGE = 100
@@ -79,7 +79,7 @@ def _index(waits: Iterable[Command]) -> dict[_Label, Command]:
     """Return the first of the waits for each name and key, in their order."""
     wanted: dict[_Label, Command] = {}
     for wait in waits:
-        if isinstance(wait.request, AwaitMessage):
+        if isinstance(wait.request, AwaitMessage) and not isinstance(wait.request, AwaitBatch):
             for name in wait.request.types:
                 wanted.setdefault((name, wait.request.key), wait)
     return wanted

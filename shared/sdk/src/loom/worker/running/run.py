@@ -11,6 +11,7 @@ from contextlib import nullcontext
 from dataclasses import replace
 from enum import StrEnum
 from itertools import chain, groupby
+from operator import attrgetter
 from typing import Any
 
 from loom import metrics
@@ -39,6 +40,7 @@ from loom.kernel.store.blocked_steps import REPEATED
 from loom.kernel.text.events import format_block
 from loom.worker.driving.attempts import Attempts, RunningAttempt
 from loom.worker.driving.deadlines import Deadlines
+from loom.worker.driving.message_batches import list_unended
 from loom.worker.driving.pauses import Pauses
 from loom.worker.driving.rates import Permits
 from loom.worker.driving.replay import WorkflowInstance
@@ -47,6 +49,7 @@ from loom.worker.effects.bugs import blame_arguments, explain_error, locate_bug,
 from loom.worker.effects.commands import (
     Announce,
     AttachChild,
+    AwaitBatch,
     AwaitChild,
     AwaitGroup,
     AwaitMessage,
@@ -70,6 +73,7 @@ from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.log_room import locate_crowded_undos, locate_overfull_map
+from loom.worker.running.message_batches import MessageBatch
 from loom.worker.running.missed_messages import report_unanswered, report_unread
 from loom.worker.running.open_waits import OpenWaits
 from loom.worker.running.other_executions import OtherExecutions
@@ -164,6 +168,7 @@ class Run:
         self._children = self._instance.child_waits
         self._ended_children = EndedChildren(self._log, self._children)
         self._waits: dict[str, Command] = {}  # open waits, oldest first, without those for children
+        self._batches: dict[Command, MessageBatch] = {}  # those among them for a batch of messages
         self._has_begun = False  # the run has started the commands that the replay left open
         self._sleeps = Deadlines()
         self._undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
@@ -295,6 +300,8 @@ class Run:
         has finished before its new commands start. Each step takes three turns, so unused features aren't asked.
         """
         maps = self._instance.context.maps
+        if self._instance.taken_messages:  # an earlier owner was lost before their end
+            await self._end_batches()
         while True:
             self._log.wake.clear()
             self._log.check_owned()
@@ -341,7 +348,7 @@ class Run:
             elif self._log.has_unwritten and (self._is_busy() or not self._log.can_carry):
                 await self._catch_up()  # the response may report new messages or outcomes
             elif self._is_busy():
-                await self._wait_until(self._next_due())
+                await self._wait_until(self._next_due(self._batches))
             else:
                 return await self._park()
 
@@ -403,6 +410,8 @@ class Run:
             self._sleeps.add(due_at, command)
             if command.wake_at is None:
                 self._undated.append((command, due_at))
+        elif isinstance(command.request, AwaitBatch):
+            self._batches[command] = MessageBatch(command, command.request, self._log, self._runtime.limits)
 
     def _make_start_events(self, new_commands: list[Command]) -> Iterable[tuple[NewEvent, ...]]:
         now, maps = self._now(), self._instance.context.maps
@@ -434,6 +443,8 @@ class Run:
                 self._attempts.launch(command)
             case Sleep() if self._is_over(command):
                 await self._end_at_once(command, command.request)
+            case AwaitBatch():
+                await self._announcer.check_gate_of_batches()
             case SendMessage():
                 await self._others.send(command, command.request)
             case Announce():
@@ -473,6 +484,8 @@ class Run:
         Asks the store only if it has reported new ones.
         """
         pending = self._log.take_pending_work()
+        if self._batches and await self._take_batch(has_news=pending.messages):
+            return True
         if pending.messages and (oldest := await self._inbox.take_oldest(self._waits.values())):
             try:
                 await self._append(event_factory.message_consumed(*oldest))
@@ -480,6 +493,24 @@ class Run:
                 self._log.has_unchecked_work = True
             return True
         return pending.outcomes and bool(self._children.started) and await self._consume_outcomes()
+
+    async def _take_batch(self, *, has_news: bool) -> bool:
+        """Pass the first batch that is due to the workflow function. Return whether there was one."""
+        for batch in self._batches.values():
+            if has_news:
+                await batch.look()
+            if batch.is_due(self._now()):
+                await batch.take()
+                await self._end_batches()
+                return True
+        return False
+
+    async def _end_batches(self) -> None:
+        """Pass on the consumed messages of a batch. Before that, the function must get no cancel or timeout."""
+        while misfit := self._instance.take_misfit():
+            await self._set_aside(*misfit)
+        for command, unfit in list_unended(self._instance.taken_messages):
+            await self._log.record(event_factory.batch_ended(command, unfit, self._now()))
 
     async def _set_aside(self, consumed_seq: Sequence, error: StepFailed) -> None:
         """Record why a message didn't end its wait. The execution goes on waiting for one that fits."""
@@ -505,6 +536,7 @@ class Run:
         for command in self._instance.take_closed_waits():
             self._open_waits.mark_changed()
             self._waits.pop(command.id, None)
+            self._batches.pop(command, None)
             self._children.started.pop(command.id, None)
             if self._has_begun and isinstance(command.request, AwaitGroup):
                 self._children_to_ignore |= self._children.list_unneeded(command)
@@ -528,11 +560,10 @@ class Run:
         retry_at = self._pauses.first
         return self._attempts.live or (retry_at is not None and retry_at <= self._now() + PAUSE_MAX_MS)
 
-    def _next_due(self) -> float | None:
-        """Return the seconds until the next sleep ends or the next attempt is due; None if there is neither."""
-        due = min(
-            (at for at in (self._sleeps.first, self._pauses.first, self._keeper.due_at) if at is not None), default=None
-        )
+    def _next_due(self, batches: Iterable[Command] = ()) -> float | None:
+        """Return the seconds until a sleep ends, or an attempt or one of the batches is due. None if there is none."""
+        times = (self._sleeps.first, self._pauses.first, self._keeper.due_at, *map(attrgetter("wake_at"), batches))
+        due = min((at for at in times if at is not None), default=None)
         return None if due is None else max(0, due - self._now()) / 1000
 
     async def _wait_until(self, seconds: float | None) -> None:
@@ -679,6 +710,7 @@ class Run:
             return False
         self._undos.begin()
         self._waits.clear()
+        self._batches.clear()
         self._children.started.clear()
         return self._attempts.live or self._undos.take_next()
 

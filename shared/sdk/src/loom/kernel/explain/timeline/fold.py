@@ -28,7 +28,7 @@ Key = tuple[str, str]
 
 _BLOCK: Key = ("wait", "")
 _KINDS: dict[str, Kind] = {"send": "send", "child": "child", "attach": "child"}  # by the type of a command
-_UNSEEN = ("emit", "announce", "defaults", "progress", "child", "attach", "cancel", "check")
+_UNSEEN = ("emit", "announce", "defaults", "progress", "child", "attach", "cancel", "check", "message")
 """The types of commands whose rows come from other events."""
 _STATES: dict[str, State] = {
     "completed": "completed",
@@ -149,6 +149,8 @@ class Timeline:
     def _begin_wait(self, event: Event, wait: p.Wait) -> Key | None:
         """Open a row for the wait unless it has one, and return its key. Children, approvals and steps have theirs."""
         match wait:
+            case p.TimerWait() if wait.id.endswith(p.WITHIN_MARK):  # the row is that of its batch
+                pass
             case p.TimerWait(timer=timer) if ("step", wait.id) not in self._open and not rate_of(wait):
                 self._begin_timer(event, wait.id, timer.wake_at)
                 return "wait", wait.id
