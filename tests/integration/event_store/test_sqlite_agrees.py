@@ -214,7 +214,7 @@ class Script:
             workflow=self.random.choice(("w", "v")),
             queue=self.random.choice(("default", "default", None)),
             input=self.random.choice(PAYLOADS),
-            if_exists=self.random.choice(("raise", "return")),
+            if_exists=self.random.choice(("raise", "return", "raise", "return", "again", "replace")),
             recreate=self.random.random() < 0.5,
             delay_ms=self.random.choice((None, None, 500)),
             timeout_ms=self.random.choice((None, 3_000)),
@@ -363,7 +363,9 @@ class Script:
             key=self.random.choice((None, "x", "y")),
             payload=self.random.choice(PAYLOADS),
             sender=sender,
-            start=c.StartIfAbsent(workflow="w", queue="default") if self.random.random() < 0.2 else None,
+            start=c.StartIfAbsent(workflow="w", queue="default", if_exists=self.random.choice((None, "again")))
+            if self.random.random() < 0.2
+            else None,
         )
 
     def _cancel(self) -> Any:

@@ -200,6 +200,27 @@ async def test_only_a_committed_start_runs(shop, through, is_async):
         assert await shop.client.result(ids[1], type=tuple[str, Decimal]) == (text, Decimal("1.10"))
 
 
+async def test_an_id_is_used_again_and_a_second_delivery_changes_nothing(shop):
+    """As after a relay that died before it deleted its rows."""
+
+    async def write(connection):
+        await shop.strict.start(connection, ship.options(id="s", if_exists="replace"), 2)
+        await shop.strict.send(connection, "s", "paid", 5, start=ship.options(if_exists="again"), args=(3,))
+
+    await shop.client.start(ship.options(id="s"), 1)
+    await through_asyncpg(shop, write)
+    await shop.pool.execute("CREATE TABLE copy AS SELECT * FROM loom_outbox")
+    await shop.drain()
+    async with run_worker(shop.client, [ship]):
+        assert await shop.client.result("s") == [2, 5]
+    ids = await shop.ids()
+
+    await shop.pool.execute("INSERT INTO loom_outbox OVERRIDING SYSTEM VALUE SELECT * FROM copy")
+    await shop.drain()
+
+    assert (await shop.ids(), len(ids), await shop.rows()) == (ids, 2, [])
+
+
 async def outside_asyncpg(shop, write):
     async with shop.pool.acquire() as connection:
         await write(connection)

@@ -37,6 +37,22 @@ async def test_start_prints_only_the_id_to_stdout(shell: Shell) -> None:
     assert "next: loom why o-1" in result.err
 
 
+async def test_an_id_is_used_again(shell: Shell) -> None:
+    """By a start and by a message. `loom result` finds a run that was replaced under its own name."""
+    await shell("start", "order", "1", "--id", "o-1")
+    first = await shell.store.ask(c.ReadHead(namespace=NAMESPACE, execution_id=ExecutionId("o-1")))
+    await shell("start", "order", "2", "--id", "o-1", "--if-exists", "replace")
+    assert "o-1 already exists" in (await shell("start", "order", "3", "--id", "o-1", "--if-exists", "again")).err
+    assert (await read_first(shell, "o-1"))["input"] == [2]
+    await shell("cancel", "o-1")
+
+    await shell("send", "o-1", "paid", "--start", "order", "--arg", "4", "--if-exists", "again")
+
+    assert (await read_first(shell, "o-1"))["input"] == [4]
+    assert "a later start has replaced it" in (await shell("result", f"o-1~{int(first.incarnation)}")).err
+    assert "--if-exists is for the workflow to start" in (await shell("send", "o-1", "a", "--if-exists", "again")).err
+
+
 async def test_start_sends_its_arguments_as_the_workflow_input(shell: Shell) -> None:
     """Arguments that are valid JSON are decoded, others are text. `--input` sets the whole input."""
     await shell("start", "order@2", "--id", "o-1", "Ada", "5", '{"a": 1}', "--queue", "fast")

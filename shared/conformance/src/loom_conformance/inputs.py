@@ -545,7 +545,7 @@ async def _second_return(build: RequestBuilder) -> BadRequest:
 
 @expect("a second start with an invalid if_exists", 400, "invalid")
 async def _second_other(build: RequestBuilder) -> BadRequest:
-    return build.start(await build.harness.start_owned(), ',"if_exists":"replace"')
+    return build.start(await build.harness.start_owned(), ',"if_exists":"overwrite"')
 
 
 @expect("a start of a deleted execution", 410, "deleted")

@@ -18,6 +18,8 @@ async def check_start(backend: Backend, start: c.Start) -> str | None:
 
 async def _exists(backend: Backend, start: c.Start) -> bool:
     """A retry must get its execution, although the workers have changed since the first try."""
+    if start.if_exists in ("again", "replace"):
+        return False  # their ids are usually taken, and a run that can't work must not replace one that does
     try:
         await backend.ask(c.ReadHead(namespace=start.namespace, execution_id=start.execution_id))
     except NotFound:

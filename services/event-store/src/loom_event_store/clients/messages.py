@@ -6,20 +6,31 @@ import secrets
 
 from starlette.responses import Response
 
+from loom.errors import Invalid
 from loom.ids import ANY
 from loom.kernel import calls as c
-from loom.kernel.store.validation import text_form
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.store.validation import TextForm, text_form
 from loom.wire.scopes import Scope
-from loom_event_store.clients import results
+from loom_event_store.clients import results, start
 from loom_event_store.clients.backend import Backend
-from loom_event_store.clients.client_request import ClientRequest
+from loom_event_store.clients.client_request import ClientRequest, check_json
 from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond
-from loom_event_store.clients.parameters import idempotency_key, text
+from loom_event_store.clients.parameters import choice, idempotency_key, text
 from loom_event_store.clients.values import write_value
 
 NAME = text("name", "The name by which the workflow receives the message.", text_form(c.Send, "name"), "path")
 KEY = text("key", "The message's key, for a workflow that receives by name and key.", text_form(c.Send, "key"))
 MESSAGE_ID = idempotency_key("The id of the message. If you repeat the request with it, the message arrives once.")
+START = text("start", "The workflow to start if the id is free. It also needs the scope `start`.", start.WORKFLOW_KEY)
+ARGS = text(
+    "args",
+    "With `start`: the arguments, as JSON in the form of a start's body.",
+    TextForm(rule="must be 1 to 4096 characters of JSON", longest=4096),
+)
+IF_EXISTS = choice("if_exists", "With `start`: `again` also starts a new run if the last one has ended.", "again")
+_OF_START = (ARGS, IF_EXISTS, start.QUEUE, start.DELAY, start.TIMEOUT, start.SUBJECT, start.GROUP, start.PRIORITY)
+START_PARAMETERS = (START, *_OF_START)
 
 
 async def send_message(backend: Backend, request: ClientRequest) -> Response:
@@ -31,6 +42,7 @@ async def send_message(backend: Backend, request: ClientRequest) -> Response:
 
 async def build_message(backend: Backend, request: ClientRequest, message_id: str) -> c.Send:
     """Return the call that sends the body. A large one is stored first."""
+    how = await _read_start(backend, request)
     return c.Send(
         namespace=request.namespace,
         execution_id=request.execution_id,
@@ -39,6 +51,30 @@ async def build_message(backend: Backend, request: ClientRequest, message_id: st
         name=request[NAME],
         key=request.get(KEY),
         payload=await write_value(backend, request, request.read_body()),
+        start=how,
+    )
+
+
+async def _read_start(backend: Backend, request: ClientRequest) -> c.StartIfAbsent | None:
+    if (key := request.get(START)) is None:
+        if given := next((each.name for each in _OF_START if request.get(each) is not None), None):
+            raise Invalid(f"{given}: is for the workflow to start: add `start`, or leave it out", member=given)
+        return None
+    request.require(Scope.START)
+    if args := request.get(ARGS):
+        check_json(args, backend.limits, 'pass JSON in `args`, such as ["Ada"]')
+    workflow, _, version = key.partition("@")
+    return c.StartIfAbsent(
+        workflow=workflow,
+        code_version=version or None,
+        queue=request.get(start.QUEUE) or "default",
+        input=await write_value(backend, request, RawJson(args.strip(" \t\r\n")) if args else NULL),
+        if_exists=request.get(IF_EXISTS),
+        delay_ms=request.get(start.DELAY),
+        timeout_ms=request.get(start.TIMEOUT),
+        subject=request.get(start.SUBJECT),
+        group=request.get(start.GROUP),
+        priority=request.get(start.PRIORITY),
     )
 
 
@@ -58,7 +94,7 @@ SEND = Operation(
     act=send_message,
     summary="Send a message to an execution",
     description="Send a message, which the workflow gets from `ctx.receive`. It has no reply.",
-    parameters=(NAME, KEY, MESSAGE_ID),
+    parameters=(NAME, KEY, *START_PARAMETERS, MESSAGE_ID),
     body={"description": "The payload, any JSON value. An empty body is null."},
     responses={202: ("The message is stored", refer_to("MessageStored"))},
 )

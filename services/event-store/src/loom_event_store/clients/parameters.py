@@ -85,6 +85,17 @@ def flag(name: str, description: str) -> Parameter[bool]:
     return Parameter(name, description, {"type": "boolean"}, parse)
 
 
+def choice(name: str, description: str, *choices: str) -> Parameter[Any]:
+    """Return a parameter that is one of these texts."""
+
+    def parse(given: str) -> str:
+        if given not in choices:
+            raise ValueError(f"must be {' or '.join(choices)}")
+        return given
+
+    return Parameter(name, description, {"type": "string", "enum": list(choices)}, parse)
+
+
 def idempotency_key(description: str) -> Parameter[str]:
     """Return the header Idempotency-Key."""
     return text(KEY_HEADER, description, text_form(c.Start, "batch_id"), "header")

@@ -85,7 +85,7 @@ ASK = Operation(
     summary="Send a request to an execution and get its reply",
     description=f"Send a request, which the workflow gets from `ctx.request`. It also needs the scope `read`. "
     f"{_REFUSALS}",
-    parameters=(messages.NAME, messages.KEY, ASK_WAIT, NEW_ID),
+    parameters=(messages.NAME, messages.KEY, ASK_WAIT, *messages.START_PARAMETERS, NEW_ID),
     body={"description": "The payload, any JSON value. An empty body is null."},
     responses=_RESPONSES,
 )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from starlette.responses import Response
@@ -9,56 +11,79 @@ from starlette.responses import Response
 from loom.client.failures import read_failure
 from loom.client.values import CODED
 from loom.errors import Gone
-from loom.ids import ExecutionId
+from loom.ids import Chain, ExecutionId, Incarnation
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.rules.fence import require_not_deleted
+from loom.kernel.store.validation import NumberForm
 from loom.stores.event_store import is_enough
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond, respond_later
-from loom_event_store.clients.parameters import WAIT
+from loom_event_store.clients.parameters import WAIT, WAIT_MAX_MS, number
 from loom_event_store.clients.values import show_value
 from loom_event_store.clients.waits import Wait
+
+CHAIN = number(
+    "chain",
+    "The chain that you mean, if the id is used again. The Location of such a start has it.",
+    NumberForm(rule="must be a number from 0 to 2^63-1"),
+)
 
 
 async def read_result(backend: Backend, request: ClientRequest) -> Response:
     """Wait for the execution that has the id now, and for its further runs."""
     wait = Wait(backend, request, request.get(WAIT) or 0)
     call = c.ReadEvents(namespace=request.namespace, execution_id=request.execution_id, from_seq=c.END)
-    log = first = await backend.ask(call)
-    while not is_enough(log) and wait.left_ms:
-        log = await wait.poll(call)
-        check_chain(log, first.chain, call.execution_id)
-    return await respond_with_state(backend, request, call.execution_id, log)
+    chain = None if (given := request.get(CHAIN)) is None else Chain(given)
+    log = await (backend.ask(call) if chain is None else poll_chain(backend, wait, call, chain, None))
+    while not is_enough(log) and wait.left_ms and log.chain is not None:
+        log = await poll_chain(backend, wait, call, log.chain, log.incarnation)
+    return await respond_with_state(backend, request, call.execution_id, log, chain)
 
 
-def check_chain(log: c.Log, chain: int | None, execution_id: ExecutionId) -> None:
-    """Raise Gone if the id was given to another execution during the wait. Its result would be a wrong one."""
-    if log.chain != chain:
-        raise Gone(f"{execution_id} now belongs to another chain", execution_id=execution_id)
+async def poll_chain(
+    backend: Backend,
+    wait: Wait,
+    call: c.ReadEvents,
+    chain: Chain,
+    run: Incarnation | None,
+    at_most_ms: int = WAIT_MAX_MS,
+) -> c.Log:
+    """Hold one poll for the end of a chain, from this `run` on. Raises Gone, rather than return another one's end."""
+    call = replace(call, incarnation=Incarnation(chain) if run is None else run)
+    while True:
+        with suppress(Gone):
+            return await wait.poll(call, at_most_ms)
+        newest = await backend.ask(c.ReadHead(namespace=call.namespace, execution_id=call.execution_id))
+        if newest.chain != chain or newest.incarnation == call.incarnation:
+            return await backend.ask(call)  # raises Gone again, unless the chain has a successor by now
+        call = replace(call, incarnation=newest.incarnation)
 
 
 async def respond_with_state(
-    backend: Backend, request: ClientRequest, execution_id: ExecutionId, log: c.Log, **more: str
+    backend: Backend, request: ClientRequest, execution_id: ExecutionId, log: c.Log, chain: Chain | None, **more: str
 ) -> Response:
     """Respond with the end in the log, or else with what the execution waits for. Raises Deleted."""
     if log.end is not None:
         return respond(await describe_end(backend, request, execution_id, log.end) | more, 200)
     why = await backend.ask(c.ReadWhy(namespace=request.namespace, execution_id=execution_id))
     if require_not_deleted(why.head).ended:  # just now; a 202 never has the status of an end
-        return respond_unfinished(request, execution_id, status=Status.RUNNING, **more)
+        return respond_unfinished(request, execution_id, chain, status=Status.RUNNING, **more)
     return respond_unfinished(
-        request, execution_id, status=why.head.display_status, why=why.sentence, next=why.next, **more
+        request, execution_id, chain, status=why.head.display_status, why=why.sentence, next=why.next, **more
     )
 
 
-def respond_unfinished(request: ClientRequest, execution_id: ExecutionId, **members: Any) -> Response:
-    """Return a 202 that leads to the result."""
-    return respond_later({"id": execution_id, **members}, request, f"/executions/{execution_id}/result")
+def respond_unfinished(
+    request: ClientRequest, execution_id: ExecutionId, chain: Chain | None, **members: Any
+) -> Response:
+    """Return a 202 that leads to the result: that of this `chain`, or of the one that has the id then."""
+    query = "" if chain is None else f"?chain={int(chain)}"
+    return respond_later({"id": execution_id, **members}, request, f"/executions/{execution_id}/result{query}")
 
 
 async def describe_end(backend: Backend, request: ClientRequest, execution_id: str, end: Event) -> dict[str, object]:
@@ -146,6 +171,6 @@ RESULT = Operation(
     act=read_result,
     summary="Get the result of an execution",
     description="Get the result or the failure. If the execution continues as new, this is the end of its last run.",
-    parameters=(WAIT,),
+    parameters=(WAIT, CHAIN),
     responses=RESPONSES,
 )

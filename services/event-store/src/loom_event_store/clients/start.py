@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from loom.client.outgoing import derive_id
 from loom.errors import Contended
-from loom.ids import ExecutionId
+from loom.ids import Chain, ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
 from loom.kernel.store import validation
@@ -22,7 +22,7 @@ from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.checks import check_start
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation
-from loom_event_store.clients.parameters import WAIT, duration, flag, idempotency_key, number, text
+from loom_event_store.clients.parameters import WAIT, choice, duration, flag, idempotency_key, number, text
 from loom_event_store.clients.values import write_value
 from loom_event_store.clients.waits import Wait
 
@@ -38,6 +38,12 @@ TIMEOUT = duration("timeout", "The time after which the execution is cancelled, 
 SUBJECT = text("subject", "Whose data the execution holds, such as a customer.", text_form(c.Start, "subject"))
 GROUP = text("group", "The group whose turns and limits it shares, such as a tenant.", validation.GROUP)
 PRIORITY = number("priority", "Workers get a higher priority first. The default is 0.", validation.PRIORITY)
+IF_EXISTS = choice(
+    "if_exists",
+    "What to do if the id is taken: `raise` an error, `return` that execution, start `again` if it has ended, or "
+    "`replace` it after its cleanup. The default is `raise`.",
+    *("raise", "return", "again", "replace"),
+)
 CHECK = flag(
     "check", "With `false`, start it although the name or the arguments don't fit what workers have published."
 )
@@ -55,7 +61,13 @@ async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
         request.forget_body()
         with suppress(Contended):  # an error would make the client start a second execution
             return await _await_result(backend, request, started, Wait(backend, request, wait_ms), **more)
-    return results.respond_unfinished(request, started.execution.execution_id, status=started.status, **more)
+    chain = _choose_chain(request, started)
+    return results.respond_unfinished(request, started.execution.execution_id, chain, status=started.status, **more)
+
+
+def _choose_chain(request: ClientRequest, started: c.Started) -> Chain | None:
+    """Return the chain for the Location, if the id alone may soon lead to the result of a later run."""
+    return started.chain if request.get(IF_EXISTS) in ("again", "replace") else None
 
 
 async def _start(backend: Backend, request: ClientRequest) -> tuple[c.Started, str | None]:
@@ -75,6 +87,7 @@ def _read_start(request: ClientRequest) -> c.Start:
         code_version=version or None,
         queue=request.get(QUEUE) or "default",
         input=request.read_body(),
+        if_exists=request.get(IF_EXISTS) or "raise",
         delay_ms=request.get(DELAY),
         timeout_ms=request.get(TIMEOUT),
         subject=request.get(SUBJECT),
@@ -89,12 +102,12 @@ async def _await_result(
     """Wait until the execution has ended, the time is over, or the execution is blocked and needs an operator."""
     execution_id, poll_ms = started.execution.execution_id, FIRST_POLL_MS
     call = c.ReadEvents(namespace=request.namespace, execution_id=execution_id, from_seq=c.END)
+    run, chain = started.execution.incarnation, _choose_chain(request, started)
     while True:
-        log = await wait.poll(call, poll_ms)
-        results.check_chain(log, started.chain, execution_id)
+        log = await results.poll_chain(backend, wait, call, started.chain, run, poll_ms)
         if is_enough(log) or not wait.left_ms or await _is_blocked(backend, request, execution_id, log):
-            return await results.respond_with_state(backend, request, execution_id, log, **more)
-        poll_ms *= 2
+            return await results.respond_with_state(backend, request, execution_id, log, chain, **more)
+        run, poll_ms = log.incarnation or run, poll_ms * 2
 
 
 async def _is_blocked(backend: Backend, request: ClientRequest, execution_id: ExecutionId, log: c.Log) -> bool:
@@ -111,7 +124,7 @@ START = Operation(
     act=start_workflow,
     summary="Start a workflow",
     description="Start an execution of the workflow. With `wait`, which also needs the scope `read`, get its result.",
-    parameters=(NAME, WAIT, ID, QUEUE, DELAY, TIMEOUT, SUBJECT, GROUP, PRIORITY, CHECK, KEY),
+    parameters=(NAME, WAIT, ID, IF_EXISTS, QUEUE, DELAY, TIMEOUT, SUBJECT, GROUP, PRIORITY, CHECK, KEY),
     body={"description": "The arguments: a list, or an object that has them by name. Any other value is the only one."},
     responses=results.RESPONSES,
 )

@@ -348,4 +348,6 @@ def may_end(call: Any) -> bool:
     """Return whether the call may have ended an execution."""
     if isinstance(call, (c.Append, c.AppendItem)):
         return not TERMINAL_KINDS.isdisjoint(map(_kind, call.events))
+    if isinstance(call, c.Start):
+        return call.if_exists == "replace"
     return any(map(may_end, call.items)) if isinstance(call, c.AppendBatch) else isinstance(call, _ENDING)

@@ -138,7 +138,7 @@ def prepare_start(
     call: c.Start, code_version: str, limits: Limits, incarnations: Incarnations
 ) -> FunctionCall[c.Started] | None:
     """Return the function that starts this version, or None if there is none that covers the call."""
-    if call.recreate or not _is_inline(call.input, call.types, limits):
+    if call.recreate or call.if_exists not in ("raise", "return") or not _is_inline(call.input, call.types, limits):
         return None
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
@@ -408,7 +408,7 @@ def _permit(call: c.RequestPermit, limits: Limits, incarnations: Incarnations) -
 
 
 def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Sent] | None:
-    if not _is_inline(call.payload, call.types, limits):
+    if (call.start and call.start.if_exists) or not _is_inline(call.payload, call.types, limits):
         return None
     return _make(
         "make_sends",

@@ -61,6 +61,8 @@ CREATE TABLE event_store.heads (
     "group"             text COLLATE "C",
     priority            integer, -- null for 0
     shares_slot         boolean, -- true for a child in the group and queue of its parent, else null
+    successor           bigint, -- the run of another chain that has the id after this one
+    inbox_mark          text, -- null unless runs use the id one after another
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)
@@ -212,11 +214,26 @@ CREATE TABLE event_store.inbox (
     reply_status    text, -- replied, rejected or withdrawn
     reply           text,
     reply_types     text,
+    next_start      text, -- set if the next run of the id gets the message; JSON, or `null` if it starts none
     PRIMARY KEY (head, message_id)
 );
 
 CREATE UNIQUE INDEX inbox_in_order ON event_store.inbox (head, inbox_seq);
 CREATE INDEX inbox_waiting ON event_store.inbox (head, name, inbox_seq) WHERE consumed_at_seq IS NULL;
+
+-- The calls and messages of the last day for ids that runs use one after another. `SeenKey` describes the columns.
+CREATE TABLE event_store.seen_keys (
+    namespace    text COLLATE "C" NOT NULL,
+    execution_id text COLLATE "C" NOT NULL,
+    key          text COLLATE "C" NOT NULL,
+    incarnation  bigint NOT NULL,
+    digest       text,
+    response     text,
+    seen_at      bigint NOT NULL,
+    PRIMARY KEY (namespace, execution_id, key)
+);
+
+CREATE INDEX seen_keys_by_age ON event_store.seen_keys (seen_at);
 
 CREATE TABLE event_store.approvals (
     number       bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,

@@ -111,6 +111,8 @@ class PostgresEventStore(SqlEventStore):
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
         """Decide a call. If the connection is lost, make it again, provided that the store recognises the retry."""
         key = (type(call), call.namespace, call.execution_id) if isinstance(call, ONE_AT_A_TIME) else None
+        if isinstance(call, c.Start) and call.if_exists in ("again", "replace"):
+            key = (c.Send, call.namespace, call.execution_id)  # each may rename the rows that the others wait for
         if key:
             await self._lock.acquire(key)
         try:

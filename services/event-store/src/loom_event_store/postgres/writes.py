@@ -45,6 +45,12 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("move_edge", {**at, "to": parent.incarnation})
         case k.MoveMessages(head=head, to=to, consumed_since=since):
             return _row("move_messages", {"head": head, "to": to, "consumed_since": since})
+        case k.RememberMessages():
+            return _row("remember_messages", rows.remembered_row(write))
+        case k.WriteSeenKey(row=seen):
+            return _row("seen_key", rows.plain_row(seen))
+        case k.ForgetSeenKeys():
+            return _row("forget_seen_keys", rows.plain_row(write))
         case k.WriteMessage(head=head, message=message):
             return _row("message", {"head": head, **rows.plain_row(message)})
         case k.WriteApproval(approval=approval):

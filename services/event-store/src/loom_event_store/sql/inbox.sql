@@ -37,16 +37,25 @@ SELECT count(*) FROM own.inbox
 SELECT count(*) FROM inbox INDEXED BY inbox_waiting_by_name
  WHERE head = :head AND name = :name AND consumed_at_seq IS NULL AND (:key IS NULL OR key = :key);
 
+-- name: messages_for_next_run (postgres)
+SELECT message_id, next_start <> 'null' AS can_start FROM own.inbox
+ WHERE head = :head AND consumed_at_seq IS NULL AND next_start IS NOT NULL ORDER BY inbox_seq;
+
+-- name: messages_for_next_run (sqlite)
+SELECT message_id, next_start <> 'null' AS can_start FROM inbox INDEXED BY inbox_waiting
+ WHERE head = :head AND consumed_at_seq IS NULL AND next_start IS NOT NULL ORDER BY inbox_seq;
+
 -- name: inbox (postgres)
 -- as many as fit into a page; any name if :name is null, any key if :key is null
 SELECT * FROM (
-    SELECT *, sum(own.size_of(payload, types)) OVER (ORDER BY inbox_seq) AS bytes
+    SELECT *, sum(own.size_of(payload, types) + coalesce(octet_length(next_start), 0)) OVER (ORDER BY inbox_seq) AS bytes
       FROM own.inbox
      WHERE head = :head AND inbox_seq > :after AND consumed_at_seq IS NULL
        AND (:name::text IS NULL OR name = :name) AND (:key::text IS NULL OR key = :key)
      ORDER BY inbox_seq LIMIT :limit
 ) AS page
- WHERE bytes <= :page_bytes OR bytes = own.size_of(payload, types) ORDER BY inbox_seq;
+ WHERE bytes <= :page_bytes OR bytes = own.size_of(payload, types) + coalesce(octet_length(next_start), 0)
+ ORDER BY inbox_seq;
 
 -- name: inbox (sqlite)
 -- any name if :name is null, any key if :key is null
@@ -58,10 +67,10 @@ SELECT * FROM inbox INDEXED BY inbox_waiting
 -- name: write_message (sqlite)
 INSERT INTO inbox (
     head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at,
-    reply_status, reply, reply_types
+    reply_status, reply, reply_types, next_start
 ) VALUES (
     :head, :message_id, :inbox_seq, :name, :key, :payload, :types, :sender, :sent_at, :resumed, :consumed_at_seq,
-    :consumed_at, :reply_status, :reply, :reply_types
+    :consumed_at, :reply_status, :reply, :reply_types, :next_start
 )
 ON CONFLICT (head, message_id) DO UPDATE SET
     inbox_seq = excluded.inbox_seq, name = excluded.name, key = excluded.key, payload = excluded.payload,
@@ -70,5 +79,8 @@ ON CONFLICT (head, message_id) DO UPDATE SET
     reply_status = excluded.reply_status, reply = excluded.reply, reply_types = excluded.reply_types;
 
 -- name: move_messages (sqlite)
--- unread messages and those consumed since :consumed_since; the others stay with the log that consumed them
-UPDATE inbox SET head = :to WHERE head = :head AND (consumed_at IS NULL OR consumed_at >= :consumed_since);
+-- unread messages and those consumed since :consumed_since; the others stay with the log that consumed them.
+-- If :consumed_since is null, only unread ones that have a start
+UPDATE inbox SET head = :to
+ WHERE head = :head
+   AND (consumed_at IS NULL AND (:consumed_since IS NOT NULL OR next_start IS NOT NULL) OR consumed_at >= :consumed_since);

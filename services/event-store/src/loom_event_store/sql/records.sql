@@ -76,7 +76,7 @@ SELECT :to, namespace, digest FROM value_uses
  WHERE head = :head AND EXISTS (
     SELECT 1 FROM inbox
      WHERE inbox.head = :to AND instr(
-        payload || coalesce(types, '') || coalesce(reply, '') || coalesce(reply_types, ''),
+        payload || coalesce(types, '') || coalesce(reply, '') || coalesce(reply_types, '') || coalesce(next_start, ''),
         '{"loom.value":"' || value_uses.digest
      ) > 0
  )

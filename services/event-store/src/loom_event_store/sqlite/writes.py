@@ -47,6 +47,12 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
         case k.MoveMessages(head=head, to=to, consumed_since=since):
             statements.run("move_messages", head=head, to=to, consumed_since=since)
             statements.run("move_value_uses", head=head, to=to)
+        case k.RememberMessages():
+            statements.run("remember_messages", **rows.remembered_row(write))
+        case k.WriteSeenKey(row=seen):
+            statements.run("write_seen_key", **rows.plain_row(seen))
+        case k.ForgetSeenKeys():
+            statements.run("forget_seen_keys", **rows.plain_row(write))
         case k.WriteMessage(head=head, message=message):
             statements.run("write_message", head=head, **rows.plain_row(message))
         case k.WriteApproval(approval=approval):

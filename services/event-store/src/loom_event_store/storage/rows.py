@@ -16,8 +16,9 @@ from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, 
 from loom.kernel.model.parks import Edge, Wait, stored_form, waits_from
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.records import Meta, StepReport, Transcript
-from loom.kernel.store.change import WriteHint
+from loom.kernel.store.change import RememberMessages, WriteHint
 from loom.kernel.store.rates import RateRow
+from loom.kernel.store.seen_keys import SeenKey
 
 T = TypeVar("T")
 Parameters = dict[str, Any]
@@ -78,6 +79,7 @@ head_from = _make_reader(
     waits=waits_in,
     parent_incarnation=Incarnation,
     rerun_as=Incarnation,
+    successor=Incarnation,
     final_status=Status,
 )
 """Read a row of `heads`."""
@@ -161,8 +163,20 @@ message_from = _make_reader(
     resumed=bool,
     reply=RawJson,
     reply_types=RawJson,
+    next_start=RawJson,
 )
 """Read a row of `inbox`."""
+
+seen_key_from = _make_reader(
+    SeenKey, {name: name for name in _columns(SeenKey)}, incarnation=Incarnation, response=RawJson
+)
+"""Read a row of `seen_keys`."""
+
+
+def remembered_row(write: RememberMessages) -> Parameters:
+    """Return the parameters of the statements that remember a run's messages."""
+    return {"head": write.head, **plain_row(write.run), "consumed_since": write.consumed_since, "at": write.at}
+
 
 approval_from = _make_reader(
     Approval,

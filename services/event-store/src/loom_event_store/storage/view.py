@@ -20,6 +20,7 @@ from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.rules.lists import choose_index
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.rates import RateRow
+from loom.kernel.store.seen_keys import SeenKey
 from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge
 from loom_event_store.storage import rows
 from loom_event_store.storage.failures import SqlFailureView, range_of
@@ -232,6 +233,12 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
 
     def last_inbox_seq(self, head: int) -> int:
         return self._number("last_inbox_seq", head=head)
+
+    def messages_for_next_run(self, head: int) -> tuple[tuple[str, bool], ...]:
+        return self._all("messages_for_next_run", lambda row: (row["message_id"], bool(row["can_start"])), head=head)
+
+    def seen_key(self, namespace: Namespace, execution_id: ExecutionId, key: str) -> SeenKey | None:
+        return self._first("seen_key", rows.seen_key_from, namespace=namespace, execution_id=execution_id, key=key)
 
     # Approvals.
 

@@ -5,12 +5,14 @@ from __future__ import annotations
 import asyncio
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from time import monotonic
 
+from loom.client.event_logs import read_other_run
 from loom.client.values import Codec, Values
 from loom.errors import Gone, LoomError, Shredded
-from loom.ids import ExecutionId, Sequence
+from loom.ids import Chain, ExecutionId, Incarnation, Sequence
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
@@ -56,13 +58,14 @@ async def report_end(
     execution: ExecutionId,
     timeout_ms: int | None,
     codec: Codec | None,
+    chain: Chain | None = None,
 ) -> Exit:
     """Wait until the execution has ended or is blocked, and print its result. A terminal shows progress meanwhile.
 
     Shared by `loom result`, `loom start --wait` and `loom run --start`.
     """
     with output.progress(lines=False) as show:
-        result = await await_end(store, namespace, execution, timeout_ms=timeout_ms, show=show)
+        result = await await_end(store, namespace, execution, timeout_ms=timeout_ms, show=show, chain=chain)
     if result is None:
         head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
         output.note(f"loom: stopped waiting for {execution}; the execution is still running: {format_progress(head)}")
@@ -130,24 +133,36 @@ async def await_end(
     *,
     timeout_ms: int | None,
     show: Callable[[str], None],
+    chain: Chain | None = None,
 ) -> WaitResult | None:
     """Wait until the chain has ended or is blocked. Return None if `timeout_ms` passes first.
 
     `show` is called with a line about progress. Raises NotFound if the id is unknown, Deleted if the execution was
-    deleted, and Gone if another chain takes the id while this waits.
+    deleted, and Gone if it is started again meanwhile. `chain`: by default that of the id's last start.
     """
     ends_at = None if timeout_ms is None else monotonic() + timeout_ms / 1_000
-    head = first = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
+    head = await _read_run(store, namespace, execution, chain)
     while not (require_not_deleted(head, execution).ended or head.display_status == "blocked"):
         show(format_progress(head))
         left_ms = _POLL_MS if ends_at is None else round((ends_at - monotonic()) * 1_000)
         if left_ms <= 0:
             return None
         await _await_event(store, head, min(left_ms, _POLL_MS))
-        head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
-        if head.chain != first.chain:
-            raise Gone(f"{execution} now belongs to another chain", execution_id=execution, chain=head.chain)
+        head = await _read_run(store, namespace, execution, head.chain)
     return WaitResult(head=head, last_event=await read_ending(store, head))
+
+
+async def _read_run(store: EventStore, namespace: NamespaceName, execution: ExecutionId, chain: Chain | None) -> Head:
+    """Return the newest head of the chain, which may have lost the id to a successor, or wait for it."""
+    head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
+    if chain is None and head.successor is not None and not head.ended:
+        chain = (await store.ask(c.ReadEvents(namespace=namespace, execution_id=execution, from_seq=c.END))).chain
+    if chain is None or chain == head.chain:
+        return head
+    with suppress(Gone):
+        if (other := await read_other_run(store, replace(head.ref, incarnation=Incarnation(chain)))).chain == chain:
+            return other
+    raise Gone(f"{execution} now belongs to another chain", execution_id=execution, chain=head.chain)
 
 
 async def _await_event(store: EventStore, head: Head, wait_ms: int) -> None:
@@ -172,6 +187,8 @@ async def _await_event(store: EventStore, head: Head, wait_ms: int) -> None:
 def format_progress(head: Head) -> str:
     """Return one line with the execution's status, and what it does or waits for."""
     match head.display_status:
+        case "pending" if head.is_replacement:
+            doing = "waits for the end of the run that it replaces"
         case "pending" | "runnable":
             doing = f"waits for a worker of {head.workflow_key} on queue {head.queue}"
         case "parked":

@@ -45,6 +45,9 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--arg-file", action="append", metavar="FILE", help="with --start: JSON file with a further argument"
     )
+    parser.add_argument(
+        "--if-exists", choices=("again",), help="with --start: also start a new run if the last one has ended"
+    )
     parser.add_argument("--queue", default="default", help="with --start: queue (default: default)")
     parser.add_argument("--subject", type=filled_text, help="with --start: whose data the execution holds")
     parser.add_argument("--group", type=filled_text, help="with --start: group of the execution, such as a tenant")
@@ -55,9 +58,10 @@ def _declare(parser: ArgumentParser) -> None:
 async def _send(args: Namespace, session: Session) -> Exit:
     if (args.arg or args.arg_file) and args.start is None:
         raise Invalid("--arg and --arg-file are for the workflow to start: add --start WORKFLOW, or leave them out")
-    for option in ("subject", "group", "priority"):
+    for option in ("if_exists", "subject", "group", "priority"):
         if getattr(args, option) is not None and args.start is None:
-            raise Invalid(f"--{option} is for the workflow to start: add --start WORKFLOW, or leave it out")
+            flag = option.replace("_", "-")
+            raise Invalid(f"--{flag} is for the workflow to start: add --start WORKFLOW, or leave it out")
     payload, codec = choose_payload(args, session.output), load_codec(args.codec, session.output.warn)
     given = read_arguments(args.arg or (), args.arg_file, session.output.warn)
     async with session.connect(args.url) as server:
@@ -97,6 +101,7 @@ async def _plan_start(args: Namespace, given: Packed, values: Values) -> c.Start
         queue=args.queue,
         input=input.json,
         types=input.types,
+        if_exists=args.if_exists,
         subject=args.subject,
         group=args.group,
         priority=args.priority,
@@ -106,5 +111,6 @@ async def _plan_start(args: Namespace, given: Packed, values: Values) -> c.Start
 DETAILS = """
 The command prints the message's ID. If the execution is waiting for the message, it resumes. Otherwise the message
 stays in its inbox until the workflow reads it. With --start, the start and the delivery are one transaction.
+With --if-exists again, a message that a completed run hasn't read starts the next run.
 """
 COMMAND = Command("send", "send a message to an execution", _declare, _send, details=DETAILS)

@@ -115,6 +115,7 @@ def format_head(head: Head, meta: Meta | None = None, missed: Iterable[c.Reason]
         ("missed messages", "; ".join(reason.text for reason in missed)),
         ("rerun as", head.rerun_as and f"{chain_id(head.ref)}, incarnation {int(head.rerun_as)}"),
         ("rerun of", head.rerun_of),
+        ("successor", head.successor and f"{chain_id(head.ref)}, incarnation {int(head.successor)}"),
         ("own status", meta and meta.meta and str(encode(read_status(meta.meta)))),
         ("tags", meta and ", ".join(meta.tags)),
         ("note", head.note),

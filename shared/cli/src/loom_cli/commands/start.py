@@ -37,9 +37,9 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--queue", default="default", help="queue of the workers that may run it (default: default)")
     parser.add_argument(
         "--if-exists",
-        choices=("raise", "return"),
+        choices=("raise", "return", "again", "replace"),
         default="raise",
-        help="if the ID exists, raise an error or return that execution (default: raise)",
+        help="what to do if the ID is taken (default: raise)",
     )
     parser.add_argument("--recreate", action="store_true", help="use the ID of a deleted execution again")
     parser.add_argument("--delay", type=duration, metavar="DURATION", help="wait this long before the first run")
@@ -81,7 +81,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
             if doubt := await locate_doubt(server.store.ask, replace(call, input=given.json), is_typed=True):
                 output.warn(doubt.text)
         if args.wait:
-            return await report_end(server.store, output, call.namespace, call.execution_id, None, codec)
+            return await report_end(server.store, output, call.namespace, call.execution_id, None, codec, started.chain)
     report_started(output, started, args.codec)
     return Exit.COMPLETED
 
@@ -105,6 +105,9 @@ def make_id(workflow: str) -> ExecutionId:
 
 DETAILS = """
 The command prints the execution's ID.
+
+If the ID is taken, --if-exists raise fails, and return takes that execution. again starts a new run if the last one has
+ended, and otherwise takes the open one. replace cancels the open one, and the new run begins after its cleanup.
 
 --timeout limits the execution, not the time that --wait waits. An execution that exceeds it is cancelled, and --wait
 exits with code 4. To limit the time you wait, use `loom result ID --timeout`.

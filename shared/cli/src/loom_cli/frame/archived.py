@@ -83,7 +83,11 @@ async def locate_manifest(
 ) -> Manifest | None:
     """Return the manifest of this incarnation, or without one the newest of the id."""
     call = ReadArchives(namespace=namespace, execution_id=execution, incarnation=incarnation, limit=1)
-    return next(iter((await store.ask(call)).items), None)
+    found = (await store.ask(call)).items
+    if not found and incarnation is not None and execution.endswith(suffix := f"~{int(incarnation)}"):
+        first_name = ExecutionId(execution.removesuffix(suffix))  # it was deleted before a successor took the id
+        found = (await store.ask(replace(call, execution_id=first_name))).items
+    return next(iter(found), None)
 
 
 async def read_pages(store: EventStore, manifest: Manifest) -> AsyncIterator[str]:

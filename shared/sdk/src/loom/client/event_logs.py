@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator
+from dataclasses import replace
 
-from loom.errors import Gone
+from loom.errors import Gone, NotFound
 from loom.ids import ANY, Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, SeenChain, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import TERMINAL_KINDS, Event
 from loom.kernel.model.heads import ENDED, Head
+from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
 
 POLL_WAIT_MS = 10_000  # how long a service holds a long poll open; proxies may give up after 15 s
@@ -35,7 +37,10 @@ async def await_end(store: EventStore, namespace: Namespace, execution_id: Execu
         try:
             return await _await_end_of_run(store, run)
         except Gone:
-            run = (await read_next_run(store, run, chain)).ref
+            newest = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution_id))
+        if newest.chain != chain or newest.incarnation == run.incarnation:
+            return await _await_end_of_run(store, run)  # raises Gone again, unless the chain has a successor by now
+        run = newest.ref
 
 
 async def read_next_run(store: EventStore, run: ExecutionRef, chain: Chain) -> Head:
@@ -44,6 +49,16 @@ async def read_next_run(store: EventStore, run: ExecutionRef, chain: Chain) -> H
     if newest.chain != chain or newest.incarnation == run.incarnation:
         raise Gone(f"{run.execution_id} now belongs to another chain", execution_id=run.execution_id)
     return newest
+
+
+async def read_other_run(store: EventStore, run: ExecutionRef) -> Head:
+    """Return the last head of this run's chain, which has a successor or waits for the id. Raises Gone otherwise."""
+    log = await _read(store, run, c.END)
+    last = replace(run, incarnation=log.incarnation or run.incarnation)
+    try:
+        return await store.ask(c.ReadHead(namespace=run.namespace, execution_id=ended_link_id(last)))
+    except NotFound:  # it has just got the id
+        return await store.ask(c.ReadHead(namespace=run.namespace, execution_id=run.execution_id))
 
 
 async def read_between(store: EventStore, run: ExecutionRef, first: int, last: int) -> AsyncIterator[Event]:

@@ -136,9 +136,9 @@ class Client(ScheduleMethods, QueueMethods):
         `workflow` is the decorated function, or its name as `name` or `name@version`. For options, write
         `order.options(id="order-17")`. If you only have the name, get a workflow with options from `loom.workflow_ref`.
 
-        Raises AlreadyExists if the id is taken, unless the option `if_exists` is `return`. Raises Deleted if the
-        execution with this id was deleted, unless the option `recreate` is set. Raises UnsupportedValue if an argument
-        wouldn't arrive with its type and data.
+        Raises AlreadyExists if the id is taken, and Deleted if the execution with this id was deleted. The options
+        `if_exists` and `recreate` change that. Raises UnsupportedValue if an argument wouldn't arrive with its type and
+        data.
         """
         ref = as_ref(workflow)
         started = await self.store.ask(await self._outgoing.build_start(ref, args, kwargs))
@@ -172,6 +172,9 @@ class Client(ScheduleMethods, QueueMethods):
         `queue`, `delay`, `timeout`, `recreate`, `subject`, `group` and `priority`. Start and message are one
         transaction, so no message is lost if several senders are first. Raises NotFound if there is no execution and no
         `start`, and Deleted if the execution was deleted and `recreate` isn't set.
+
+        With the option `if_exists="again"`, the message also starts a new run if the last one has ended, or completes
+        without reading it.
         """
         call = await self._outgoing.build_send(
             execution_id, name, payload, key=key, id=id, chain=chain, start=start, args=args
@@ -559,8 +562,8 @@ class Client(ScheduleMethods, QueueMethods):
 class Execution(Generic[R]):
     """An execution that `Client.start` returned.
 
-    Its methods address this chain. If the id is used again later, they raise Gone instead of reaching the new
-    execution.
+    Its methods address this chain. If the id is used again later, they never reach the new execution. They raise Gone,
+    unless `if_exists` has kept this one.
     """
 
     def __init__(self, *, client: Client, started: c.Started, result_type: Any) -> None:

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
-from loom.client.event_logs import PAGE, PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS, read_next_run
+from loom.client.event_logs import PAGE, PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS, read_next_run, read_other_run
 from loom.errors import Contended, ExecutionGone, Gone, NotFound
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence
 from loom.kernel import calls as c
@@ -47,7 +47,7 @@ class Cursor:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Page:
-    """A part of one run's log, which follows `cursor`. `is_newest`: the run still has the execution's id.
+    """A part of one run's log, which follows `cursor`. `is_newest`: no later run of its chain exists.
 
     `repeated`: the sequences of the events that the reader already has from the run before a rerun.
     `skipped`: the runs before this one that were deleted before the reader had them.
@@ -96,7 +96,8 @@ class Page:
 class Runs:
     """Reads the runs under one id. With `skips`, a reader leaves a run as soon as a newer one exists.
 
-    Reads raise NotFound or Deleted if the id has no execution any more, and Gone if it belongs to another chain.
+    Reads raise NotFound or Deleted if the id has no execution any more, and Gone if it was deleted and
+    belongs to another chain.
     """
 
     def __init__(
@@ -154,8 +155,14 @@ class Runs:
                     if rerun := await self._locate_rerun(cursor):
                         cursor = rerun
                         continue
-            first, cursor = skipped.start or cursor.run, await self._locate_run_after(cursor)
-            skipped = range(first, cursor.run)
+            try:
+                after = await self._locate_run_after(cursor)
+            except Gone:
+                last = await read_other_run(self._store, self._ref(cursor))
+                if last.incarnation == cursor.incarnation:
+                    return replace(await self._make_page(last.execution_id, cursor, limit, 0, skipped), is_newest=True)
+                after = Cursor.before(last)
+            cursor, skipped = after, range(skipped.start or cursor.run, after.run)
 
     async def _make_page(self, run_id: ExecutionId, cursor: Cursor, limit: int, wait_ms: int, skipped: range) -> Page:
         log = await self._read_log(run_id, cursor, limit, wait_ms)

@@ -28,7 +28,7 @@ class StartOptions(TypedDict, total=False):
     queue: str | None
     delay: Duration
     timeout: Duration
-    if_exists: Literal["raise", "return"]
+    if_exists: Literal["raise", "return", "again", "replace"]
     recreate: bool
     subject: str
     group: str | None
@@ -72,7 +72,9 @@ class WorkflowRef(Generic[P, R]):
         Only for `client.start`:
 
         - `id`: the execution's id, by default a random one
-        - `if_exists`: with `return` you get the execution that already has the id, if it has the same workflow
+        - `if_exists`: with `return` you get the execution that already has the id, if it has the same workflow.
+          `again` starts a new run if the last has ended, and otherwise returns the open one. `replace` cancels the open
+          one, and starts after its cleanup. The `start` of a message may have `again`
         - `recreate`: start it although the execution with this id was deleted. The `start` of a message has it, too
         - `subject`: whose data it holds, such as a customer. Children inherit it, and a `KeyedCodec` gets it
 
@@ -119,7 +121,11 @@ class WorkflowRef(Generic[P, R]):
         self, args: Sequence[Any], converter: Converter, queue: str | None = None, kwargs: dict[str, Any] | None = None
     ) -> StartIfAbsent:
         """Return the start for a schedule, or for a message without a receiver. `queue`: that option's default."""
-        options = self.read_options("queue", "delay", "timeout", "recreate", "subject", "group", "priority")
+        options = self.read_options(
+            "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"
+        )
+        if options.get("if_exists", "return") not in ("return", "again"):
+            raise TypeError(f'a message can\'t start {self.name} with if_exists="{options["if_exists"]}": use "again"')
         input = self.pack_input(self.arrange_input(args, kwargs or {}), converter)
         return StartIfAbsent(
             workflow=self.name,
@@ -127,6 +133,7 @@ class WorkflowRef(Generic[P, R]):
             queue=options.get("queue", queue),
             input=input.json,
             types=input.types,
+            if_exists="again" if options.get("if_exists") == "again" else None,
             recreate=options.get("recreate", False),
             delay_ms=ms_left(options.get("delay")),
             timeout_ms=ms_left(options.get("timeout")),

@@ -26,6 +26,7 @@ from loom.kernel.reruns import takes
 from loom.kernel.retention import exports
 from loom.kernel.retention import rules as retention_rules
 from loom.kernel.rules import (
+    again,
     append,
     approvals,
     children,
@@ -43,7 +44,6 @@ from loom.kernel.rules import (
     records,
     requests,
     resume,
-    start,
     sweeps,
     versions,
     workers,
@@ -64,7 +64,7 @@ class StoreView(AuditView, ScheduleView, FailureView, Protocol):
 
 
 DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
-    c.Start: start.start,
+    c.Start: again.start,
     c.StartChild: takes.start_or_take_child,
     c.StartChildren: children.start_children,
     c.CancelChildren: end.cancel_children,
@@ -184,6 +184,9 @@ JsonWrite = (
     | change.WriteEdge
     | change.MoveEdge
     | change.MoveMessages
+    | change.RememberMessages
+    | change.WriteSeenKey
+    | change.ForgetSeenKeys
     | change.WriteMessage
     | change.WriteApproval
     | change.WriteMeta

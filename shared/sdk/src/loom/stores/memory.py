@@ -38,12 +38,14 @@ from loom.kernel.store.change import (
     Change,
     ForgetNodes,
     ForgetRates,
+    ForgetSeenKeys,
     ForgetTombstones,
     ForgetValues,
     MoveEdge,
     MoveMessages,
     Refusal,
     ReleaseValues,
+    RememberMessages,
     RemovePinRow,
     RemoveReports,
     RemoveRows,
@@ -66,6 +68,7 @@ from loom.kernel.store.change import (
     WritePin,
     WriteRate,
     WriteReport,
+    WriteSeenKey,
     WriteTombstones,
     WriteTranscript,
     WriteValue,
@@ -78,13 +81,14 @@ from loom.stores.memory_failures import FailureRows
 from loom.stores.memory_flow_control import is_free
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
+from loom.stores.memory_seen_keys import SeenKeyRows
 from loom.stores.memory_workers import list_known, list_polling
 from loom.tracing import current, current_length
 
 A = TypeVar("A")
 
 
-class Rows(RateRows, ScheduleRows, FailureRows):
+class Rows(RateRows, SeenKeyRows, ScheduleRows, FailureRows):
     """The tables as dicts, with the methods of the kernel's `StoreView`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -189,6 +193,11 @@ class Rows(RateRows, ScheduleRows, FailureRows):
 
     def last_inbox_seq(self, head: int) -> int:
         return max((message.inbox_seq for message in self.inboxes[head].values()), default=0)
+
+    def messages_for_next_run(self, head: int) -> tuple[tuple[str, bool], ...]:
+        return tuple(
+            (each.message_id, each.next_start != "null") for each in self.waiting(head) if each.next_start is not None
+        )
 
     def approval(self, chain: Chain, key: str) -> Approval | None:
         return self.approval_rows.get((chain, key))
@@ -480,6 +489,12 @@ class Rows(RateRows, ScheduleRows, FailureRows):
                 self._move_edge(edge, parent)
             case MoveMessages(head, to, consumed_since):
                 self._move_messages(head, to, consumed_since)
+            case RememberMessages(head):
+                self.remember_messages(write, self.inboxes[head].values())
+            case WriteSeenKey(seen):
+                self.write_seen_key(seen)
+            case ForgetSeenKeys(before):
+                self.forget_seen_keys(before)
             case WriteMessage(head, message):
                 self.inboxes[head][message.message_id] = message
             case WriteApproval(approval):
@@ -569,11 +584,17 @@ class Rows(RateRows, ScheduleRows, FailureRows):
         )
         self.report_rows[write.head] = [*kept, report]
 
-    def _move_messages(self, head: int, to: int, consumed_since: Instant) -> None:
-        for message in list(self.inboxes[head].values()):
-            if message.consumed_at is None or message.consumed_at >= consumed_since:
-                self.inboxes[to][message.message_id] = self.inboxes[head].pop(message.message_id)
-        texts = ((row.payload, row.types, row.reply, row.reply_types) for row in self.inboxes[to].values())
+    def _move_messages(self, head: int, to: int, consumed_since: Instant | None) -> None:
+        if consumed_since is None:
+            moving = [row for row in self.waiting(head) if row.next_start is not None]
+        else:
+            inbox = self.inboxes[head].values()
+            moving = [row for row in inbox if row.consumed_at is None or row.consumed_at >= consumed_since]
+        for message in moving:
+            self.inboxes[to][message.message_id] = self.inboxes[head].pop(message.message_id)
+        texts = (
+            (row.payload, row.types, row.reply, row.reply_types, row.next_start) for row in self.inboxes[to].values()
+        )
         moved = set(list_digests(text for some in texts for text in some))
         self.value_uses[to] |= {key for key in self.value_uses[head] if key[1] in moved}
 

@@ -70,7 +70,7 @@ async def _link_to_origin(visit: Visit, head: Head, form: dict[str, str] | None)
 
 async def _locate_later(visit: Visit, reading: Reading) -> Head | None:
     """Return the run that has followed or replaced this one."""
-    head, end, following = reading.head, reading.log.end, reading.head.rerun_as
+    head, end, following = reading.head, reading.log.end, reading.head.rerun_as or reading.head.successor
     if head.status is Status.CONTINUED and end is not None:
         following = ExecutionRef.decode(end.payload.parse()["next"]).incarnation
     return None if following is None else await _locate_run(visit, chain_id(head.ref), following)
@@ -88,7 +88,7 @@ async def _link_to_forks(visit: Visit, head: Head, later: Head | None) -> Node:
 
 async def _link_to_runs(visit: Visit, head: Head, later: Head | None) -> Node:
     id = chain_id(head.ref)
-    if head.link == 1 and head.execution_id == id:
+    if head.link == 1 and head.execution_id == id and later is None:
         return None
     if "previous run" not in visit.kept or visit.kept["previous run"][0] != head.incarnation:
         visit.kept["previous run"] = head.incarnation, await _locate_previous(visit, head)

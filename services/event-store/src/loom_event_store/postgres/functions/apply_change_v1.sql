@@ -18,7 +18,8 @@ BEGIN
                             'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
                             'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
                             'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
-                            'group', "group", 'priority', priority, 'shares_slot', shares_slot
+                            'group', "group", 'priority', priority, 'shares_slot', shares_slot,
+                            'successor', successor, 'inbox_mark', inbox_mark
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -31,7 +32,7 @@ BEGIN
                 cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
                 final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
                 traceparent, replay, note, failures, failure, quarantined_at,
-                lease_ms, delay_ms, rules, subject, "group", priority, shares_slot
+                lease_ms, delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
                 excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
@@ -44,7 +45,7 @@ BEGIN
                 excluded.postponed_until, excluded.deletion, excluded.rerun_of, excluded.rerun_as,
                 excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
                 excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
-                excluded."group", excluded.priority, excluded.shares_slot
+                excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark
             );
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
                 PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);
@@ -83,17 +84,25 @@ BEGIN
                AND parent_head = (
                 SELECT head FROM heads WHERE incarnation = (new_row->>'parent_incarnation')::bigint
              );
-        WHEN 'move_messages' THEN -- unread messages and those consumed since; the others stay with their log
+        WHEN 'move_messages' THEN -- unread ones and those consumed since; without that time, those for the next run
             UPDATE inbox SET head = (new_row->>'to')::bigint
              WHERE head = (new_row->>'head')::bigint
-               AND (consumed_at_seq IS NULL OR consumed_at >= (new_row->>'consumed_since')::bigint);
+               AND (consumed_at_seq IS NULL AND (new_row ? 'consumed_since' OR next_start IS NOT NULL)
+                    OR consumed_at >= (new_row->>'consumed_since')::bigint);
             INSERT INTO value_uses (head, namespace, digest) -- of the messages that have moved
             SELECT (new_row->>'to')::bigint, namespace, digest FROM value_uses AS used
              WHERE head = (new_row->>'head')::bigint AND EXISTS (
                 SELECT 1 FROM inbox WHERE head = (new_row->>'to')::bigint
-                   AND (refers_to(used.digest, payload, types) OR refers_to(used.digest, reply, reply_types))
+                   AND (refers_to(used.digest, payload, types) OR refers_to(used.digest, reply, reply_types)
+                        OR refers_to(used.digest, next_start, NULL))
              )
             ON CONFLICT DO NOTHING;
+        WHEN 'remember_messages' THEN
+            PERFORM remember_messages(new_row);
+        WHEN 'seen_key' THEN
+            PERFORM write_seen_key(jsonb_populate_record(NULL::seen_keys, new_row));
+        WHEN 'forget_seen_keys' THEN
+            PERFORM forget_seen_keys((new_row->>'before')::bigint, (new_row->>'limit')::integer);
         WHEN 'message' THEN
             INSERT INTO inbox SELECT * FROM jsonb_populate_record(NULL::inbox, new_row)
             ON CONFLICT (head, message_id) DO UPDATE SET (

@@ -54,7 +54,8 @@ BEGIN
     SELECT * INTO h FROM heads
      WHERE head = ANY (locked) AND namespace = given.namespace AND execution_id = given.execution_id
        AND (given.chain IS NULL OR chain = given.chain)
-       AND status IN ('pending', 'running', 'parked');
+       AND status IN ('pending', 'running', 'parked')
+       AND inbox_mark IS NULL; -- otherwise an earlier run of the id may have the message
     IF NOT FOUND OR given.sender_id IS NOT NULL AND NOT EXISTS (
         SELECT 1 FROM heads AS sender
          WHERE head = ANY (locked) AND namespace = given.sender_namespace AND execution_id = given.sender_id

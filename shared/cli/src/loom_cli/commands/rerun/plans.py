@@ -59,6 +59,9 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
     with output.progress(lines=False) as show:
         for done, head in enumerate(heads):
             show(_format_bar("planning", done, len(heads)))
+            if head.is_renamed:
+                output.note(f"{head.execution_id} is left out: a later run has its ID, so it can only be forked")
+                continue
             try:
                 family = await _plan_next(planner, head, planned)
             except Forbidden:

@@ -165,7 +165,8 @@ def _compare_parents(facts: Facts) -> Iterator[Difference]:
 def _why_contradicted(facts: Facts) -> str | None:
     """Return why other executions have relied on something that the log doesn't say, or None."""
     head, has_continued = facts.head, facts.progress.fold.status is Status.CONTINUED
-    if head.execution_id.endswith(f"~{int(head.incarnation)}") != (has_continued or head.rerun_as is not None):
+    has_other_chains = head.is_serial and (facts.progress.fold.status in ENDED or head.is_replacement)
+    if head.is_renamed != (has_continued or head.rerun_as is not None or (has_other_chains and head.is_renamed)):
         return (
             "the log has continued as new, but the head still has the id of the next run"
             if has_continued

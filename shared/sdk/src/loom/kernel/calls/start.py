@@ -33,6 +33,8 @@ class Start(Call[Started]):
 
     `if_exists`: if the id is taken, `raise` fails with `already-exists`. `return` returns the existing execution, which
     must be of the same workflow. To start a deleted id again, set `recreate` and use a new Idempotency-Key (I5).
+    `again` starts a new run if the last one has ended or was deleted, and otherwise returns the open one. `replace`
+    also cancels the open one, and the new run begins after its end. Both recognise a retry for a day (I71).
 
     Without a `code_version`, the execution gets the newest version: the one that appeared last among the workers of
     this queue. A version for which no worker has polled for ten minutes only counts if there is no other.
@@ -50,7 +52,7 @@ class Start(Call[Started]):
     queue: str | None = None
     input: RawJson = NULL
     types: RawJson | None = None
-    if_exists: Literal["raise", "return"] = "raise"
+    if_exists: Literal["raise", "return", "again", "replace"] = "raise"
     recreate: bool = False
     delay_ms: int | None = None
     timeout_ms: int | None = None
@@ -66,6 +68,9 @@ class StartIfAbsent:
     Without a `code_version` it gets the newest one, as with `start`. `recreate`: also start it if the execution with
     this id was deleted, unless the same message or grant secret had started that one. `subject`: whose data the
     execution holds.
+
+    `if_exists`: only for a message. With `again`, it also starts a new run if the last one has ended or was deleted, or
+    completes without reading the message (I71).
     """
 
     workflow: str
@@ -73,6 +78,7 @@ class StartIfAbsent:
     queue: str | None = None
     input: RawJson = NULL
     types: RawJson | None = None
+    if_exists: Literal["again"] | None = None
     recreate: bool = False
     delay_ms: int | None = None
     timeout_ms: int | None = None

@@ -47,6 +47,8 @@ def list_left(view: View, head: Head) -> Iterator[Reason]:
     if count := view.waiting_messages(head.row_id):
         unread = [(message.name, message.key) for message in view.inbox(head.row_id, None, None, 0, UNREAD_READ)]
         yield Reason(code="never-read", count=count, detail=list_names(unread, has_more=count > len(unread)))
+        if head.is_serial and not head.is_renamed and (waiting := view.messages_for_next_run(head.row_id)):
+            yield Reason(code="for-next-run", count=len(waiting))
     had_messages = head.status is Status.CONTINUED or view.last_inbox_seq(head.row_id) > 0
     if had_messages and (names := list_unanswered(view.last_events(head.row_id, EVENTS_SEARCHED))):
         yield Reason(code="unanswered", count=len(names), detail=list_names((name, None) for name in names))

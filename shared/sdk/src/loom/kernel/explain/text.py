@@ -14,7 +14,7 @@ from loom.kernel.text.missed_messages import format_message, format_never_read, 
 from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
-LEFT_AT_END = ("never-read", "unanswered")
+LEFT_AT_END = ("never-read", "for-next-run", "unanswered")
 """Codes of the reasons for messages that an execution has left at its end."""
 
 
@@ -56,6 +56,12 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"has unread messages that it doesn't wait for now: {reason.detail}"
         case "never-read":
             return format_never_read(reason.count or 0, reason.detail)
+        case "for-next-run":
+            return f"keeps {reason.count} of them for its next start or rerun"
+        case "replacement":
+            return f"has waited {past} for the end of the run of {chain_id(head.ref)} that it replaces"
+        case "replaced":
+            return f"gives its id to {reason.detail} when it has ended"
         case "unanswered":
             return format_unanswered(reason.count or 0, reason.detail)
         case "set-aside":
@@ -208,6 +214,10 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             )
         case "failed" if head.is_rerunnable:
             return "You can run it again from the step that failed. The command shows a preview first."
+        case "failed" if head.successor is not None and head.queue is not None:
+            return f"A later run has the id {chain_id(head.ref)}. You can fork this one under a new id."
+        case "replacement":
+            return f"It begins when {chain_id(head.ref)} has ended."
         case "unknown-tail":
             return "Upgrade this server."
         case "circle":
@@ -251,7 +261,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """
     keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
     through = f"waits for its child {keys}, which " if keys else ""
-    own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", *LEFT_AT_END)
+    own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", "replaced", *LEFT_AT_END)
     beside = [(way[0], each) for each in way[0].reasons if each.code in own]
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")

@@ -50,6 +50,7 @@ BY_URGENCY = (
     "running-limit",
     "open-limit",
     "satisfied",
+    "replacement",
     "not-before",
     "runnable",
     "owned",
@@ -102,6 +103,7 @@ class Diagnostics:
     error: str | None = None  # with which it has failed, or the cause of its cancellation
     after_failure: str | None = None  # the names of the steps that it began afterwards
     limited: Reason | None = None  # the pause or the limit that holds it
+    replacement: Head | None = None  # the run that waits for its end
 
 
 def why(head: Head, diagnostics: Diagnostics) -> tuple[Reason, ...]:
@@ -179,7 +181,9 @@ def _why_waiting_for_children(wait: Wait, diagnostics: Diagnostics) -> Iterator[
 
 
 def _why_not_running(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
-    if head.unfenced:
+    if head.is_replacement:
+        yield Reason(code="replacement", since=head.created_at)
+    elif head.unfenced:
         yield Reason(code="unfenced")
     elif head.holds_lease(diagnostics.now):
         yield Reason(code="owned", owner=head.owner, until=head.lease_until)
@@ -245,6 +249,10 @@ def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
     yield from diagnostics.maps
     yield from diagnostics.failed_children
     yield from diagnostics.missed
+    if diagnostics.replacement is not None:
+        yield Reason(
+            code="replaced", since=diagnostics.replacement.created_at, detail=diagnostics.replacement.execution_id
+        )
     if head.failure and head.status is Status.RUNNING and head.quarantined_at is None:  # a quarantine names it itself
         yield Reason(code="worker-failed", detail=head.failure)
     for approval in diagnostics.approvals:

@@ -55,6 +55,7 @@ class Head:
 
     `deletion`: what deleted the execution, such as a rule of retention or a request.
     `rerun_of`: the id of the run whose log this one begins with. `rerun_as`: the run that has replaced this one.
+    `successor`: the run of another chain that has taken the id after this one, or that waits for its end.
     `group`: the group whose turns and limits it shares. `priority`: its priority, or null for 0.
     """
 
@@ -108,6 +109,7 @@ class Head:
     rerun_as: Incarnation | None = None
     group: str | None = None
     priority: int | None = None  # never 0
+    successor: Incarnation | None = None
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease
@@ -116,6 +118,8 @@ class Head:
     postponed_until: Instant | None = field(default=None, metadata={"hidden": True})  # sweeps skip it until then
     parent_head: int | None = field(default=None, metadata={"hidden": True})  # the parent's `row_id`
     shares_slot: bool | None = field(default=None, metadata={"hidden": True})  # True: its parent's open slot covers it
+    # Set if runs use the id one after another: a digest of the waiting messages that started the chain, or empty.
+    inbox_mark: str | None = field(default=None, metadata={"hidden": True})
 
     @property
     def ref(self) -> ExecutionRef:
@@ -137,8 +141,23 @@ class Head:
 
     @property
     def is_rerunnable(self) -> bool:
-        """Whether it is the newest run of its chain, and workers would claim a rerun."""
-        return self.rerun_as is None and self.queue is not None and not self.unfenced
+        """Whether it is the newest run of its id, and workers would claim a rerun."""
+        return self.rerun_as is None and not self.is_renamed and self.queue is not None and not self.unfenced
+
+    @property
+    def is_serial(self) -> bool:
+        """Whether a start with `if_exists` again or replace has used its id, so that it may have other chains."""
+        return self.inbox_mark is not None
+
+    @property
+    def is_renamed(self) -> bool:
+        """Whether it is only known as `<id>~<incarnation>`, because another run has the id."""
+        return self.execution_id.endswith(f"~{int(self.incarnation)}")
+
+    @property
+    def is_replacement(self) -> bool:
+        """Whether it waits for the end of the run that has its id."""
+        return self.status is Status.PENDING and self.is_renamed
 
     @property
     def display_status(self) -> str:
@@ -178,6 +197,7 @@ class InboxMessage:
     reply_status: ReplyStatus | None = field(default=None, metadata={"hidden": True})
     reply: RawJson | None = field(default=None, metadata={"hidden": True})
     reply_types: RawJson | None = field(default=None, metadata={"hidden": True})
+    next_start: RawJson | None = field(default=None, metadata={"hidden": True})  # set if the next run may get it
 
 
 @lenient_dataclass

@@ -41,8 +41,8 @@ def size_of_event(event: Event) -> int:
 
 
 def size_of_message(message: InboxMessage) -> int:
-    """Return the size of the message's payload and types in bytes."""
-    return size_of(message.payload) + size_of(message.types)
+    """Return the size of the message's payload, types and start in bytes."""
+    return size_of(message.payload) + size_of(message.types) + size_of(message.next_start)
 
 
 def size_of_report(report: StepReport) -> int:

@@ -19,6 +19,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.reruns.entries import KEYED, SLEEP, Entry, name_in
+from loom.kernel.store.digests import chain_id
 
 LOG_BYTES_MAX = 64 << 20
 """The size of the largest log that can be rerun, because one transaction copies it."""
@@ -131,7 +132,10 @@ def rewrite_start(
     `news`: those among them that a reader of the old log still needs.
     """
     members: dict[str, Any] = split_members(event.payload)
-    origin = members["rerun"].parse() or {"execution": old.ref, "run": old.link}
+    origin = members["rerun"].parse() or {
+        "execution": replace(old.ref, execution_id=chain_id(old.ref)),
+        "run": old.link,
+    }
     members |= {"code_version": code_version, "cancel": False, "rerun": origin | {"copied": copied, "news": news}}
     return encode(dict(members | ({"parent": None} if is_fork else {})))
 

@@ -82,7 +82,9 @@ def list_forks(view: View, head: Head) -> tuple[ExecutionId, ...]:
 
 
 def _follow(view: View, edge: Edge, newest: Head | None, earlier: Head | None) -> Child:
-    """`earlier`: the run that the edge leads to, if the child was rerun since."""
+    """`earlier`: the run that the edge leads to, if the child was rerun since, or has a successor."""
+    if earlier is not None and earlier.successor is not None:
+        newest, earlier = earlier, None
     if newest is None or newest.status is Status.DELETED:
         return Child(edge, edge if edge.status == "completed" else replace(edge, status="removed", outcome=None), False)
     now = edge

@@ -36,10 +36,12 @@ from loom.kernel.reruns.relatives import Child, Relatives, list_forks, read_rela
 from loom.kernel.reruns.shelving import Shelver, Shelving
 from loom.kernel.reruns.undos import check_undos_ended, find_undone, list_undone, pair_undos
 from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.earlier_runs import locate_replacement
 from loom.kernel.rules.end import cancelled_payload, close_log
 from loom.kernel.rules.fence import require_live
 from loom.kernel.rules.idempotency import first_event, named_head
 from loom.kernel.rules.sizes import check_payload_size
+from loom.kernel.rules.successors import BY_REQUEST
 from loom.kernel.store.change import Change, TxContext, UseValues, WriteEdge, WriteMeta
 from loom.kernel.store.digests import chain_id, digest_of, ended_link_id
 from loom.kernel.store.shelves import write_items
@@ -78,6 +80,12 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
         return Change((), repeat)
     old = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
     _check_rerunnable(old, call, tx)
+    if call.new_id is None and (waiting := locate_replacement(view, old)):
+        raise IllegalTransition(
+            f"{waiting.execution_id} waits to replace {old.execution_id}: cancel it first, or end the cleanup",
+            execution_id=old.execution_id,
+            state=old.display_status,
+        )
     if call.new_id is not None and (taken := view.head_named(call.namespace, call.new_id)):
         raise AlreadyExists(f"{call.new_id} exists, and is {taken.display_status}: choose another id for the fork")
 
@@ -149,6 +157,8 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
     """Return why this run can't be rerun, without the subject of the sentence, or None."""
     if head.status is Status.CONTINUED or (head.rerun_as is not None and not is_fork):
         return f"is an earlier run of {chain_id(head.ref)}: rerun that"
+    if head.is_renamed and head.ended and not is_fork:
+        return f"has a successor, which has the id {chain_id(head.ref)} now: fork it under a new id"
     if head.status not in EDGE_STATUS and head.display_status != "blocked":
         return f"is {head.display_status}: wait until it has ended, or cancel it"
     if head.unknown_tail:
@@ -312,6 +322,7 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
         head,
         link=old.link + 1,
         rerun_of=ended_link_id(old.ref),
+        inbox_mark=BY_REQUEST if old.is_serial else None,
         **inherited,
     )
 
@@ -364,7 +375,7 @@ def _hand_over(ended: ChangeBuilder, following: ChangeBuilder, plan: _Plan) -> t
     if not ended.head.ended:
         ended.bump()
         close_log(ended, K.EXECUTION_CANCELLED, cancelled_payload("terminate", "it was rerun"))
-    ended.update_head(execution_id=new.rerun_of, rerun_as=new.incarnation, archived_seq=None)
+    ended.update_head(execution_id=new.rerun_of, rerun_as=new.incarnation, archived_seq=None, successor=None)
     for edge in plan.relatives.waiting:
         following.write_edge(reopen_edge(edge, new))
     for edge in plan.relatives.served:

@@ -22,6 +22,7 @@ PAGE_EVENTS, PAGE_LOG_BYTES = 20_000, 64 << 20
 
 COUNT_MAX = 1_000_000
 PURGED_TOMBSTONES = 2_000
+WAITING = "it has unread messages that wait for the next run of its id"
 
 
 def list_ended_workflows(view: View, call: c.ListEndedWorkflows, limits: Limits) -> c.EndedWorkflows:
@@ -33,7 +34,7 @@ def list_ended(view: View, call: c.ListEnded, limits: Limits) -> c.Candidates:
     """Return a page of ended executions, each with the reason why it is pinned."""
     found = view.ended(call)
     page, now = tuple(_fit_logs(found)), view.now()
-    pinned = _find_pinned(view, view.ties(page), now)
+    pinned = _find_pinned(view, page, view.ties(page), now)
     is_last = len(page) == len(found) < call.limit
     items = tuple(c.Candidate(head=head, pinned=pinned.get(head.row_id)) for head in page)
     return c.Candidates(items=items, after=None if is_last else page[-1].row_id)
@@ -58,7 +59,7 @@ def delete_ended(view: View, call: c.DeleteEnded, tx: TxContext) -> Change:
     seen = _locate(view, call)
     heads = [head for head, _ in seen]
     ties = view.ties(heads)
-    reasons = _find_pinned(view, ties, tx.now) | {
+    reasons = _find_pinned(view, heads, ties, tx.now) | {
         head.row_id: why for head, log in seen if (why := why_changed(head, log))
     }
     going = [head for head in heads if head.row_id not in reasons]
@@ -89,7 +90,7 @@ def postpone(view: View, call: c.Postpone, tx: TxContext) -> Change:
     """Note when to list each execution again. Those that are not pinned any more stay as they are."""
     heads = [head for head, _ in _locate(view, call) if head.ended]
     ties = view.ties(heads)
-    pinned = _find_pinned(view, ties, tx.now)
+    pinned = _find_pinned(view, heads, ties, tx.now)
     writes = tuple(
         WriteHead(replace(head, postponed_until=choose_next_look(head, ties[head.row_id], tx.now)))
         for head in heads
@@ -123,16 +124,23 @@ def is_seen(head: Head, log: c.SeenLog) -> bool:
     return head.incarnation == log.incarnation and head.status is not Status.DELETED
 
 
-def _find_pinned(view: View, ties: dict[int, Ties], now: Instant) -> dict[int, str]:
+def _find_pinned(view: View, heads: Sequence[Head], ties: dict[int, Ties], now: Instant) -> dict[int, str]:
     """Return the reason of each execution that is pinned, by `row_id`."""
     wanted = {edge.parent.incarnation for each in ties.values() for edge in each.as_child}
     parents = view.heads_of(sorted(wanted)) if wanted else {}
-    pinned = {}
+    pinned = dict.fromkeys(_list_with_waiting_messages(view, heads), WAITING)
     for row_id, each in ties.items():
         as_child = [(edge, parents.get(edge.parent.incarnation)) for edge in each.as_child]
         if reason := why_pinned(as_child, each.as_parent, each.pins, now):
             pinned[row_id] = reason
     return pinned
+
+
+def _list_with_waiting_messages(view: View, heads: Sequence[Head]) -> list[int]:
+    """Return the `row_id` of each run whose messages wait for its successor. Only a request may delete these."""
+    last_runs = [head for head in heads if head.is_serial and not head.is_renamed]
+    pending = view.pending_items(last_runs) if last_runs else {}
+    return [row_id for row_id, items in pending.items() if items.inbox_seq and view.messages_for_next_run(row_id)]
 
 
 def purge(view: View, call: c.Purge, tx: TxContext) -> Change:

@@ -19,5 +19,9 @@ heads before each claim. Other writes only leave a *change* for the group. The c
 last permit and the end of the line. A step without a permit records its turn and waits as it does between attempts.
 Its execution parks on one timer for each rate, whose id names the rate for `loom why`.
 
+**An id is used again** (`again.py`). Each such start begins a new chain, and the run that has ended keeps the name
+`<id>~<incarnation>`. A replacement has such a name until the end of the open run swaps them (`successors.py`). That end
+also starts a run for the messages that wait. `earlier_runs.py` recognises retries across runs.
+
 **A parent waits for many children** (`awaited.py`). Its park doesn't name them, but marks their edges (ADR 19).
 """

@@ -95,6 +95,9 @@ def _read_pending_after(view: View, changes: ChangeBuilder, call: c.Append) -> c
     messages = view.waiting_messages(changes.head.row_id) - sum(
         event.kind == EventKind.MESSAGE_CONSUMED for event in call.events
     )
+    if changes.followers:  # a successor has got those that wait for it
+        passed = view.messages_for_next_run(changes.head.row_id)
+        messages -= sum(not changes.has_consumed(id) for id, _ in passed)
     outcomes = pending.outcomes
     if outcomes and (EventKind.CHILD_OUTCOME in consumed or call.ignore_outcomes):
         waiting = view.pending_items([changes.head])[changes.head.row_id].child_keys

@@ -58,6 +58,7 @@ class ChangeBuilder:
         self._messages: dict[str, InboxMessage] = {}
         self._approvals: dict[str, Approval] = {}
         self._first: dict[str, str] = {}
+        self.followers: list[ChangeBuilder] = []  # changes of other runs of the id, which are written after these
 
     def with_idempotency_key(self, batch_id: str | None, digest: str) -> ChangeBuilder:
         """Store the call's Idempotency-Key and digest with the next event, so that a retry is recognised."""
@@ -149,6 +150,10 @@ class ChangeBuilder:
             for edge in self.view.edges_of_child(self.head.ref)
         )
 
+    def edges_of_parent(self) -> tuple[Edge, ...]:
+        stored = self.view.edges_of_parent(self.head.ref)
+        return tuple(self._edges.get((self.head.incarnation, edge.child_key), edge) for edge in stored)
+
     def write_edge(self, edge: Edge) -> None:
         self._edges[edge.parent.incarnation, edge.child_key] = edge
         self._other_writes.append(WriteEdge(edge))
@@ -156,6 +161,10 @@ class ChangeBuilder:
     def message(self, message_id: str) -> InboxMessage | None:
         """Return the message with this id, with the changes made so far. None: the inbox has no such message."""
         return self._messages.get(message_id) or self.view.message(self.head.row_id, message_id)
+
+    def has_consumed(self, message_id: str) -> bool:
+        """Return whether the changes made so far consume this message."""
+        return message_id in self._messages and self._messages[message_id].consumed_at_seq is not None
 
     def write_message(self, message: InboxMessage) -> None:
         self._messages[message.message_id] = message
@@ -236,13 +245,15 @@ class ChangeBuilder:
     @property
     def writes(self) -> tuple[Write, ...]:
         events = (WriteEvents(self.head.row_id, tuple(self._events)),) if self._events else ()
-        return (WriteHead(self.head), *events, *self._other_writes, *self._use_values())
+        following = [write for changes in self.followers for write in changes.writes] if self.followers else ()
+        return (WriteHead(self.head), *events, *self._other_writes, *self._use_values(), *following)
 
     def _use_values(self) -> tuple[UseValues, ...]:
         """Keep the large values to which the new events and messages refer."""
-        messages = (write.message for write in self._other_writes if isinstance(write, WriteMessage))
+        messages = [write.message for write in self._other_writes if isinstance(write, WriteMessage)]
         rows: tuple[Event | InboxMessage, ...] = (*self._events, *messages)
-        digests = list_digests(text for row in rows for text in (row.payload, row.types))
+        starts = [message.next_start for message in messages]
+        digests = list_digests([text for row in rows for text in (row.payload, row.types)] + starts)
         stored = self.view.stored_values(self.head.namespace, digests) if digests else ()
         return (UseValues(self.head.row_id, self.head.namespace, stored),) if stored else ()
 

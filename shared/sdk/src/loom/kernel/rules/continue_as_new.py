@@ -54,7 +54,7 @@ def continue_as_new(view: View, call: c.ContinueAsNew, tx: TxContext) -> Change:
     close_log(ended, EventKind.EXECUTION_CONTINUED, encode({"next": following.head.ref}))
     _carry_over(ended, following, call.ignore_outcomes)
     carry_meta(ended, following, call.set_meta)
-    ended.update_head(execution_id=ended_link_id(head.ref))
+    ended.update_head(execution_id=ended_link_id(head.ref), successor=None)
     return merge_changes((ended, following), _build_continued(following.head))
 
 

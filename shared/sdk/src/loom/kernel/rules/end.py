@@ -18,6 +18,7 @@ from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.model.tombstones import make_tombstone
 from loom.kernel.rules.cancel_deadlines import is_cancel_overdue, shorten_deadline
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
+from loom.kernel.rules.earlier_runs import locate_other_chain, locate_replacement, lock_run, recall_stop, remember_stop
 from loom.kernel.rules.fence import (
     authorize,
     check_own,
@@ -25,6 +26,7 @@ from loom.kernel.rules.fence import (
     matches_seen,
     of_chain,
     require_live,
+    require_not_deleted,
     token_matches,
 )
 from loom.kernel.rules.idempotency import first_event, named_head
@@ -32,6 +34,7 @@ from loom.kernel.rules.leases import check_together
 from loom.kernel.rules.outcomes import STOPPED, release_edges
 from loom.kernel.rules.resume import reopen
 from loom.kernel.rules.sizes import check_result
+from loom.kernel.rules.successors import follow_end, lock_replacement
 from loom.kernel.store.change import Change, RemoveRows, TxContext
 from loom.kernel.store.digests import digest_of, digest_of_text
 from loom.kernel.store.view import View
@@ -52,10 +55,15 @@ def end(
     types: RawJson | None = None,
     position: int | None = None,
 ) -> Sequence:
-    """Add the terminal event, close the head, and write the outcome to the edges of all its parents (I41)."""
+    """Add the terminal event, close the head, and write the outcome to the edges of all its parents (I41).
+
+    If the run has a successor, that takes the id.
+    """
+    replacement = lock_replacement(changes.view, changes.head)
     seq = close_log(changes, kind, payload, types=types, position=position)
     for edge in changes.edges_of_child():
         tell_parent(changes, edge, payload, types, seq)
+    follow_end(changes, replacement)
     return seq
 
 
@@ -120,21 +128,35 @@ def cancel(view: View, call: c.Cancel, tx: TxContext) -> Change:
     """Request a cancel with a deadline (I57).
 
     An execution that has never run ends at once. A parked one is resumed. The worker of a running one is notified. If
-    there is a request already, the only effect is an earlier deadline.
+    there is a request already, the only effect is an earlier deadline. The chain `*` includes a waiting replacement.
     Raises IllegalTransition if it has ended, NotYet for `by` deadline before `deadline_at` has passed.
     """
-    head = of_chain(view.head_named(call.namespace, call.execution_id), call.chain, of=call.execution_id)
+    named = view.head_named(call.namespace, call.execution_id)
+    if stopped := recall_stop(view, named, call):
+        return Change((), _build_requested(stopped))
+    head = of_chain(
+        lock_run(view, locate_other_chain(view, named, call.chain)) or named, call.chain, of=call.execution_id
+    )
     if first_event(view, head, call) is not None:
         return Change((), _build_requested(head))
+    changes = _cancel_run(view, head, call, tx)
+    if call.chain == ANY:
+        changes.write(*remember_stop(call, head, tx))
+        if waiting := lock_replacement(view, head):
+            changes.followers.append(_cancel_run(view, waiting, call, tx))
+    return changes.change(_build_requested(changes.head))
+
+
+def _cancel_run(view: View, head: Head, call: c.Cancel, tx: TxContext) -> ChangeBuilder:
     if head.cancel_seq is not None and not head.ended:
         return _shorten_deadline(view, head, call, tx)
     _check_not_ended(head)
-    _check_known_tail(head)
+    check_known_tail(head)
     if call.by == "deadline" and (head.deadline_at is None or head.deadline_at > tx.now):
         raise NotYet(f"the deadline of {head.execution_id} has not passed", execution_id=head.execution_id)
     changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
-    _request(changes, call.by, call.reason, call.deadline_ms)
-    return changes.change(_build_requested(changes.head))
+    request_cancel(changes, call.by, call.reason, call.deadline_ms)
+    return changes
 
 
 def cancel_children(view: View, call: c.CancelChildren, tx: TxContext) -> Change:
@@ -153,8 +175,8 @@ def cancel_children(view: View, call: c.CancelChildren, tx: TxContext) -> Change
     heads = view.heads_named(call.namespace, running).values()
     children = [ChangeBuilder(view, tx, head) for head in heads if head and head.status in LIVE and not head.cancel_seq]
     for changes in children:
-        _check_known_tail(changes.head)
-        _request(changes, "parent", call.reason, _choose_deadline_ms(parent, tx))
+        check_known_tail(changes.head)
+        request_cancel(changes, "parent", call.reason, _choose_deadline_ms(parent, tx))
     return merge_changes(children, c.ChildrenCancelled(spared=tuple(key for key in call.keys if key not in edges)))
 
 
@@ -168,7 +190,8 @@ def _choose_deadline_ms(parent: Head, tx: TxContext) -> int:
     return max(parent_ms, tx.limits.cancel_deadline_ms)
 
 
-def _check_known_tail(head: Head) -> None:
+def check_known_tail(head: Head) -> None:
+    """Raise ResumeContended if only a newer server can cancel the execution."""
     if head.unknown_tail:
         raise ResumeContended(f"{head.execution_id} was answered by a newer server's event", attempts=1)
 
@@ -181,7 +204,8 @@ def is_unbegun(head: Head) -> bool:
     return head.status is Status.PENDING and head.link == 1
 
 
-def _request(changes: ChangeBuilder, by: str, reason: str | None, deadline_ms: int | None) -> None:
+def request_cancel(changes: ChangeBuilder, by: str, reason: str | None, deadline_ms: int | None) -> None:
+    """Add a cancel request to an execution that has none, or end one that has never run."""
     if is_unbegun(changes.head):
         end(changes, EventKind.EXECUTION_CANCELLED, cancelled_payload(by, reason))
         return
@@ -194,11 +218,11 @@ def _request(changes: ChangeBuilder, by: str, reason: str | None, deadline_ms: i
         reopen(changes, by="cancel")
 
 
-def _shorten_deadline(view: View, head: Head, call: c.Cancel, tx: TxContext) -> Change:
+def _shorten_deadline(view: View, head: Head, call: c.Cancel, tx: TxContext) -> ChangeBuilder:
     changes = ChangeBuilder(view, tx, head)
     if call.deadline_ms is not None and head.cancel_deadline is not None:
         changes.update_head(cancel_deadline=shorten_deadline(view, head, call.deadline_ms, tx.now))
-    return changes.change(_build_requested(changes.head))
+    return changes
 
 
 def read_cancel_request(view: View, head: Head) -> dict[str, Any]:
@@ -265,6 +289,8 @@ def fail(view: View, call: c.Fail, tx: TxContext) -> Change:
 
 def _find_repeated_end(view: View, call: c.Terminate | c.Fail) -> Change | None:
     head = named_head(view, call)
+    if call.incarnation == ANY and (stopped := recall_stop(view, head, call)):
+        head = require_not_deleted(stopped)
     event = first_event(view, head, call)
     if event is None or head is None:
         return None
@@ -275,6 +301,7 @@ def _end_by_operator(
     view: View, call: c.Terminate | c.Fail, tx: TxContext, head: Head, kind: EventKind, payload: RawJson
 ) -> Change:
     changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
+    changes.write(*(remember_stop(call, head, tx) if call.incarnation == ANY else ()))
     changes.hint_owner("end")
     changes.bump()
     seq = end(changes, kind, payload)
@@ -298,6 +325,10 @@ def delete(view: View, call: c.Delete, tx: TxContext) -> Change:
     writer = authorize(head, call.credential, tx) if call.credential else None
     changes = ChangeBuilder(view, tx, require_live(head, seen, of=call.execution_id))
     if writer is Writer.OWNER:
+        if locate_replacement(view, changes.head):
+            raise ExecutionPinned(
+                f"a replacement waits for {call.execution_id}: end it first", execution_id=call.execution_id
+            )
         _close(changes, Status.CANCELLED, cancelled_payload("request", None))
     _check_deletable(view, changes.head, call, tx)
     if call.dry_run:

@@ -14,6 +14,7 @@ from loom.kernel.store.change import (
     Change,
     ForgetNodes,
     ForgetRates,
+    ForgetSeenKeys,
     ForgetTombstones,
     ForgetValues,
     TxContext,
@@ -21,6 +22,7 @@ from loom.kernel.store.change import (
     WriteLeaderLease,
     WriteNode,
 )
+from loom.kernel.store.seen_keys import KEPT_MS
 from loom.kernel.store.view import View
 
 DAY_MS = 24 * 3600 * 1000
@@ -29,11 +31,12 @@ DAY_MS = 24 * 3600 * 1000
 def heartbeat(view: View, call: c.Heartbeat, tx: TxContext) -> Change:
     """Register a process and return the feature gates.
 
-    Also delete old nodes and expired rows of rates. Purge a little, too, for installations that run without retention.
+    Also delete old nodes, old keys and expired rows of rates. Purge a little, too, for installations without retention.
     """
     node = Node(instance=call.instance, role=call.role, version=call.version, features=call.features, seen_at=tx.now)
     forgotten = ForgetNodes(Instant(tx.now - NODE_KEPT_MS)), ForgetRates(tx.now, 1_000)
-    return Change((*forgotten, *list_purges(tx, 100), WriteNode(node)), c.Features(features=tx.features))
+    keys = ForgetSeenKeys(Instant(tx.now - KEPT_MS), 5_000)
+    return Change((*forgotten, keys, *list_purges(tx, 100), WriteNode(node)), c.Features(features=tx.features))
 
 
 def list_purges(tx: TxContext, tombstones: int) -> tuple[ForgetTombstones, ForgetValues]:

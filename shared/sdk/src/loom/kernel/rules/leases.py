@@ -76,7 +76,9 @@ def _take(changes: ChangeBuilder, call: c.Claim) -> Change:
 
 
 def _check_start(named: Head | None, how: c.StartIfAbsent) -> None:
-    """Raise AlreadyExists if the id belongs to an execution of another workflow."""
+    """Raise AlreadyExists if the id belongs to an execution of another workflow, Invalid for `if_exists`."""
+    if how.if_exists is not None:
+        raise Invalid("start.if_exists: is only for messages: start the run first, and then claim it")
     if named is not None and named.status is not Status.DELETED and named.workflow != how.workflow:
         raise AlreadyExists(f"{named.execution_id} exists: {named.workflow}", execution_id=named.execution_id)
 

@@ -5,18 +5,23 @@ from __future__ import annotations
 from dataclasses import replace
 
 from loom.errors import IllegalTransition, InboxFull, KeyReused
-from loom.ids import ANY
+from loom.ids import ANY, SeenChain
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head, InboxMessage, Status
+from loom.kernel.model.heads import LIVE, Head, InboxMessage, Status
 from loom.kernel.model.legality import Writer
 from loom.kernel.model.parks import list_matching, message_wait
+from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.rules.again import check_gate
 from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.earlier_runs import locate_other_chain, locate_replacement, recall_message
 from loom.kernel.rules.fence import authorize, is_of_chain, of_chain
 from loom.kernel.rules.message_batches import answer_batch, locate_full_batch
 from loom.kernel.rules.resume import answer_with_message
 from loom.kernel.rules.sizes import check_payload_size
-from loom.kernel.rules.start import start_if_absent
+from loom.kernel.rules.start import record_start, start_if_absent
+from loom.kernel.rules.successors import BY_REQUEST, hand_over, open_run
 from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.digests import chain_id
 from loom.kernel.store.sameness import is_same_value
 from loom.kernel.store.view import View
 
@@ -27,14 +32,26 @@ def send(view: View, call: c.Send, tx: TxContext) -> Change:
     Raises IllegalTransition if the receiver has ended, InboxFull if it has too many unread messages.
     """
     named = view.head_named(call.namespace, call.execution_id)
-    first = view.message(named.row_id, call.message_id) if named and is_of_chain(named, call.chain) else None
-    if first is not None:
-        return Change((), _repeat_result(view, first, call))
+    chain = choose_chain(view, named, call.chain)
+    how = call.start if call.start and call.start.if_exists and call.chain == ANY else None
+    if repeat := _find_repeat(view, named, chain, call):
+        return Change((), repeat)
     if call.sender:
         _check_sender(view, call, tx)
+    if how is not None:
+        check_gate("again", tx)
+        check_payload_size(how.input, "an input", tx.limits, how.types)
+        if named is None or named.status not in LIVE:
+            return _deliver_to_new_run(view, call, tx, how, named)
     if call.chain == ANY and (started := start_if_absent(view, call, named, tx)):
         return _deliver_first(started, call)
-    head = of_chain(named, call.chain, of=call.execution_id)
+    head = of_chain(locate_other_chain(view, named, chain) or named, chain, of=call.execution_id)
+    if head.is_replacement:
+        raise IllegalTransition(
+            f"{head.execution_id} waits for its id: send the message to {chain_id(head.ref)}",
+            execution_id=head.execution_id,
+            state=head.display_status,
+        )
     if head.ended:
         raise IllegalTransition(
             f"{head.execution_id} has already ended with status {head.status}",
@@ -42,7 +59,48 @@ def send(view: View, call: c.Send, tx: TxContext) -> Change:
             state=head.display_status,
         )
     check_payload_size(call.payload, "a message", tx.limits, call.types)
-    return _deliver(view, call, tx, head)
+    if how is not None:
+        return _deliver(view, call, tx, replace(head, inbox_mark=head.inbox_mark or BY_REQUEST), encode(how))
+    is_for_replacement = chain == ANY and locate_replacement(view, head) is not None
+    return _deliver(view, call, tx, head, NULL if is_for_replacement else None)
+
+
+def choose_chain(view: View, named: Head | None, chain: SeenChain) -> SeenChain:
+    """Return `*` for the chain of a waiting replacement, whose messages wait in the inbox of the open run."""
+    is_waiting = named is not None and named.successor == chain and locate_replacement(view, named) is not None
+    return ANY if is_waiting else chain
+
+
+def _find_repeat(view: View, named: Head | None, chain: SeenChain, call: c.Send) -> c.Sent | None:
+    """Return the first response of a retry. If an earlier run has the message and was deleted, any content will do."""
+    first = view.message(named.row_id, call.message_id) if named and is_of_chain(named, chain) else None
+    if first is not None:
+        return _repeat_result(view, first, call)
+    may_be_seen = (named and named.is_serial) or (call.start and call.start.if_exists)
+    seen = recall_message(view, call) if may_be_seen else None
+    if seen is None or seen.response is None:
+        return None
+    run = view.head_of(seen.incarnation)
+    first = run and view.message(run.row_id, call.message_id)
+    return c.Sent(**seen.response.parse()) if first is None else _repeat_result(view, first, call)
+
+
+def _deliver_to_new_run(view: View, call: c.Send, tx: TxContext, how: c.StartIfAbsent, last: Head | None) -> Change:
+    """Start the successor of the `last` run. It gets the message after those that have waited for it."""
+    check_payload_size(call.payload, "a message", tx.limits, call.types)
+    waiting = 0 if last is None else len(view.messages_for_next_run(last.row_id))
+    if waiting >= tx.limits.inbox_waiting:
+        raise InboxFull(
+            f"{call.execution_id} has ended with {waiting} unread messages: rerun it, or start it again",
+            execution_id=call.execution_id,
+        )
+    changes, ended = open_run(view, tx, how, call), last and ChangeBuilder(view, tx, last)
+    if ended is not None:
+        hand_over(ended, changes)
+    record_start(changes, how)
+    inbox_seq = view.last_inbox_seq(last.row_id) + 1 if last and waiting else 1
+    changes.write_message(_build_message(call, tx, inbox_seq=inbox_seq, start=encode(how)))
+    return (ended or changes).change(c.Sent(inbox_seq=inbox_seq, resumed=False))
 
 
 def _deliver_first(started: ChangeBuilder, call: c.Send) -> Change:
@@ -70,8 +128,8 @@ def _repeat_result(view: View, first: InboxMessage, call: c.Send) -> c.Sent:
     return c.Sent(inbox_seq=first.inbox_seq, resumed=first.resumed)
 
 
-def _deliver(view: View, call: c.Send, tx: TxContext, head: Head) -> Change:
-    message = _build_message(call, tx, inbox_seq=view.last_inbox_seq(head.row_id) + 1)
+def _deliver(view: View, call: c.Send, tx: TxContext, head: Head, start: RawJson | None) -> Change:
+    message = _build_message(call, tx, inbox_seq=view.last_inbox_seq(head.row_id) + 1, start=start)
     changes = ChangeBuilder(view, tx, head)
     waits = head.waits if head.status is Status.PARKED and not head.unknown_tail else ()
     if wait := message_wait(waits, call.name, call.key):
@@ -86,7 +144,7 @@ def _deliver(view: View, call: c.Send, tx: TxContext, head: Head) -> Change:
     return changes.change(c.Sent(inbox_seq=message.inbox_seq, resumed=wait is not None))
 
 
-def _build_message(call: c.Send, tx: TxContext, *, inbox_seq: int) -> InboxMessage:
+def _build_message(call: c.Send, tx: TxContext, *, inbox_seq: int, start: RawJson | None = None) -> InboxMessage:
     return InboxMessage(
         message_id=call.message_id,
         inbox_seq=inbox_seq,
@@ -96,6 +154,7 @@ def _build_message(call: c.Send, tx: TxContext, *, inbox_seq: int) -> InboxMessa
         types=call.types,
         sender=_name_sender(call),
         sent_at=tx.now,
+        next_start=start,
     )
 
 

@@ -26,7 +26,7 @@ def release_edges(
     keepers = {
         number: head
         for number, head in parents.items()
-        if head.status in statuses and head.is_rerunnable and head.row_id not in going
+        if head.status in statuses and (head.is_rerunnable or head.successor is not None) and head.row_id not in going
     }
     kept = {edge: keepers[edge.parent.incarnation] for edge in results if edge.parent.incarnation in keepers}
     yield from map(WriteEdge, empty_edges(edge for edge in as_child if edge not in kept))

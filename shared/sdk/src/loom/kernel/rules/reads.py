@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from loom.ids import ANY, Sequence
+from loom.ids import ANY, SeenIncarnation, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, LeaderLease
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.awaited import read_deciding_edges
+from loom.kernel.rules.earlier_runs import locate_other_chain, locate_replacement
 from loom.kernel.rules.fence import require_found, require_live, require_not_deleted
 from loom.kernel.store.view import View
 
@@ -36,7 +37,9 @@ def read_events(view: View, call: c.ReadEvents, limits: Limits) -> c.Log:
         require_found(head, call.execution_id)
     if head is None:
         return c.Log(events=(), last_seq=Sequence(0))
-    if call.incarnation != ANY:
+    if wants_end and head.is_serial and (other := _locate_awaited(view, head, call.incarnation)):
+        head = require_not_deleted(other)
+    elif call.incarnation != ANY:
         require_live(head, call.incarnation)
     after = call.after_report
     return c.Log(
@@ -48,6 +51,14 @@ def read_events(view: View, call: c.ReadEvents, limits: Limits) -> c.Log:
         end=view.terminal_event(head.row_id) if wants_end and head.ended else None,
         chain=head.chain if wants_end else None,
     )
+
+
+def _locate_awaited(view: View, named: Head, seen: SeenIncarnation) -> Head | None:
+    """Return the run whose end the caller means, if that is of another chain: an earlier one, or a replacement."""
+    if seen == ANY:
+        return locate_replacement(view, named)
+    run = None if seen == named.incarnation else view.head_of(seen)
+    return run and locate_other_chain(view, named, run.chain)
 
 
 def read_park(view: View, call: c.ReadPark, limits: Limits) -> c.OpenPark:

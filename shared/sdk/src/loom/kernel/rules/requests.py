@@ -14,7 +14,9 @@ from loom.kernel.model.hints import REPLIED
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.earlier_runs import locate_other_chain, lock_run, recall_message
 from loom.kernel.rules.fence import of_chain
+from loom.kernel.rules.messages import choose_chain
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.view import View
 
@@ -73,7 +75,7 @@ def withdraw_message(view: View, call: c.WithdrawMessage, tx: TxContext) -> Chan
         marked = replace(message, reply_status="withdrawn")
     else:
         return Change((), c.Reply(status=_describe(view, head, message).status))  # its caller may not read the reply
-    changes = ChangeBuilder(view, tx, head)
+    changes = ChangeBuilder(view, tx, lock_run(view, head) or head)
     changes.write_message(marked)
     return changes.change(_describe(view, head, marked))
 
@@ -84,7 +86,14 @@ def mark_withdrawn(message: InboxMessage, at: Instant) -> InboxMessage:
 
 
 def _find_message(view: View, call: c.ReadReply | c.WithdrawMessage) -> tuple[Head, InboxMessage]:
-    head = of_chain(view.head_named(call.namespace, call.execution_id), call.chain, of=call.execution_id)
+    """Return the message and the run that has it, which may have lost the id to a successor."""
+    named = view.head_named(call.namespace, call.execution_id)
+    chain = choose_chain(view, named, call.chain)
+    head = locate_other_chain(view, named, chain) or named
+    if head and head.is_serial and not view.message(head.row_id, call.message_id):
+        seen = recall_message(view, call)
+        head = (seen and view.head_of(seen.incarnation)) or head
+    head = of_chain(head, chain, of=call.execution_id)
     message = view.message(head.row_id, call.message_id)
     if message is None or message.name == DECISION:  # senders must not withdraw a decision
         raise NotFound(f"{head.execution_id} has no message {call.message_id}", execution_id=head.execution_id)

@@ -37,7 +37,7 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
         incarnation = recreated_incarnation(call) if call.recreate else None
         changes = open_head(view, tx, call, existing, address=address, queue=call.queue, incarnation=incarnation)
         record_start(changes.with_idempotency_key(call.batch_id, digest_of(call)), call)
-        return changes.change(_build_started(changes.head, created=True))
+        return changes.change(build_started(changes.head, created=True))
     return Change((), _return_existing(view, existing, call))
 
 
@@ -77,30 +77,37 @@ def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
             final_status=None if existing.final_status is None else str(existing.final_status),
         )
     first_link = view.head_of(Incarnation(existing.chain))
-    first = first_event(view, first_link, call, respell=partial(_respell, view, call))
+    first = first_event(view, first_link, call, respell=partial(respell, view, call))
     if first is not None:
-        return _repeat_first_result(existing, first)
+        return repeat_first_result(existing, first)
     if call.if_exists == "raise" or existing.workflow != call.workflow:
-        raise AlreadyExists(
-            f"{existing.execution_id} exists: {existing.workflow}, {existing.display_status}",
-            execution_id=existing.execution_id,
-            incarnation=str(int(existing.incarnation)),
-        )
-    return _build_started(existing, created=False)
+        raise refuse_taken(existing)
+    return build_started(existing, created=False)
 
 
-def _respell(view: View, call: c.Start, started: Event) -> c.Start:
+def refuse_taken(existing: Head) -> AlreadyExists:
+    """Return the error for a start of this execution's id."""
+    return AlreadyExists(
+        f"{existing.execution_id} exists: {existing.workflow}, {existing.display_status}",
+        execution_id=existing.execution_id,
+        incarnation=str(int(existing.incarnation)),
+    )
+
+
+def respell(view: View, call: c.Start, started: Event) -> c.Start:
+    """Return the call with the input of this first event, if that is the same value."""
     first = read_input(started)
     return replace(call, input=first) if is_same_value(view, call.namespace, first, call.input, call.types) else call
 
 
-def _repeat_first_result(existing: Head, first: Event) -> c.Started:
+def repeat_first_result(existing: Head, first: Event) -> c.Started:
     """Return the original result of the chain's start, whichever link has the id now."""
     ref = replace(existing.ref, incarnation=Incarnation(existing.chain))
     return c.Started(execution=ref, chain=existing.chain, token=first.fence, status=Status.PENDING, created=True)
 
 
-def _build_started(head: Head, *, created: bool) -> c.Started:
+def build_started(head: Head, *, created: bool) -> c.Started:
+    """Return the response that names this run."""
     return c.Started(execution=head.ref, chain=head.chain, token=head.token, status=head.status, created=created)
 
 
@@ -191,11 +198,13 @@ def record_start(
     cancel: dict[str, Any] | None = None,
     reason: str = "started",
     schedule: dict[str, Any] | None = None,
+    follows: dict[str, Any] | None = None,
 ) -> None:
     """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
 
     `schedule`: the `name` of the schedule that has started the chain, the `time`, and its zone's `offset_s`. Under
     replay rules 7 it may also have the `zone` with its `rules`, and `expires_at`, the last moment to get a worker.
+    `follows`: the `execution` that a replacement waits for, and its own `delay_ms`.
     """
     head = changes.head
     payload = {
@@ -206,6 +215,7 @@ def record_start(
         "parent": parent,
         "cancel": cancel or False,
         **({"schedule": schedule} if schedule else {}),
+        **({"follows": follows} if follows else {}),
         **encode_trace_length(changes.tx.trace_length),
     }
     changes.add(EventKind.EXECUTION_STARTED, encode(payload), types=call.types)

@@ -220,6 +220,8 @@ def _define(draft: _Draft, definition: _Definition) -> None:
     Raises Invalid for a timing or options that can't work, and the errors that each start would raise.
     """
     before, start = draft.schedule, definition.start
+    if start.if_exists is not None:
+        raise Invalid("start.if_exists: is only for messages: each time has an id of its own, so set `overlap`")
     calendar = read_calendar(definition.timing)
     draft.update(timing=definition.timing, start=start, start_within_ms=definition.start_within_ms)
     _open_execution(draft, ExecutionId(before.name), draft.tx.now, start)  # only to raise now what a firing would

@@ -18,6 +18,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.rates import RateRow
+from loom.kernel.store.seen_keys import SeenKey
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,11 +87,37 @@ class MoveMessages(Write):
     """Move messages to the next link of a chain: the unread ones, and those consumed since `consumed_since`.
 
     The next link needs the ids of the latter to recognise a message that is sent again.
+    Without `consumed_since`, move only the unread ones that have a `next_start`, to the run of another chain.
     """
 
     head: int
     to: int
+    consumed_since: Instant | None
+
+
+@dataclass(frozen=True, slots=True)
+class RememberMessages(Write):
+    """Write a SeenKey for each message that stays: unread without a `next_start`, or consumed since then."""
+
+    head: int
+    run: ExecutionRef
     consumed_since: Instant
+    at: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class WriteSeenKey(Write):
+    """Insert the row, or replace the one with the same id and key."""
+
+    row: SeenKey
+
+
+@dataclass(frozen=True, slots=True)
+class ForgetSeenKeys(Write):
+    """Delete up to `limit` keys that were seen before `before`."""
+
+    before: Instant
+    limit: int
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,6 +17,7 @@ from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.flow_control import FlowControlView, Waiter
 from loom.kernel.store.rates import RateRow
+from loom.kernel.store.seen_keys import SeenKey
 
 T = TypeVar("T")
 Ts = TypeVarTuple("Ts")
@@ -108,6 +109,11 @@ class View(FlowControlView, Protocol):
         """Count the unread messages with this name. Without a `key` any key will do."""
 
     def last_inbox_seq(self, head: int) -> int: ...
+
+    def messages_for_next_run(self, head: int) -> tuple[tuple[str, bool], ...]:
+        """Return the id of each unread message with a `next_start`, and whether that isn't null. Oldest first."""
+
+    def seen_key(self, namespace: Namespace, execution_id: ExecutionId, key: str) -> SeenKey | None: ...
 
     def approval(self, chain: Chain, key: str) -> Approval | None: ...
 

@@ -63,6 +63,8 @@ class Commands:
                 return commands.format("resume", execution.execution_id)
             case "failed" if isinstance(execution, Head) and execution.is_rerunnable:
                 return commands.format("rerun", execution.execution_id, with_parent=execution.parent_key is not None)
+            case "failed" if execution.execution_id.endswith(f"~{int(execution.incarnation)}"):
+                return None  # a later run has its id
             case "failed" if isinstance(reason, Need):
                 return commands.format("rerun", execution.execution_id)
             case "approval":

@@ -1,0 +1,109 @@
+"""Starts with `if_exists` again or replace: an id has one open run at a time, and many in a row (I71)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from loom.errors import FleetBehind
+from loom.ids import Incarnation
+from loom.kernel import calls as c
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.gates import REPLAY_7, replay_of
+from loom.kernel.model.heads import LIVE, Head
+from loom.kernel.model.times import LAST
+from loom.kernel.rules import start as first_runs
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.earlier_runs import locate_replacement, recall_start, remember_start
+from loom.kernel.rules.end import cancelled_payload, check_known_tail, end, is_unbegun, request_cancel
+from loom.kernel.rules.idempotency import first_event
+from loom.kernel.rules.sizes import check_payload_size
+from loom.kernel.rules.start import build_started, record_start, refuse_taken, respell
+from loom.kernel.rules.successors import BY_REQUEST, hand_over, lock_replacement, open_run
+from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.digests import digest_of, ended_link_id
+from loom.kernel.store.view import View
+
+REPLACED = "a later start has replaced it"
+
+
+def start(view: View, call: c.Start, tx: TxContext) -> Change:
+    """Start an execution. With again or replace, it succeeds the last run of its id, or waits for the open one.
+
+    Raises FleetBehind for these two during an upgrade, AlreadyExists if the open run is of another workflow.
+    """
+    if call.if_exists in ("raise", "return"):
+        return first_runs.start(view, call, tx)
+    check_payload_size(call.input, "an input", tx.limits, call.types)
+    named = view.head_named(call.namespace, call.execution_id)
+    if repeat := _find_repeat(view, named, call):
+        return Change((), repeat)
+    check_gate(call.if_exists, tx)
+    if named is None or named.status not in LIVE:
+        change = _start_now(view, call, tx, named and ChangeBuilder(view, tx, named))
+    elif named.workflow != call.workflow:
+        raise refuse_taken(named)
+    elif call.if_exists == "again":
+        change = Change((), _describe(locate_replacement(view, named) or named, call, created=False))
+    else:
+        change = _replace(ChangeBuilder(view, tx, named), call)
+    return Change((*change.writes, remember_start(call, change.answer, tx)), change.answer)
+
+
+def check_gate(if_exists: str, tx: TxContext) -> None:
+    """Raise FleetBehind while an older event store may run, which would end a run without starting its successor."""
+    if replay_of(tx.features) < 7:
+        raise FleetBehind(
+            f'if_exists="{if_exists}" needs the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on'
+        )
+
+
+def _find_repeat(view: View, named: Head | None, call: c.Start) -> c.Started | None:
+    """Return the first response of a retry. After a day, only the run that still has the id recognises it."""
+    started = recall_start(view, call)
+    run = started or named
+    first_link = run and view.head_of(Incarnation(run.chain))
+    first = first_event(view, first_link, call, respell=partial(respell, view, call))
+    if started is None and first is not None and named is not None:
+        return first_runs.repeat_first_result(named, first)
+    return started
+
+
+def _start_now(view: View, call: c.Start, tx: TxContext, ended: ChangeBuilder | None) -> Change:
+    changes = open_run(view, tx, call, call).with_idempotency_key(call.batch_id, digest_of(call))
+    if ended is not None:
+        hand_over(ended, changes)
+    record_start(changes, call)
+    return (ended or changes).change(_describe(changes.head, call, created=True))
+
+
+def _replace(old: ChangeBuilder, call: c.Start) -> Change:
+    """Cancel the open run. One that has a cancel request already keeps it, and its time to clean up."""
+    check_known_tail(old.head)
+    is_over = is_unbegun(old.head)
+    if old.head.cancel_seq is None:
+        request_cancel(old, "request", REPLACED, None)
+    if is_over:
+        return _start_now(old.view, call, old.tx, old)
+    return old.change(_describe(add_replacement(old, call), call, created=True))
+
+
+def add_replacement(old: ChangeBuilder, call: c.Start) -> Head:
+    """Create the run that gets the id when `old` ends, and return its head. Cancel the one that has waited so far."""
+    view, tx = old.view, old.tx
+    changes = open_run(view, tx, call, call).with_idempotency_key(call.batch_id, digest_of(call))
+    changes.update_head(execution_id=ended_link_id(changes.head.ref), not_before=LAST, delay_ms=None)
+    record_start(changes, call, follows={"execution": old.head.ref, "delay_ms": call.delay_ms})
+    if earlier := lock_replacement(view, old.head):
+        loser = ChangeBuilder(view, tx, earlier)
+        end(loser, EventKind.EXECUTION_CANCELLED, cancelled_payload("request", REPLACED))
+        loser.update_head(successor=changes.head.incarnation)
+        old.followers.append(loser)
+    old.update_head(successor=changes.head.incarnation, inbox_mark=old.head.inbox_mark or BY_REQUEST)
+    old.followers.append(changes)
+    return changes.head
+
+
+def _describe(head: Head, call: c.Start, *, created: bool) -> c.Started:
+    """Name the run by the id that its caller knows, also while it waits for that id."""
+    return build_started(replace(head, execution_id=call.execution_id), created=created)
