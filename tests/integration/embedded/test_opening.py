@@ -31,6 +31,32 @@ def list_threads():
     return [thread.name for thread in threads if thread.is_alive()]
 
 
+@loom.step(queue="gpu")
+def shout(text: str) -> str:
+    """Report the text, which also writes to the caller's rows."""
+    loom.this_step().report(text)
+    return text.upper()
+
+
+@loom.workflow
+async def shout_all(ctx: loom.Context, texts: list[str]) -> list[str]:
+    """Call a step on another queue for each text."""
+    return await ctx.map(shout, texts)
+
+
+async def test_the_queue_of_a_step_gets_a_worker(data):
+    """The rerun copies a log from which it drops the children of steps."""
+    async with loom.embedded(data, [shout_all, shout]) as client:
+        execution = await client.start(shout_all, ["a", "b", "c"])
+        assert await execution.result(timeout=PATIENCE_S) == ["A", "B", "C"]
+
+        await client.rerun(execution.id, start_at="0/shout/2")
+
+        assert await client.result(execution.id, timeout=PATIENCE_S) == ["A", "B", "C"]
+        assert await client.audit(full=True) == ()
+    assert list_threads() == []
+
+
 async def test_execution_continues_after_reopening(data):
     """Messages, timers and children work, and the same object can be opened again."""
     engine = loom.embedded(data, WORKFLOWS, namespace="shop")

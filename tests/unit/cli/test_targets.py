@@ -1,10 +1,12 @@
 import re
 import sys
+from argparse import ArgumentParser
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
+from loom_cli.commands import run
 from loom_cli.commands.run import list_parameters
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import Targets
@@ -141,3 +143,53 @@ def test_start_hint_lists_only_required_parameters(here: Path) -> None:
 
     assert list_parameters(order) == ("SKU", "COUNT")
     assert list_parameters(pay) == ()
+
+
+ROUTED = """
+import loom
+
+@loom.step(queue="gpu")
+def train() -> None: ...
+
+@loom.step(queue="mail")
+def notify() -> None: ...
+
+@loom.step
+def load() -> None: ...
+"""
+
+CALLER = """
+import loom
+import routed
+
+@loom.workflow
+async def once(ctx: loom.Context) -> None: ...
+
+@loom.workflow(schedule=loom.Every(900))
+async def nightly(ctx: loom.Context) -> None: ...
+"""
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("caller.py", {"default": ["once", "nightly"]}),
+        ("caller.py --queue gpu", {"gpu": ["once", "train"]}),
+        ("caller.py:nightly --queue gpu", {"gpu": ["nightly", "train"]}),
+        ("caller.py --queue other", {"other": ["once", "nightly"]}),
+        ("routed.py --queue gpu", {"gpu": ["train"]}),
+        ("routed.py:load --queue gpu", {"gpu": ["load"]}),
+        ("caller.py --dev 1", {"default": ["once", "nightly"], "gpu": ["train"], "mail": ["notify"]}),
+        ("caller.py:once --start", {"default": ["once"], "gpu": ["train"], "mail": ["notify"]}),
+    ],
+)
+def test_a_worker_gets_the_steps_of_its_queue(here: Path, words: str, expected: dict[str, list[str]]) -> None:
+    """A worker for steps must not take the schedule of a workflow to its own queue."""
+    (here / "routed.py").write_text(ROUTED)
+    (here / "caller.py").write_text(CALLER)
+    run._declare(parser := ArgumentParser())
+    args = parser.parse_args(words.split())
+
+    workers = run._split(args, run._load(args, Targets(pytest.fail)), {"queue": args.queue})
+
+    assert {options["queue"]: [each.name for each in work] for work, options in workers} == expected

@@ -3,6 +3,8 @@
 import ast
 import asyncio
 import inspect
+import sys
+from types import ModuleType
 from typing import Any
 from unittest.mock import patch
 
@@ -50,6 +52,21 @@ def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
     assert names["receipt"] == "1900 cents for order 17"
     assert names["renewed"] == ["900 cents for order 18"]
     assert capsys.readouterr().out.splitlines()[-1] == "Does it run?"
+
+
+def test_blocks_of_the_routed_steps_document_run() -> None:
+    """The second block is a test of the first."""
+    module, names = ModuleType("pipeline"), {}
+    code, test = list_blocks("docs/routed-steps.md")
+    exec(code, vars(module))
+
+    async def scenario() -> None:
+        async with Loom() as env:
+            await names["test_each_dataset_gets_a_model"](env)
+
+    with patch.dict(sys.modules, pipeline=module):
+        exec(test, names)
+        run_virtually(scenario)
 
 
 class Payments:

@@ -411,6 +411,13 @@ def blocked_parent(scenario: Scenario) -> None:
     scenario.put(it=it.park(operator()), child=kid)
 
 
+def blocked_caller(scenario: Scenario) -> None:
+    """Block the caller of a routed step, whose child runs."""
+    it = _start_owned(scenario)
+    kid = it.start_child("~step:0/train/0#1.1@gpu").claim(**LONG)
+    scenario.put(it=it.park(operator()), child=kid)
+
+
 def failed_child(scenario: Scenario) -> None:
     """Park a parent on a child that has failed."""
     parked_on_child(scenario)
@@ -434,7 +441,7 @@ def rerun_with_failed_child(scenario: Scenario) -> None:
     scenario.put(it=ExecutionDriver(scenario, new, scenario.it.chain).claim(**LONG))
 
 
-STOPPED = (blocked_parent, failed_child, failed_parent_and_child, rerun_with_failed_child)
+STOPPED = (blocked_parent, failed_child, failed_parent_and_child, rerun_with_failed_child, blocked_caller)
 """Scenarios for the races of a rerun, which come before the others."""
 
 
@@ -462,6 +469,8 @@ def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
     """Return the scenarios in which the calls with these names race."""
     is_of_queue = any(name.endswith(("_limit", "_limits", "_queue")) for name in calls)
     usual = (*FLOWING, *SCENARIOS) if is_of_queue else (*SCENARIOS, *FLOWING)
+    if "add_report" in calls and "rerun" not in calls:
+        usual = (blocked_caller, *usual)
     if "cancel_children" in calls:
         usual = (parent_of_pending_and_parked, *usual)
     return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *usual, *SCHEDULED)

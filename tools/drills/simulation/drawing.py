@@ -81,6 +81,7 @@ class _Author:
             old_rules=self._chance(0.1) and not self._has_undo,
             short_logs=self._short_logs,
             embedded=self._chance(0.25),
+            routed=Random(f"routed {self._seed}").choices(["", "always", "even", "odd"], [17, 1, 1, 1])[0],
             seed=self._seed,
         )
 

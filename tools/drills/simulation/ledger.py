@@ -17,6 +17,7 @@ from loom.client.approvals import OpenApproval
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
+from loom.kernel.model.routed_steps import read_route
 from tools.drills.simulation.stories import Action, Send, Start
 
 E = TypeVar("E", bound="Entry")
@@ -70,6 +71,11 @@ class Run:
     @property
     def is_child(self) -> bool:
         return self.id != self.family
+
+    @property
+    def is_step(self) -> bool:
+        """Whether it only runs a step of its parent."""
+        return read_route(self.head.parent_key) is not None
 
     @property
     def is_newest(self) -> bool:

@@ -170,7 +170,8 @@ class Story:
     `lossy`: hints get lost or repeated, and calls are retried. `seed` decides which. `codec`: one with a key for each
     order, or also with a random nonce. `keep`: the seconds until retention deletes what has completed, 0 for never.
     `old_rules`: the first order begins before the newest feature gate is on. `short_logs`: a map can overfill a log.
-    `embedded`: each worker's process has services of its own.
+    `embedded`: each worker's process has services of its own. `routed`: after how many deploys, even or odd, the steps
+    `ship` and `charge` and their undos have a queue.
     """
 
     actions: tuple[Action, ...] = ()
@@ -182,4 +183,5 @@ class Story:
     old_rules: bool = False
     short_logs: bool = False
     embedded: bool = False
+    routed: Literal["", "always", "even", "odd"] = ""
     seed: int = 0

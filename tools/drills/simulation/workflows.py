@@ -6,10 +6,12 @@ import asyncio
 from collections.abc import Awaitable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import timedelta
-from typing import Any
+from typing import Any, ClassVar
 
 import loom
+from loom.kernel.model.heads import Head
 from loom.worker.registry import Workflow
+from loom.worker.this_step import ThisStep
 from tools.drills.simulation import programs as p
 from tools.drills.simulation.ledger import Applied, Attempt, Diary, Ledger, family_of, is_within
 from tools.drills.simulation.store import draw
@@ -25,10 +27,14 @@ FAILURES = (loom.StepFailed, loom.ChildFailed, TimeoutError)
 class Shop:
     """The programs by their place, and a service that applies each idempotency key once.
 
-    `mended`: the families whose steps no longer have their trouble.
+    `mended`: the families whose steps no longer have their trouble. `routed`: as in `Story`.
     """
 
-    def __init__(self, ledger: Ledger) -> None:
+    current: ClassVar[Shop]  # for the steps with a queue, which can't be methods
+
+    def __init__(self, ledger: Ledger, routed: str = "") -> None:
+        Shop.current = self
+        self.routed = routed
         self.ledger = ledger
         self.programs: dict[str, p.Body] = {}
         self.mended: set[str] = set()
@@ -45,11 +51,24 @@ class Shop:
 
         return order
 
+    def list_routed(self) -> list[Any]:
+        """Return the steps that a worker runs for others. They share the workflows' queue, and so its limits."""
+        return list(ROUTED.values()) if self.routed else []
+
+    def _locate_runner(self, step: ThisStep) -> Head:
+        """Return the head under which the step runs. For a routed one, that is the newest child with its key."""
+        caller = self.ledger.list_runs(step.execution_id)[-1].head
+        for run in reversed(self.ledger.runs.values()) if self.routed else ():
+            keys = [each.get("key") for each in run.read("STEP_STARTED")] if run.is_step else []
+            if step.idempotency_key in keys and not (run.head.ended and caller.owner):
+                return run.head
+        return caller
+
     async def serve(self, job: dict[str, Any]) -> str:
         """Have an effect at the end of the step, and return a receipt for it. `job` has members of `Attempt`."""
         step = loom.this_step()
         takes, trouble = job.pop("takes"), job.pop("trouble")
-        head = self.ledger.list_runs(step.execution_id)[-1].head
+        head = self._locate_runner(step)
         job["is_stale"] = head.ended or head.token > step.fence
         attempt = Attempt(execution_id=step.execution_id, name=step.name, key=step.idempotency_key, **job)
         self.ledger.add(attempt)
@@ -70,6 +89,20 @@ class Shop:
         """Undo the effect that has this receipt."""
         changes = {"what": f"{job['what']}/undo", "takes": 1, "trouble": job["undo"], "undo": None, "undoes": receipt}
         return await self.serve(job | changes)
+
+
+async def _serve(job: dict[str, Any]) -> str:
+    return await Shop.current.serve(job)
+
+
+async def _undo(job: dict[str, Any], receipt: str) -> str:
+    return await Shop.current.undo(job, receipt)
+
+
+ROUTED = {
+    name: loom.step(name=name, queue="default")(function)
+    for name, function in (("ship", _serve), ("charge", _serve), ("undo", _undo))
+}
 
 
 class _Interpreter:
@@ -114,8 +147,12 @@ class _Interpreter:
         what = what or place
         rate = RATE if step.rated else None
         function = loom.step(name=step.name, label=what, rate=rate)(self._shop.serve)
+        undo = loom.step(label=f"{what}/undo", rate=rate)(self._shop.undo)
+        if step.name in ROUTED and self._shop.routed in ("always", ("even", "odd")[self._deploys % 2]):
+            function = ROUTED[step.name].options(label=what, rate=rate)
+            undo = ROUTED["undo"].options(label=f"{what}/undo", rate=rate)
         if step.undo is not None:
-            function = function.options(undo=loom.step(label=f"{what}/undo", rate=rate)(self._shop.undo))
+            function = function.options(undo=undo)
         job = {name: getattr(step, name) for name in ("takes", "trouble", "rated", "undo")}
         future = asyncio.ensure_future(function(job | {"what": what, "place": place, "cleans": cleans}))
         future.add_done_callback(lambda _: self._note_result(future, what, step.name))

@@ -54,7 +54,7 @@ class World:
         self.timers = MemoryTimerStore(LoopClock())
         self.codec = {"": None, "keyed": Keys(), "nonce": KeysWithNonces()}[story.codec]
         self.client = loom.Client(Link(self.store, story), codec=self.codec)
-        self.shop = Shop(ledger)
+        self.shop = Shop(ledger, story.routed)
         self._bus = LossyBus(story)
         self._deploys = 0
         self._processes = count()
@@ -129,7 +129,7 @@ class World:
     def _build_worker(self, store: EventStore) -> loom.Worker:
         return loom.Worker(
             store,
-            [self.shop.build_workflow(self._deploys)],
+            [self.shop.build_workflow(self._deploys), *self.shop.list_routed()],
             ttl_ms=LEASE_MS,
             concurrency=100,
             poll_wait_ms=SWEEP_MS,

@@ -119,6 +119,20 @@ async def a_patch_keeps_older_workers_away(harness: Harness) -> None:
 
 
 @SUITE.case
+async def the_patch_of_routed_steps_keeps_workers_before_7_away(harness: Harness) -> None:
+    """I56: they would block at the child of a step. The log keeps its rules."""
+    async with harness.gate_off(REPLAY_7):
+        execution = await harness.start_owned(queue=(queue := mint("queue")))
+    rules = (await execution.head()).replay_rules
+    await execution.append(event(PATCHED.kind, {"name": "loom.routed"}))
+    await execution.release()
+
+    check_equal((await execution.head()).replay_rules, rules)
+    check_equal(await _poll(execution, queue, "0", replay=6), 0)
+    check_equal(await _poll(execution, queue, "0", replay=7), 1)
+
+
+@SUITE.case
 async def a_patch_needs_a_name(harness: Harness) -> None:
     """No worker could replay the log otherwise."""
     execution = await harness.start_owned()

@@ -284,6 +284,22 @@ async def reports_end_with_the_result_of_their_step(harness: Harness) -> None:
 
 
 @SUITE.case
+async def the_caller_of_a_routed_step_gets_its_reports_until_it_ends(harness: Harness) -> None:
+    """I64: readers of the caller see them under the step's id. The reports of other children stay with these."""
+    caller = await harness.start_owned()
+    routed, other = await caller.start_child("~step:0.1/train/2#1.1@gpu"), await caller.start_child("other")
+    for each in (routed, other):
+        await each.claim()
+        await each.report("0/train/0", 0, 1)
+    await caller.terminate()
+
+    await routed.report("0/train/0", 1, 2)
+
+    check_equal([(row.step, row.values) for row in await caller.read_reports()], [("0.1/train/2", "[1]")])
+    check_equal([row.values for row in await routed.read_reports()], ["[1]", "[2]"])
+
+
+@SUITE.case
 async def an_execution_has_a_limited_number_of_reports(harness: Harness) -> None:
     """A report that is no array, or too large, is refused. Numbers are not given again."""
     execution = await harness.start_owned()

@@ -19,8 +19,8 @@ from loom.client.executions import UNCHOSEN, Client
 from loom.client.loop_thread import LoopThread
 from loom.client.values import Codec
 from loom.stores.event_store import EventStore
-from loom.worker.registry import Workflow
 from loom.worker.runner import Worker
+from loom.worker.step_workflows import Work, split_by_queue
 
 CONNECTIONS = 5
 READY_S = 5.0  # after this time, the application starts although its worker can't reach the server
@@ -33,7 +33,7 @@ _Send = Callable[[MutableMapping[str, Any]], Awaitable[None]]
 
 def embedded(
     data: str | os.PathLike[str],
-    workflows: Iterable[Workflow[..., Any]] = (),
+    workflows: Iterable[Work] = (),
     *,
     namespace: str = UNCHOSEN,
     codec: Codec | None = None,
@@ -49,7 +49,8 @@ def embedded(
 
     - `data`: a Postgres URL, which any number of processes may share, or a folder for SQLite, which allows one. With
       the URL of an event store, only the client and the worker run here
-    - `workflows`: those that this process runs. Without any, it only makes calls, and leaves all work to others
+    - `workflows`: those that this process runs. Without any, it only makes calls, and leaves all work to others.
+      Add the steps with a `queue` that it runs, too. Each such queue gets a worker of its own
     - `namespace`, `codec`: those of the client and the worker
     - `migrate`: upgrade a Postgres database of an earlier version. Missing tables are always created
     - `connections`: the size of the pool for Postgres. One more connection listens for notifications
@@ -88,13 +89,13 @@ class Embedded:
     """
 
     def __init__(
-        self, services: _Services, client: Client, workflows: tuple[Workflow[..., Any], ...], options: dict[str, Any]
+        self, services: _Services, client: Client, workflows: tuple[Work, ...], options: dict[str, Any]
     ) -> None:
         self.client = client
         self._services = services
         self._workflows = workflows
         self._options = options
-        self._make_worker()  # raises for invalid options, before anything is opened
+        self._make_workers()  # raises for invalid options, before anything is opened
         self._thread = LoopThread("loom-worker", self._open)
         self._opened: list[AbstractAsyncContextManager[Client]] = []
 
@@ -138,12 +139,13 @@ class Embedded:
 
     @asynccontextmanager
     async def _open(self) -> AsyncIterator[Client]:
-        worker = self._make_worker()
-        async with self._services, _run_worker(worker, self._services):
+        workers = self._make_workers()
+        async with self._services, _run_workers(workers, self._services):
             yield self.client
 
-    def _make_worker(self) -> Worker | None:
-        return Worker(self.client, self._workflows, **self._options) if self._workflows else None
+    def _make_workers(self) -> list[Worker]:
+        parts = split_by_queue(self._workflows, self._options)
+        return [Worker(self.client, work, **options) for work, options in parts if work]
 
     async def _respond(self, scope: MutableMapping[str, Any], receive: Callable[[], Any], send: _Send) -> None:
         if scope["type"] == "http":
@@ -174,23 +176,26 @@ class _Elsewhere(HttpEventStore):
 
 
 @asynccontextmanager
-async def _run_worker(worker: Worker | None, services: _Services) -> AsyncIterator[None]:
-    if worker is None:
+async def _run_workers(workers: list[Worker], services: _Services) -> AsyncIterator[None]:
+    if not workers:
         yield
         return
-    working = asyncio.create_task(worker.run(), name="loom worker")
+    tasks = [asyncio.create_task(worker.run(), name="loom worker") for worker in workers]
     try:
-        await _wait_until_ready(worker, working)
-        working.add_done_callback(_report_end)
+        for worker, working in zip(workers, tasks, strict=True):
+            await _wait_until_ready(worker, working)
+            working.add_done_callback(_report_end)
         yield
     finally:
-        worker.stop()
+        for worker in workers:
+            worker.stop()
         try:
             await services.end_claims()
-            await asyncio.wait([working])
+            await asyncio.wait(tasks)
         finally:
-            working.cancel()  # if the stop itself was cancelled
-            await asyncio.wait([working])
+            for working in tasks:
+                working.cancel()  # if the stop itself was cancelled
+            await asyncio.wait(tasks)
 
 
 async def _wait_until_ready(worker: Worker, working: asyncio.Task[None]) -> None:

@@ -158,6 +158,8 @@ class LongPolls:
                     self._notify_replies(call.namespace, execution_id, None if may_end(write) else list_replied(write))
                 if getattr(call, "credential", None) is None:
                     self._notify(("news", call.namespace, execution_id))
+        if isinstance(call, c.AddReport) and "~c" in call.execution_id:  # the caller of a routed step gets a copy
+            self._notify(("events", call.namespace, call.execution_id.rpartition("~c")[0]))
 
     def notify_runnable(self, namespace: str, queue: str | None) -> bool:
         """Wake a poll for the claims of this queue. Return False if none waits here.

@@ -10,6 +10,7 @@ from argparse import SUPPRESS, ArgumentParser, Namespace
 from collections.abc import Awaitable, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
+from typing import Any
 
 from loom.client.event_store import HttpEventStore
 from loom.client.payloads.annotations import read_signature
@@ -24,6 +25,7 @@ from loom.worker.isolation.trial import is_trial
 from loom.worker.leases.names import NameTaken
 from loom.worker.registry import register
 from loom.worker.runner import IncompatibleStore, Worker, WrongLease
+from loom.worker.step_workflows import Work, list_workflows, split_by_queue
 from loom.worker.warm import DEFAULT_WARM, Warm
 from loom_cli.commands.result import report_end
 from loom_cli.commands.start import make_id
@@ -35,6 +37,7 @@ from loom_cli.frame.output import Output
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.reload import Sources, end_with_parent, list_failed, run_until_change
 from loom_cli.loading.targets import (
+    AnyStep,
     AnyWorkflow,
     Targets,
     declare_codec,
@@ -53,7 +56,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "target",
         metavar="TARGET",
-        help="file, module or package, such as hello.py; for one workflow of it, hello.py:hello",
+        help="file, module or package, such as hello.py; for one workflow or step of it, hello.py:hello",
     )
     parser.add_argument(
         "args", metavar="ARG", nargs="*", default=[], help="further targets; with --start: arguments, as JSON or text"
@@ -113,7 +116,9 @@ class _Code:
     """The user's code that the worker runs."""
 
     workflows: tuple[AnyWorkflow, ...]
+    steps: tuple[AnyStep, ...]  # those with a queue
     codec: Codec | None
+    left_out: tuple[AnyWorkflow, ...]
 
 
 def _run(args: Namespace, session: Session) -> Awaitable[Exit]:
@@ -126,10 +131,30 @@ def _run(args: Namespace, session: Session) -> Awaitable[Exit]:
 def _load(args: Namespace, targets: Targets) -> _Code | BaseException:
     """Return the code, or the error that its import raised."""
     try:
-        workflows = targets.find_workflows(args.target, *(() if args.start else args.args), one=args.start)
-        return _Code(workflows, args.codec and targets.find_codec(args.codec))
+        given, serves_all = (args.target, *(() if args.start else args.args)), _serves_all_queues(args)
+        workflows, steps = targets.find_work(
+            *given,
+            one=args.start,
+            serves=lambda queue: serves_all or queue == args.queue,
+            takes_named=not args.start and args.queue != "default",
+        )
+        left_out = _list_bound(workflows, given) if steps and args.queue != "default" and not args.start else ()
+        kept = tuple(each for each in workflows if each not in left_out)
+        return _Code(kept, steps, args.codec and targets.find_codec(args.codec), left_out)
     except (Exception, SystemExit) as error:
         return error
+
+
+def _serves_all_queues(args: Namespace) -> bool:
+    """Return whether the process also has a worker for each queue of its steps."""
+    return bool(args.dev or args.start)
+
+
+def _list_bound(workflows: Sequence[AnyWorkflow], targets: Sequence[str]) -> tuple[AnyWorkflow, ...]:
+    """Return those that no target names, and whose schedule or limits a worker for steps would take to its queue."""
+    names = {split_target(target)[1] for target in targets}
+    unnamed = (each for each in workflows if names.isdisjoint((each.name, each.key, each.function.__name__)))
+    return tuple(each for each in unnamed if each.timing is not None or each.limits)
 
 
 async def _run_code(
@@ -170,8 +195,9 @@ def _report_target(error: BaseException, output: Output) -> Exit:
 async def _run_workflows(args: Namespace, session: Session, code: _Code) -> Exit:
     output = session.output
     try:
-        register(code.workflows)
-    except ValueError as error:
+        for work, options in _split(args, code, {"queue": args.queue}):
+            register(list_workflows(work, options["queue"]))
+    except (ValueError, TypeError) as error:
         output.note(f"loom: usage: {error}")
         return Exit.USAGE
     if args.start and len(code.workflows) > 1:
@@ -186,21 +212,21 @@ async def _work(args: Namespace, session: Session, code: _Code) -> Exit:
     start_logging(args.log_level)
     if is_trial():  # a worker has started this process to run one quarantined execution on its own
         async with _open_store(args, leads=False) as store:
-            await _make_worker(args, store, code).run(owns_process=True)
+            await _make_workers(args, store, code)[0].run(owns_process=True)
         return Exit.COMPLETED
     port = {} if args.metrics_port is None else {"LOOM_METRICS_PORT": str(args.metrics_port)}
     settings = metrics_settings({**os.environ, **port})
     async with _open_store(args, leads=True) as store:
         await (store.ask(c.ReadStore()) if args.start else _await_server(store, session.output, args.url))
         try:
-            worker = _make_worker(args, store, code)
+            workers = _make_workers(args, store, code)
         except ValueError as error:
             session.output.note(f"loom: usage: {error}")
             return Exit.USAGE
-        _announce(args, session.output, code.workflows, worker.owner)
+        _announce(args, session.output, code, workers[0].owner)
         try:
             with export_metrics("worker", {"worker"}, settings):
-                return await _run_worker(args, session.output, store, code, worker)
+                return await _run_worker(args, session.output, store, code, workers)
         except IncompatibleStore as error:
             session.output.note(f"loom: wrong-store: {error}: use the same version of Loom for worker and server")
         except WrongLease as error:
@@ -214,10 +240,13 @@ def _open_store(args: Namespace, *, leads: bool) -> AbstractAsyncContextManager[
     return embed(args.url, leads=leads) if is_database(args.url) else HttpEventStore(args.url)
 
 
-def _make_worker(args: Namespace, store: EventStore, code: _Code) -> Worker:
-    return Worker(
-        store,
-        code.workflows,
+def _split(args: Namespace, code: _Code, options: dict[str, Any]) -> list[tuple[list[Work], dict[str, Any]]]:
+    work: list[Work] = [*code.workflows, *code.steps]
+    return split_by_queue(work, options) if _serves_all_queues(args) else [(work, options)]
+
+
+def _make_workers(args: Namespace, store: EventStore, code: _Code) -> list[Worker]:
+    options = dict(  # noqa: C408 - these are keyword arguments
         codec=code.codec,
         name=args.name,
         queue=args.queue,
@@ -228,17 +257,21 @@ def _make_worker(args: Namespace, store: EventStore, code: _Code) -> Worker:
         warm=Warm(executions_max=args.warm, bytes_max=args.warm_mib << 20, age_ms=args.warm_for),
         poll_wait_ms=_ONE_POLL_MS if args.start else _POLL_MS,
     )
+    return [Worker(store, work, **own) for work, own in _split(args, code, options)]
 
 
-async def _run_worker(args: Namespace, output: Output, store: EventStore, code: _Code, worker: Worker) -> Exit:
-    working = asyncio.create_task(worker.run(owns_process=True))
+async def _run_worker(args: Namespace, output: Output, store: EventStore, code: _Code, workers: list[Worker]) -> Exit:
+    """The first worker gets the signals, and the others stop with it."""
+    working = asyncio.create_task(workers[0].run(owns_process=True))
+    beside = [asyncio.create_task(worker.run()) for worker in workers[1:]]
     try:
         if args.start:
             return await _start(args, output, store, code, working)
         await working
     finally:
-        worker.stop()
-        await asyncio.wait({working})
+        for worker in workers:
+            worker.stop()
+        await asyncio.wait({working, *beside})
     return Exit.COMPLETED
 
 
@@ -283,7 +316,13 @@ async def _start(args: Namespace, output: Output, store: EventStore, code: _Code
     return Exit.COMPLETED
 
 
-def _announce(args: Namespace, output: Output, workflows: Sequence[AnyWorkflow], owner: str) -> None:
+def _announce(args: Namespace, output: Output, code: _Code, owner: str) -> None:
+    workflows = code.workflows
+    for step in code.steps:
+        queue = step.queue if _serves_all_queues(args) else args.queue
+        output.note(f"{f'{args.target}: a worker' if args.dev else owner} runs the step {step.name} from queue {queue}")
+    for workflow in code.left_out:
+        output.note(f"{workflow.name} doesn't run here, or its schedule or limits would apply to queue {args.queue}")
     for workflow in workflows:
         if args.dev:
             output.note(f"{args.target}: a worker runs {workflow.key}")
@@ -333,6 +372,8 @@ are interrupted, and another worker runs them again.
 If a worker crashes, others take over when its leases expire. If something restarts it on the same machine, give it a
 --name, so that it continues immediately. Two running workers can't have the same name. The worker keeps what it needs
 for this in `~/.local/state/loom` (or in `XDG_STATE_HOME`), readable only by you.
+
+The worker also runs the steps whose `queue` is its --queue. With --start, it runs those of all queues.
 
 With the URL of a Postgres database, the worker also runs the services of an embedded Loom.
 

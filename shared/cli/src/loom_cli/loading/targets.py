@@ -17,9 +17,11 @@ from typing import Any, TypeGuard
 from loom.client.values import Codec
 from loom.errors import Invalid
 from loom.worker.registry import Workflow
+from loom.worker.steps import Step
 from loom_cli.loading.modules import NoTarget, choose_sources, import_file, import_location
 
 AnyWorkflow = Workflow[..., Any]
+AnyStep = Step[..., Any, Any]
 
 _LOADERS = ("importlib", "loom", "loom_cli")  # packages whose frames say nothing about a mistake in the user's file
 
@@ -38,11 +40,26 @@ class Targets:
         `one`: the caller needs one workflow, so a package that has any in its `__init__.py` isn't searched. Raises
         NoTarget if a target has none, and whatever its modules raise.
         """
+        return self.find_work(*targets, one=one, serves=lambda _: False, takes_named=False)[0]
+
+    def find_work(
+        self, *targets: str, one: bool, serves: Callable[[str], bool], takes_named: bool
+    ) -> tuple[tuple[AnyWorkflow, ...], tuple[AnyStep, ...]]:
+        """Return the workflows as `find_workflows` does, and the steps whose queue the caller `serves`.
+
+        `takes_named`: `:name` may also be a step's, whatever its queue. A target with such steps needs no workflow.
+        """
         locations = [split_target(target) for target in targets]
-        modules = [self._import(location, name, one=one) for location, name in locations]
-        finder = WorkflowFinder()
-        found = (self._choose(finder, each, *location) for each, location in zip(modules, locations, strict=True))
-        return tuple(dict.fromkeys(workflow for workflows in found for workflow in workflows))
+        imported = [self._import(location, name, one=one) for location, name in locations]
+        finder, workflows, steps = WorkflowFinder(), list[AnyWorkflow](), list[AnyStep]()
+        for modules, (location, name) in zip(imported, locations, strict=True):
+            reached = _list_steps(modules)
+            named = [each for each in reached if takes_named and name == each.name]
+            own = named or [each for each in reached if each.queue is not None and serves(each.queue)]
+            is_optional = bool(named if name else own) and not one
+            workflows += self._choose(finder, modules, location, name, is_optional=is_optional)
+            steps += own
+        return tuple(dict.fromkeys(workflows)), tuple(dict.fromkeys(steps))
 
     def find_codec(self, target: str) -> Codec:
         """Return the codec that `module:name` names, or an instance if that is a class. Raises NoTarget."""
@@ -80,14 +97,23 @@ class Targets:
         self.folders.append(folder)
         return choose_sources(folder)
 
-    def _choose(self, finder: WorkflowFinder, modules: list[ModuleType], location: str, name: str) -> list[AnyWorkflow]:
+    def _choose(
+        self, finder: WorkflowFinder, modules: list[ModuleType], location: str, name: str, *, is_optional: bool
+    ) -> list[AnyWorkflow]:
         """Return the target's workflows. Of two with one name and version, a package's `__init__.py` can choose one."""
         found = _filter((each for module in modules for each in finder.list_workflows(module)), name)
-        if not found:
+        if not found and not is_optional:
             missing = f"workflow {name}" if name else "function decorated with @loom.workflow"
             raise NoTarget(f"{location} has no {missing}")
         chosen = finder.list_workflows(modules[0]) if hasattr(modules[0], "__path__") else []
         return [each for each in found if each in chosen or each.key not in {own.key for own in chosen}]
+
+
+def _list_steps(modules: list[ModuleType]) -> list[AnyStep]:
+    """Return the steps that the modules define or import, also as `import gpu` for a call of `gpu.train`."""
+    values = [value for module in modules for value in vars(module).values()]
+    values += [inner for value in values if type(value) is ModuleType for inner in vars(value).values()]
+    return [value for value in values if issubclass(type(value), Step)]
 
 
 def split_target(target: str) -> tuple[str, str]:

@@ -23,6 +23,7 @@ from loom.testing.crashes import WRITES
 from loom.testing.local_loom import Loom
 from loom.testing.virtual_time import Deadlock, run_virtually
 from loom.worker.registry import Workflow
+from loom.worker.step_workflows import Work
 from loom.worker.this_step import this_step
 
 Scenario = Callable[[Loom, Execution[Any]], Awaitable[Any]]
@@ -38,7 +39,7 @@ class Plan:
     workflow: Workflow[..., Any]
     args: tuple[Any, ...]
     kwargs: Mapping[str, Any]
-    workflows: Sequence[Workflow[..., Any]]
+    workflows: Sequence[Work]
     scenario: Scenario | None
     decisions: Mapping[str, Any]
     reset: Callable[[], Any] | None

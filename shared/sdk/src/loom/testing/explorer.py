@@ -15,6 +15,7 @@ from loom.clock import Duration, ms_of
 from loom.testing.crash_reports import Crash, Ending, Report
 from loom.testing.crash_runs import CrashRun, Plan, Scenario
 from loom.worker.registry import Workflow
+from loom.worker.step_workflows import Work
 
 
 def explore(
@@ -22,7 +23,7 @@ def explore(
     /,
     *args: Any,
     kwargs: Mapping[str, Any] | None = None,
-    workflows: Sequence[Workflow[..., Any]] = (),
+    workflows: Sequence[Work] = (),
     scenario: Scenario | None = None,
     decisions: Mapping[str, Any] | None = None,
     reset: Callable[[], Any] | None = None,
@@ -36,7 +37,7 @@ def explore(
     """Crash a workflow before and after each of its writes, and compare the outcomes: `explore(order, "17")`.
 
     - `args`, `kwargs`: the workflow's arguments. The execution's id is the workflow's name
-    - `workflows`: its children. They are crashed, too
+    - `workflows`: its children and its steps with a queue. They are crashed, too
     - `scenario`: `async def scenario(env, execution)` runs after each start. What it returns is compared
     - `decisions`: the decision for each approval, by key, also for those of children
     - `reset`: called before each run, to reset your mocks

@@ -17,8 +17,8 @@ from loom.testing.crashes import CrashingStore
 from loom.testing.local_store import LocalStore
 from loom.testing.sweeps import sweep
 from loom.testing.virtual_time import VirtualLoop
-from loom.worker.registry import Workflow
 from loom.worker.runner import Worker
+from loom.worker.step_workflows import Work, split_by_queue
 from loom.worker.warm import Warm
 
 _AGELESS = Warm(age_ms=None)  # days pass between the wakes of a test, and each replay would take real time
@@ -40,6 +40,7 @@ class Loom:
         self.memory = LocalStore(limits)
         self.client = Client(self.memory, namespace=namespace, codec=codec)
         self._workers: dict[Worker, asyncio.Task[None]] = {}
+        self._beside: dict[Worker, list[Worker]] = {}  # those for the queues of its steps
         self._crashes: list[CrashingStore] = []
 
     async def __aenter__(self) -> Self:
@@ -54,7 +55,7 @@ class Loom:
 
     async def __aexit__(self, *exc: object) -> None:
         self._sweeping.cancel()
-        for worker in list(self._workers):
+        for worker in list(self._beside):
             with suppress(*([Exception] if exc[0] else [])):  # the test's own error is more useful
                 await self.stop(worker)
         if exc[0] is None:
@@ -63,12 +64,14 @@ class Loom:
 
     def work(
         self,
-        *workflows: Workflow[..., Any],
+        *workflows: Work,
         crash_at: int | str | None = None,
         store: Client | EventStore | None = None,
         **options: Any,
     ) -> Worker:
         """Start a worker for these workflows: `env.work(order, invoice)`. It runs until `stop`.
+
+        Also pass the steps that have a queue. Each such queue gets a further worker, which stops with this one.
 
         `crash_at`: the worker crashes just before it writes to the store for the nth time, or before it writes an event
         of this kind for the first time, such as `STEP_COMPLETED`. After its lease expires, the execution continues.
@@ -80,7 +83,12 @@ class Loom:
             store = CrashingStore(store, crash_at)
             self._crashes.append(store)
         client = Client(store, namespace=client.namespace, codec=client.codec)
-        worker = Worker(client, workflows, **{"idle_ms": 10, "rng": Random(3), "warm": _AGELESS, **options})
+        worker, *beside = [self._start(client, *each) for each in split_by_queue(workflows, options)]
+        self._beside[worker] = beside
+        return worker
+
+    def _start(self, client: Client, work: list[Work], options: dict[str, Any]) -> Worker:
+        worker = Worker(client, work, **{"idle_ms": 10, "rng": Random(3), "warm": _AGELESS, **options})
         worker.cache = CheckedCache(worker.cache.limits, self.memory, options.get("codec") or client.codec)
         self._workers[worker] = asyncio.create_task(worker.run())
         return worker
@@ -90,6 +98,10 @@ class Loom:
 
         Raises NonDeterminism if the worker has kept a workflow warm whose event log can't be replayed.
         """
+        for each in (worker, *self._beside.pop(worker)):
+            await self._stop(each)
+
+    async def _stop(self, worker: Worker) -> None:
         worker.stop()
         self.memory.end_polls(worker.owner)
         await self._workers.pop(worker)

@@ -27,8 +27,10 @@ async def publish_workflows(
 ) -> None:
     """Publish the descriptions now and every minute, until this is cancelled."""
     try:
-        parts = list(_split([await _describe_then_yield(workflow) for workflow in workflows]))
-        while True:
+        parts = list(
+            _split([await _describe_then_yield(workflow) for workflow in workflows if not workflow.serves_step])
+        )
+        while any(parts):
             for items in parts:
                 await _publish(store, c.DescribeWorkflows(namespace=namespace, queue=queue, items=items))
             await asyncio.sleep(REPEAT_S)

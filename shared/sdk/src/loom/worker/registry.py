@@ -28,6 +28,8 @@ class Workflow(WorkflowRef[P, R]):
     executions stay with workers that still have the old version.
     """
 
+    serves_step = False  # it makes the attempts at a routed step
+
     def __init__(
         self,
         function: Callable[Concatenate[Any, P], Awaitable[R]],

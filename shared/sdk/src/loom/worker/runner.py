@@ -33,7 +33,7 @@ from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
 from loom.worker.log_records import mark_log_records
-from loom.worker.registry import Workflow, register, warn_of_constraints
+from loom.worker.registry import register, warn_of_constraints
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 from loom.worker.running.gates import Gates
 from loom.worker.running.run import Run, RunResult
@@ -43,6 +43,7 @@ from loom.worker.schedules import declare_schedules, list_declared
 from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, Seat
 from loom.worker.step_calls.threads import StepThreads
+from loom.worker.step_workflows import Work, list_workflows
 from loom.worker.warm import DEFAULT_WARM, Warm
 
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll
@@ -69,7 +70,8 @@ class Worker:
 
     - `store`: a server URL, a store, or a Client, whose namespace and codec the worker then uses. A store or a
       client stays open when the worker ends, so close it yourself
-    - `workflows`: the functions with @loom.workflow that this worker runs. It leaves other workflows to other workers
+    - `workflows`: the functions with @loom.workflow that this worker runs, and the steps that have its `queue`. It
+      leaves other workflows and steps to other workers
     - `name`: for a worker that is restarted on the same machine. After a crash the next one with this name continues
       its executions at once, instead of waiting for their leases to expire. Only one live worker can have a name
     - `queue`, `namespace`: where it looks for executions
@@ -93,7 +95,7 @@ class Worker:
     def __init__(
         self,
         store: str | Client | EventStore,
-        workflows: Iterable[Workflow[..., Any]],
+        workflows: Iterable[Work],
         *,
         name: str | None = None,
         queue: str = "default",
@@ -111,7 +113,7 @@ class Worker:
         if concurrency < 1 or ttl_ms < 1:
             raise ValueError(f"concurrency and ttl_ms must be positive, not {concurrency} and {ttl_ms}")
         self._store, self._owns_store = open_store(store)
-        self._workflows = register(workflows)
+        self._workflows = register(list_workflows(workflows, queue))
         self._schedules = list_declared(self._workflows.values(), queue)
         self._queue = queue
         self._namespace = choose_namespace(store, namespace)
@@ -433,7 +435,7 @@ class Worker:
             waiting.cancel()
 
 
-def run_worker(store: str | Client | EventStore, workflows: Iterable[Workflow[..., Any]], **options: Any) -> None:
+def run_worker(store: str | Client | EventStore, workflows: Iterable[Work], **options: Any) -> None:
     """Run a worker in this process until SIGINT or SIGTERM, then finish running steps.
 
         if __name__ == "__main__":

@@ -17,6 +17,7 @@ from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.labels import Label, check_label
 from loom.worker.rates import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read_retry
+from loom.worker.routing import check_queue
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
 from loom.worker.undos import why_unfit
@@ -56,6 +57,7 @@ class Step(Generic[P, R, T]):
         *,
         rate: Rate | None = None,
         label: Label | None = None,
+        queue: str | None = None,
         non_retryable: tuple[type[BaseException], ...] = (),  # in addition to those of whichever policy applies
     ) -> None:
         functools.update_wrapper(self, function)
@@ -65,12 +67,19 @@ class Step(Generic[P, R, T]):
         self.timeout_ms = ms_of(timeout)
         self.rate = read_rate(rate)
         self.undo: Step[..., Any, Any] | None = None
+        self.queue = None if queue is None else check_queue(queue, name, function)
         self._non_retryable = non_retryable
+        self._defined: Step[..., Any, Any] | None = None  # in a copy that `options` has made
 
     @property
     def plain(self) -> Callable[P, T]:
         """The function itself, which nothing records: `charge.plain(order)`."""
         return self.__wrapped__
+
+    @property
+    def defined(self) -> Step[..., Any, Any]:
+        """The step as @loom.step has made it, without the changes of `options`."""
+        return self._defined or self
 
     @property
     def result_type(self) -> Any:
@@ -85,6 +94,7 @@ class Step(Generic[P, R, T]):
         rate: Rate | None = _UNCHANGED,
         label: Label | None = None,
         undo: Step[..., Any, Any] | None = _UNCHANGED,
+        queue: str | None = _UNCHANGED,
     ) -> Self:
         """Return the same step with other options: `await charge.options(timeout=5, label="deposit")(order)`.
 
@@ -93,7 +103,10 @@ class Step(Generic[P, R, T]):
         the same name, and one with another name gets the result. Raises TypeError if they don't fit.
         """
         step = copy.copy(self)
+        step._defined = self._defined or self
         step.label = check_label(label) or self.label
+        if queue is not _UNCHANGED:
+            step.queue = check_queue(queue, self.name, self.plain)
         if retry is not _UNCHANGED:
             step.retry = read_retry(retry)
         if timeout is not _UNCHANGED:
@@ -158,6 +171,7 @@ def step(
     timeout: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
+    queue: str | None = None,
 ) -> StepDecorator: ...
 def step(
     function: Any = None,
@@ -168,6 +182,7 @@ def step(
     timeout: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
+    queue: str | None = None,
 ) -> Any:
     """Make a function with side effects a step, which a workflow function calls: `receipt = await charge(order)`.
 
@@ -181,12 +196,14 @@ def step(
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
     - `label`: a text beside the step's name in the timeline, or a function that makes it from some of the arguments:
       `lambda order: order.id`. You may change it at any time. A worker with a codec doesn't call the function
+    - `queue`: the workers of this queue run the step, instead of the workflow's worker. Its arguments are then stored.
+      Raises TypeError for a closure or a method
 
     A sync function runs in a thread. After a timeout that thread isn't stopped: it runs until the function returns.
     """
 
     def decorate(function: Callable[..., Any]) -> Step[..., Any, Any]:
-        return Step(function, name or function.__name__, retry, timeout, rate=rate, label=label)
+        return Step(function, name or function.__name__, retry, timeout, rate=rate, label=label, queue=queue)
 
     return decorate if function is None else decorate(function)
 

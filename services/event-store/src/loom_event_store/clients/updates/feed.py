@@ -91,7 +91,7 @@ class Feed:
             if clock() >= deadline:
                 return
             pause_s = min(2 * (pause_s if self._cursor == before else GAP_S), LOOK_AGAIN_S)
-            is_idle = page is None or page.log.status is Status.PARKED
+            is_idle = page is None or (page.log.status is Status.PARKED and not self._reader.awaits_steps)
             until, page = min(deadline, clock() + (IDLE_S if is_idle else pause_s)), None  # free it during the wait
             await asyncio.sleep(GAP_S)
             await connection.wait_for(self._changed, until)

@@ -16,6 +16,8 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.large_values import read_reference
 from loom.kernel.model.pages import PAGE_BYTES
 from loom.kernel.model.raw_json import NULL, RawJson, split_members
+from loom.kernel.model.routed_steps import read_route
+from loom.kernel.rules.awaited import locate_unnamed
 from loom.kernel.rules.fence import of_chain
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.capacity import Share
@@ -33,6 +35,11 @@ def may_have_more(page: Page) -> bool:
     return not page.is_present or len(page.log.reports) >= PAGE_EVENTS or size_of_page(page) > PAGE_BYTES // 2
 
 
+def _may_await_steps(head: Head) -> bool:
+    """Return whether its park is for a routed step. One for many children names none of them."""
+    return bool(locate_unnamed(head.waits)) or any(read_route(wait.id) for wait in head.waits)
+
+
 class Reader:
     """Reads one execution, and takes turns with the readers of other streams."""
 
@@ -42,6 +49,7 @@ class Reader:
         self._id = execution_id
         self._runs = Runs(self, namespace, execution_id)
         self._last_status: Status | None = None
+        self.awaits_steps = False  # it is parked, but routed steps may report
         self._is_parked = False  # and the last page had all that there is
 
     async def ask(self, call: c.Call[A], /) -> A:
@@ -55,7 +63,7 @@ class Reader:
 
     async def read_page(self, cursor: Cursor) -> Page:
         """Return the next page. Most streams watch a parked execution, so first ask cheaply whether it has moved."""
-        if self._is_parked:
+        if self._is_parked and not self.awaits_steps:
             log = await self._read_last(ANY)
             if (log.incarnation, log.last_seq, log.status) == (cursor.incarnation, cursor.seq, Status.PARKED):
                 return Page(cursor=cursor, log=log, is_newest=True)
@@ -68,7 +76,9 @@ class Reader:
         if not page.is_present or not self._may_have_changed(page.log):
             return None
         status = self._last_status = page.log.status
-        is_blocked = status is Status.PARKED and (await self._read_head()).display_status == "blocked"
+        parked = await self._read_head() if status is Status.PARKED else None
+        is_blocked = parked is not None and parked.display_status == "blocked"
+        self.awaits_steps = parked is not None and _may_await_steps(parked)
         meta = await self.ask(c.ReadMeta(namespace=self._namespace, execution_id=self._id))
         value = split_members(meta.meta or NULL)["status"]
         return m.StatusMessage(run=page.cursor.run, status="blocked" if is_blocked else str(status), value=value)

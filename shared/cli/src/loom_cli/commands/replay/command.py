@@ -12,6 +12,7 @@ from loom.errors import Deleted, Invalid
 from loom.ids import WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.routed_steps import read_route
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay.logs import list_open_heads
 from loom_cli.commands.replay.processes import NotImported, Replayer
@@ -107,7 +108,7 @@ async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str
     heads: list[Head] = []
     others: Counter[str] = Counter()
     for head in await list_open_heads(store, args.namespace):
-        if head.unfenced or args.queue not in (None, head.queue):
+        if head.unfenced or read_route(head.parent_key) or args.queue not in (None, head.queue):
             continue
         if args.strict or choose_workflow(head, workflows, prefers_newest=False):
             heads.append(head)

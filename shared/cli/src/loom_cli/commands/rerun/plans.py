@@ -13,6 +13,7 @@ from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
+from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns.text import SUMMARY_COLUMNS, summarize_many, summarize_rerun
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
@@ -100,10 +101,10 @@ async def _plan_next(planner: Planner, head: Head, planned: set[str]) -> Family:
 
 
 async def _list_failed(store: EventStore, args: Namespace) -> list[Head]:
-    """Return them oldest first. Leave out children whose parent is among them, which starts or reruns them itself."""
+    """Return them oldest first. Leave out the children of steps, and those whose parent is among them."""
     since = 0 if args.since is None else ((await store.ask(c.ReadStore())).now or 0) - args.since
     found = iterate_heads(store, args.namespace, ["failed"], workflow=args.workflow)
-    heads = [head async for head, _ in found if (head.ended_at or 0) >= since]
+    heads = [head async for head, _ in found if (head.ended_at or 0) >= since and not read_route(head.parent_key)]
     ids = {head.execution_id for head in heads}
     return [head for head in reversed(heads) if head.execution_id.rpartition("~c")[0] not in ids]
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from loom.ids import ExecutionId, Incarnation
 from loom.kernel.calls import Reason
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.routed_steps import read_route
 from loom.kernel.store.view import View
 
 COUNTED_MAX, NAMED_MAX = 100, 3
@@ -18,6 +19,7 @@ def list_failed_children(view: View, head: Head) -> Iterator[Reason]:
     if head.status not in (Status.COMPLETED, Status.CONTINUED):
         return
     found = view.newest_children(head.namespace, tuple(_list_runs(view, head)), (Status.FAILED,), COUNTED_MAX + 1)
+    found = tuple(child for child in found if not read_route(child.parent_key))  # the workflow has seen the step fail
     if failed := sorted(_choose_own(view, head, found), key=lambda child: child.row_id):
         keys = [child.parent_key or child.execution_id for child in failed]
         names = ", ".join(keys[:NAMED_MAX]) + " and others" * (len(keys) > NAMED_MAX)

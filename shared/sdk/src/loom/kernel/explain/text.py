@@ -8,6 +8,7 @@ from itertools import pairwise
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Origin, Reason
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
 from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.missed_messages import format_message, format_never_read, format_unanswered
@@ -45,6 +46,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return "can continue, because its children have ended"
         case "children":
             return f"waits for {reason.count} of {reason.total} children to end"
+        case "child" if route := read_route(reason.key):
+            return f"waits for its step {route.command} on the queue {route.queue}"
         case "child":
             return f"waits for its child {reason.key}"
         case "failed-children":
@@ -224,6 +227,12 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return "None of them can continue by itself. Cancel one."
         case "no-worker" if reason.count:
             return f"Upgrade Loom in the workers of {head.workflow_key} on the queue {head.queue}."
+        case "no-worker" if read_route(head.parent_key):
+            return (
+                f"Start a worker that has the step {head.workflow.removeprefix(WORKFLOW_PREFIX)} on the queue "
+                f"{head.queue}. If a deploy has taken the step from this queue, you can also terminate "
+                f"{head.execution_id}. The step then runs where the code says."
+            )
         case "no-worker" if reason.detail == head.workflow:
             return f"A worker polls for {head.workflow} without a version: make it poll for {head.workflow_key}."
         case "no-worker":
@@ -259,8 +268,9 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
 
     Each execution in `way` is a child of the one before. `reason` is that of the last one.
     """
-    keys = " › ".join(_key_of(parent, child) for parent, child in pairwise(way))
-    through = f"waits for its child {keys}, which " if keys else ""
+    keys = [_key_of(parent, child) for parent, child in pairwise(way)]
+    names = " › ".join(route.command if (route := read_route(key)) else key for key in keys)
+    through = f"waits for its {'step' if read_route(keys[0]) else 'child'} {names}, which " if keys else ""
     own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", "replaced", *LEFT_AT_END)
     beside = [(way[0], each) for each in way[0].reasons if each.code in own]
     beside += [

@@ -59,6 +59,7 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
    A run only ends after the cleanups of its cancelled tasks.
    `ctx.scheduled_at` has the zone of the first event, and a start after its `expires_at` is dropped.
    `ctx.receive_many` parks on a number of unread messages, and a STEP_COMPLETED ends its batch.
+   A step may have children, which run it on another queue (`routed_steps.py`).
    Without a note, `{"base64": ...}` becomes bytes where these are expected.
 """
 

@@ -20,6 +20,7 @@ from loom.ids import (
 )
 from loom.kernel.model.parks import EdgeStatus, OperatorWait, Wait
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.routed_steps import read_route
 
 
 class Status(StrEnum):
@@ -141,8 +142,9 @@ class Head:
 
     @property
     def is_rerunnable(self) -> bool:
-        """Whether it is the newest run of its id, and workers would claim a rerun."""
-        return self.rerun_as is None and not self.is_renamed and self.queue is not None and not self.unfenced
+        """Whether it is the newest run of its id, and workers would claim a rerun. The child of a step never is."""
+        is_newest = self.rerun_as is None and not self.is_renamed
+        return is_newest and self.queue is not None and not self.unfenced and not read_route(self.parent_key)
 
     @property
     def is_serial(self) -> bool:

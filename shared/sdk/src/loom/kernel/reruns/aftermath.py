@@ -12,6 +12,7 @@ from loom.kernel.calls import PastEffect
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
+from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns.cuts import locate_failure
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import read_entries
@@ -47,6 +48,7 @@ class Aftermath:
         names: list[ExecutionId] = []
         for head in chosen:
             below = [edge for edge in edges.get(head.row_id, ()) if edge.status != "completed"]
+            below = [edge for edge in below if not read_route(edge.child_key)]
             self._runs[head.execution_id] = head, logs.get(head.row_id, []), below
             names += (chain_id(edge.child) for edge in below)
         self.is_partial |= len(names) > self.runs_left

@@ -61,7 +61,7 @@ def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping
     ended = {entry.command for entry in chosen if entry.is_end}
     unended = {entry for entry in chosen if entry.type in (*KEYED, SLEEP) and entry.command not in ended}
     reopened = [entry for entry in chosen if entry in unended and entry.kind == K.STEP_STARTED and entry.type != SLEEP]
-    return Selection([entry for entry in chosen if entry not in unended], reopened)
+    return Selection([entry for entry in chosen if entry not in unended and not entry.routed], reopened)
 
 
 def _find_kept(log: Sequence[Entry], cut: int, keep: Sequence[int]) -> Iterator[Entry]:

@@ -9,6 +9,7 @@ from typing import Any
 from loom.errors import IllegalTransition
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.routed_steps import read_route
 
 SLEEP = "sleep"
 NAMES_SHOWN = 10  # of steps, in an error
@@ -40,13 +41,17 @@ _MEMBERS: dict[str, dict[str, Any]] = {
 
 @dataclass(slots=True, eq=False)
 class Entry:
-    """An event with its parsed payload. `child` is a child's key, and `type` that of the command."""
+    """An event with its parsed payload. `child` is a child's key, and `type` that of the command.
+
+    `routed`: the step whose child the event is about. Such an entry has no kind, because the step's own events count.
+    """
 
     event: Event
     form: dict[str, Any]
     command: str | None = None
     type: str | None = None
     child: str | None = None
+    routed: str | None = None
 
     @property
     def seq(self) -> int:
@@ -54,7 +59,7 @@ class Entry:
 
     @property
     def kind(self) -> str:
-        return self.event.kind
+        return "" if self.routed else self.event.kind
 
     @property
     def name(self) -> str:
@@ -99,7 +104,8 @@ def read_entries(events: Iterable[Event]) -> list[Entry]:
             place, slash, index = form["wait"].rpartition("/")
             entry.command, entry.type = place + slash + index.partition("#")[0], "message"
         elif event.kind in (K.CHILD_STARTED, K.CHILD_OUTCOME):
-            entry.child = form["key"]
+            route = read_route(form["key"])
+            entry.child, entry.routed = (None, route.command) if route else (form["key"], None)
         elif event.kind == K.EXECUTION_RESUMED and _is_timer(form) and form["wait"] not in steps:  # else a retry
             entry.command, entry.type = form["wait"], SLEEP
         entries.append(entry)
@@ -117,7 +123,7 @@ def branch_in(command: str) -> str:
 
 
 def _is_timer(resumed: dict[str, Any]) -> bool:
-    name = name_in(resumed["wait"] or "")
+    name = "" if read_route(resumed["wait"]) else name_in(resumed["wait"] or "")
     return resumed["by"] == "resume" and (name in (SLEEP, "timeout") or name.endswith("~timeout"))
 
 

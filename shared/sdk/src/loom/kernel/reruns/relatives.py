@@ -9,6 +9,7 @@ from loom.ids import ExecutionId
 from loom.kernel.calls import ListExecutions
 from loom.kernel.model.heads import EDGE_STATUS, LIVE, Head, Status
 from loom.kernel.model.parks import Edge
+from loom.kernel.model.routed_steps import read_route
 from loom.kernel.rules.lists import matches
 from loom.kernel.rules.outcomes import STOPPED
 from loom.kernel.rules.reads import GREATEST
@@ -48,17 +49,21 @@ class Relatives:
     """`children` by key. `waiting`: the edges from parents that get the new run's outcome. `served`: the others.
 
     `is_superseded`: the run is a child, but only runs that a rerun has replaced still have an edge to it.
+    `routed`: the edges to the children of steps, which aren't among `children`.
     """
 
     children: dict[str, Child]
     waiting: tuple[Edge, ...]
     served: tuple[Edge, ...]
     is_superseded: bool
+    routed: tuple[Edge, ...] = ()
 
 
 def read_relatives(view: View, head: Head) -> Relatives:
     """Read the edges, and lock the heads at their other ends. Otherwise a child's end could miss a new edge to it."""
     below, above = view.edges_of_parent(head.ref), view.edges_of_child(head.ref)
+    routed = tuple(edge for edge in below if read_route(edge.child_key))
+    below = tuple(edge for edge in below if not read_route(edge.child_key))
     names = [chain_id(edge.child) for edge in below] + [edge.parent.execution_id for edge in above]
     heads = view.heads_named(head.namespace, names)
     earlier = view.heads_of(edge.child.incarnation for edge in below if chain_id(edge.child) != edge.child.execution_id)
@@ -70,7 +75,7 @@ def read_relatives(view: View, head: Head) -> Relatives:
     parents = filter(None, (heads[edge.parent.execution_id] for edge in above))
     is_held = any(parent.root == head.root and parent.rerun_as is None for parent in parents)
     served = tuple(edge for edge in above if edge not in waiting)
-    return Relatives(children, waiting, served, is_superseded=head.parent_key is not None and not is_held)
+    return Relatives(children, waiting, served, head.parent_key is not None and not is_held, routed)
 
 
 def list_forks(view: View, head: Head) -> tuple[ExecutionId, ...]:

@@ -17,7 +17,8 @@ from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.questions import check_answers
 from loom.kernel.model.raw_json import encode
-from loom.kernel.reruns import copies, inbox, slots, text
+from loom.kernel.model.routed_steps import read_route
+from loom.kernel.reruns import copies, inbox, routed_steps, slots, text
 from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
 from loom.kernel.reruns.copies import LOG_BYTES_MAX
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced, list_later
@@ -157,6 +158,8 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
     """Return why this run can't be rerun, without the subject of the sentence, or None."""
     if head.status is Status.CONTINUED or (head.rerun_as is not None and not is_fork):
         return f"is an earlier run of {chain_id(head.ref)}: rerun that"
+    if route := read_route(head.parent_key):
+        return f"only runs the step {route.command} of its parent: rerun the parent"
     if head.is_renamed and head.ended and not is_fork:
         return f"has a successor, which has the id {chain_id(head.ref)} now: fork it under a new id"
     if head.status not in EDGE_STATUS and head.display_status != "blocked":
@@ -168,6 +171,7 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
 
 def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives) -> _Plan:
     _check_agreement(old, log)
+    routed_steps.check_ended(old, relatives.routed)
     if call.new_id is None:
         check_undos_ended(old, log)
     started = {entry.form["key"] for entry in log if entry.kind == K.CHILD_STARTED}
@@ -193,6 +197,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
         children=relatives.children,
         undone=list_undone(log) | pair_undos(log).keys() | named,  # the key of an undo derives from that of its step
         undoing=set(pair_undos(log).values()),
+        routed=routed_steps.list_results(log, relatives.routed),
     )
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelver.sort())
     _check_selection(plan, set(results))
@@ -390,4 +395,5 @@ def _hand_over(ended: ChangeBuilder, following: ChangeBuilder, plan: _Plan) -> t
         )
         for key, child in plan.relatives.children.items()
     ]
+    edges += (replace(edge, parent=ended.head.ref) for edge in plan.relatives.routed)
     return (*map(WriteEdge, edges), *ended.writes)  # in this order, so that the end doesn't mark kept children

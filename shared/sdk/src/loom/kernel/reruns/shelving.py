@@ -7,7 +7,7 @@ completed runs again with its old key, and such a child goes on from its own log
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from loom.kernel import calls as c
@@ -20,6 +20,7 @@ from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import KEYED, Entry, branch_in
 from loom.kernel.reruns.failed_children import can_go_on, is_rerun_in_place
 from loom.kernel.reruns.relatives import Child
+from loom.kernel.reruns.routed_steps import Result
 from loom.kernel.reruns.slots import needs_adoption
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store.shelves import MEMBER, Item, KeptChild, read_items
@@ -57,6 +58,7 @@ class Shelver:
     children: Mapping[str, Child]
     undone: Collection[str] = ()
     undoing: Collection[str] = ()  # the steps whose undo has begun
+    routed: Mapping[str, Result] = field(default_factory=dict)  # by step: the result that its child has
 
     def sort(self) -> Shelving:
         """Return the shelf and the keys. Behind an explicit `start_at`, only the names to keep go on the shelf."""
@@ -103,10 +105,14 @@ class Shelver:
         if effect.begun is not None:
             child = self.children.get(effect.begun.form["key"])
             return None if child is None else self._add_child(item, child)
-        if start.type not in KEYED or end is None or not _has_completed(effect):
+        if start.type in KEYED and end is not None and _has_completed(effect):
+            result, types = split_members(end.event.payload).get("result"), end.event.types
+        elif effect.command in self.routed:
+            result, types = self.routed[effect.command]
+        else:
             return None
         key = copies.read_key(self.old, start) if self.call.new_id is None else None
-        return replace(item, key=key, result=split_members(end.event.payload).get("result"), types=end.event.types)
+        return replace(item, key=key, result=result, types=types)
 
     def _add_child(self, item: Item, child: Child, *, is_started: bool = False) -> Item:
         """A child that has failed asks only if its log is of no use, because it would then start anew."""

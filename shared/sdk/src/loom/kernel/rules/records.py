@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from loom.errors import Invalid, LimitReached, NotFound, UnchangedMismatch
 from loom.ids import ANY, Token
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.large_values import Reference
 from loom.kernel.model.legality import check_legal
 from loom.kernel.model.raw_json import NULL
 from loom.kernel.model.records import Meta, NewMeta, NewTranscript, Transcript
+from loom.kernel.model.routed_steps import read_route
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize_writer, check_own, require_live
@@ -146,7 +147,18 @@ def report(view: View, call: c.AddReport, tx: TxContext) -> Change:
             execution_id=head.execution_id,
         )
     write = WriteReport(head.row_id, call.step, call.start, call.values, head.token)
-    return Change((write,), c.ReportAdded(fence=head.token))
+    return Change((write, *_pass_on_report(view, head, write, tx)), c.ReportAdded(fence=head.token))
+
+
+def _pass_on_report(view: View, head: Head, report: WriteReport, tx: TxContext) -> Iterator[WriteReport]:
+    """Yield the copy for those who follow the caller of a routed step. The caller's lock keeps its reports in order."""
+    route = read_route(head.parent_key)
+    seen = view.head_of(head.parent_incarnation) if route and head.parent_incarnation is not None else None
+    caller = seen and view.head_named(seen.namespace, seen.execution_id)
+    if route is None or caller is None or caller.incarnation != head.parent_incarnation or caller.status not in LIVE:
+        return
+    if not report.start or view.count_reports(caller.row_id) < tx.limits.reports:
+        yield WriteReport(caller.row_id, route.command, report.start, report.values, report.fence)
 
 
 def put_value(view: View, call: c.PutValue, tx: TxContext) -> Change:

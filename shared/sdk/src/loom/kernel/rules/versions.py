@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from loom.errors import IllegalTransition, Invalid, LeaseHeld, UnchangedMismatch
 from loom.kernel import calls as c
+from loom.kernel.model import routed_steps
 from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.rules.change_builder import ChangeBuilder
@@ -55,4 +57,6 @@ def record_patch(changes: ChangeBuilder, event: NewEvent) -> None:
     form = event.payload.parse()
     if not isinstance(form, dict) or not isinstance(form.get("name"), str):
         raise Invalid(f'{event.kind} needs a payload with a name, such as {{"name": "fraud-check"}}')
+    if form["name"] == routed_steps.PATCH and REPLAY_7 in changes.tx.features:
+        changes.raise_replay(7)
     changes.add(event.kind, event.payload, types=event.types, position=event.position, reserved=False)

@@ -148,7 +148,7 @@ class Attempts:
         own, request = self._credential, command.request
         view = ThisStep(
             name=request.step.name,
-            execution_id=own.execution_id,
+            execution_id=request.caller or own.execution_id,
             attempt=command.attempts + 1,
             idempotency_key=command.make_key(own.execution_id, own.incarnation),
             fence=own.token,

@@ -17,6 +17,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
 from loom.kernel.model.parks import WITHIN_MARK
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.routed_steps import KEY_PREFIX, read_route
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import map_progress, rates, shelves
 from loom.worker.context import ChildHandle, Context
@@ -25,6 +26,7 @@ from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.driving.causes import list_causes
 from loom.worker.driving.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.driving.leftovers import Leftovers
+from loom.worker.driving.routed_steps import RoutedSteps
 from loom.worker.driving.shelves import Shelf
 from loom.worker.driving.undos import Undos
 from loom.worker.effects.bugs import locate_bug
@@ -81,6 +83,8 @@ class WorkflowInstance:
         self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
         self._uses_cancel_heard = rules > 2  # CANCEL_HEARD delivers cancel requests (`loom.kernel.model.gates`)
         self.child_waits = ChildWaits()
+        self.routed = RoutedSteps(self.child_waits)
+        self.step_end: Event | None = None  # in the child of a routed step
         self._payload_bytes = 0
         self.blocked_steps = BlockedSteps()
         self.undos = Undos(self.commands, self.context.now)
@@ -268,7 +272,7 @@ class WorkflowInstance:
     def count_lost_owners(self, own: Token) -> int:
         """Return how many owners before `own` in a row were lost while the same step was running."""
         steps = (command for command in self.commands.by_id.values() if isinstance(command.request, RunStep))
-        steps = (step for step in steps if step not in self.blocked_steps)
+        steps = (step for step in steps if step not in self.blocked_steps and step.id not in self.routed.open)
         return max((self._count_lost_during(step, own) for step in steps if step.open), default=0)
 
     def _count_lost_during(self, step: Command, own: Token) -> int:
@@ -311,6 +315,7 @@ class WorkflowInstance:
         self.taken_messages.clear()
         self.blocked_steps.release()
         self.undos.close()
+        self.routed.open.clear()
         self.commands.new.clear()
         self.context.forget_children()
         self.commands.context = self.loop.context = None
@@ -363,6 +368,8 @@ class WorkflowInstance:
             self._add_undo(payload[UNDOES], payload["command"], event)
         command = self._locate(payload["command"], payload["type"], event)
         _compare_arguments(command, payload, event)
+        if self.routed.leaving:  # new commands have ceased to wait for them
+            self.routed.leaving.clear()
         if command.has_undo:
             self.undos.note_start(command)
         command.started_seq = event.seq
@@ -388,6 +395,7 @@ class WorkflowInstance:
         command.retry_at = Instant(payload["retry_at"])
         command.held_by, command.lost_owners = None, 0
         self.blocked_steps.apply_retry(command, payload)
+        self.routed.close(command)
 
     def _mark_delayed(self, event: Event, payload: Any) -> None:
         """Note the step's turn. Its rate isn't compared, so the code may have another one by now, or none."""
@@ -409,6 +417,10 @@ class WorkflowInstance:
         if isinstance(command.request, Announce):
             self.open_requests.pop(command.request.event.message_id or "", None)
         self.context.advance_time(Instant(payload["at"]))
+        if self.routed.open:
+            self.routed.close(command)
+        if self._workflow.serves_step and isinstance(command.request, RunStep):
+            self.step_end = event
         if command.has_undo and not self.loop.is_detached:
             self._register_undo(command, event, payload)
         if event.kind == EventKind.STEP_FAILED:
@@ -440,7 +452,7 @@ class WorkflowInstance:
 
     def _register_undo(self, step: Command, event: Event, payload: Any) -> None:
         """Give the undo its own copy of the result. One that doesn't fit its type must be undone all the same."""
-        if event.kind == EventKind.STEP_FAILED:
+        if event.kind == EventKind.STEP_FAILED or self._workflow.serves_step:
             return self.undos.note_failure(step)
         assert isinstance(step.request, RunStep)
         name, form, own = _name_in(step.id), payload.get("result"), self.context.execution
@@ -508,6 +520,10 @@ class WorkflowInstance:
 
     def _deliver_child(self, event: Event, payload: Any) -> None:
         command = self._child_requests.get(payload["key"])
+        if command is None and (route := read_route(payload["key"])):
+            self._children.add(route.key)
+            step = self._locate(route.command, RunStep.TYPE, event)
+            return self.routed.apply_start(step, route, payload["child"]["execution_id"])
         if command is None:
             raise NonDeterminism(f"child {payload['key']}", self._describe_latest_for(payload["key"]), _at(event))
         request = command.request
@@ -525,6 +541,8 @@ class WorkflowInstance:
     def _deliver_outcome(self, event: Event, payload: Any) -> None:
         key = payload["key"]
         started = self._child_requests.get(key)
+        if started is None and (route := read_route(key)):
+            return self.routed.apply_outcome(route, event)
         if started is None or not self.child_waits.was_awaited(key):
             raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
         self.context.advance_time(event.recorded_at)
@@ -576,7 +594,9 @@ class WorkflowInstance:
                 self.shelf.apply_question(wait["operator"]["at"], wait["operator"]["reason"])
             if wait["id"] in WAIT_IDS:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
-            if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith(rates.WAIT_PREFIX):
+            if "operator" in wait:
+                self.routed.apply_block()
+            if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith((rates.WAIT_PREFIX, KEY_PREFIX)):
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
             if isinstance(command.request, AwaitBatch) and wait["id"].endswith(WITHIN_MARK):
@@ -627,6 +647,7 @@ class WorkflowInstance:
         assert self._task is not None
         self.context.advance_time(at)
         self.seen_cancel_seq = request
+        self.routed.apply_cancel()
         if self._has_stops and not self._has_ended:  # otherwise only cleanups are left
             self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
         self._task.cancel()

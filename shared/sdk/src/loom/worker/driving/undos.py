@@ -16,6 +16,7 @@ from loom.worker.effects.snapshots import Snapshot
 from loom.worker.undos import bind_undo
 
 EVENTS_PER_STEP = 2  # its start and its end
+EVENTS_OF_CHILD = 4  # of a routed step: its child's start and outcome, a park and its answer
 
 
 class LogFull(Exception):
@@ -35,6 +36,7 @@ class Undos:
         self._unended: dict[Command, bool] = {}  # the others, and whether an attempt at them may have been lost
         self._current: Command | None = None
         self._count = 0
+        self._routed_events = 0  # further ones, for the undos that have a queue
         self._is_fork = False
 
     def __bool__(self) -> bool:
@@ -47,7 +49,9 @@ class Undos:
 
     def note_start(self, step: Command) -> None:
         """Note the STEP_STARTED of a step with an undo."""
+        assert isinstance(step.request, RunStep)
         self._unended[step] = False
+        self._routed_events += EVENTS_OF_CHILD if step.request.step.undo and step.request.step.undo.queue else 0
         step.future.add_done_callback(lambda _: self._give_up(step))
 
     def note_failure(self, step: Command) -> None:
@@ -72,7 +76,7 @@ class Undos:
     def locate_lack(self, events_left: int) -> LogFull | None:
         """Return an error unless the new commands and all undos fit into this many events."""
         count = len(self._due) + len(self._unended)
-        if EVENTS_PER_STEP * (count + len(self._commands.new)) <= events_left:
+        if EVENTS_PER_STEP * (count + len(self._commands.new)) + self._routed_events <= events_left:
             return None
         return LogFull(f"the event log would have no room for {count:,} undos: cancel the execution to run them")
 

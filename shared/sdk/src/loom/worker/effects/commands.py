@@ -63,6 +63,7 @@ class RunStep:
     result_type: Any
     variables: contextvars.Context = field(default_factory=contextvars.copy_context)  # as they were at the call
     undoes: str | None = None  # the id of the step whose undo this is
+    caller: str | None = None  # in the child of a routed step: the id of the execution that has called it
 
     @property
     def digested(self) -> Any:
@@ -543,7 +544,8 @@ class Commands:
             command.is_cleanup = self.marks_cleanups and task.is_of_cleanup
             self.add(command)
             if self.maps and self.maps.is_used:
-                self.maps.count(branch, request.TYPE, command)
+                is_routed = isinstance(request, RunStep) and request.step.queue is not None
+                self.maps.count(branch, "routed" if is_routed else request.TYPE, command)
         return future
 
     def add(self, command: Command) -> None:

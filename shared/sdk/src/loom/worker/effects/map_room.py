@@ -8,10 +8,11 @@ from typing import Any, Protocol
 from loom.worker.event_loop.mapping import Progress
 
 _EVENTS = {"step": 2, "send": 2, "emit": 2, "announce": 2, "child": 3, "attach": 3, "await": 0, "gather": 0, "sleep": 0}
+_EVENTS["routed"] = 4  # a step with a queue
 """The fewest events of a command, by its type. Other types have one."""
 
 _PARK_EVENTS = 3  # the park, its answer and the map's progress
-_PARKING = ("child", "attach")
+_PARKING = ("child", "attach", "routed")
 
 
 class MapTooLarge(Exception):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
+from loom.kernel.model.routed_steps import PATCH
 
 TOLERANT = "loom.tolerant"
 """Loom's own patch. With it, a log with older replay rules gets no error for data that the rules 7 tolerate."""
@@ -60,7 +61,7 @@ class Patches:
 
     def list_unknown(self) -> list[str]:
         """Return the patches in the log that the function hasn't asked for."""
-        return sorted(self._recorded - self.decided.keys() - {TOLERANT})
+        return sorted(self._recorded - self.decided.keys() - {TOLERANT, PATCH})
 
 
 def locate_last_binding(events: Sequence[Event]) -> int:

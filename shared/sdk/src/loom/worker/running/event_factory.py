@@ -87,6 +87,14 @@ def step_cancelled(command: Command, reason: str, at: Instant) -> NewEvent:
     return _event(EventKind.STEP_FAILED, command, failure=failure, at=at)
 
 
+def step_failed_elsewhere(command: Command, failure: object, at: Instant, *, is_bug: bool) -> NewEvent:
+    """Build the event for a routed step whose child has ended with this failure. An undo waits for an operator."""
+    if command.is_undo:
+        members = {"attempt": command.attempts + 1, "failure": failure, blocked_steps.MEMBER: True}
+        return _event(EventKind.STEP_RETRIED, command, **members, at=at, retry_at=at)
+    return _event(EventKind.STEP_FAILED, command, failure=failure, **({"bug": True} if is_bug else {}), at=at)
+
+
 def step_retried(command: Command, attempt: int, error: BaseException, at: Instant, retry_at: Instant) -> NewEvent:
     """Build the event for a failed attempt, number `attempt`, after which another follows at `retry_at`."""
     failure = describe_exception(error)

@@ -68,7 +68,7 @@ from loom.worker.running import event_factory, keeping
 from loom.worker.running.announcing import Announcer, put_approvals_first
 from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
-from loom.worker.running.cancelled_steps import CancelledSteps
+from loom.worker.running.cancelled_steps import WAIT_MAX_MS, CancelledSteps
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.key_samples import KeySamples
@@ -78,6 +78,7 @@ from loom.worker.running.missed_messages import report_unanswered, report_unread
 from loom.worker.running.open_waits import OpenWaits
 from loom.worker.running.other_executions import OtherExecutions
 from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
+from loom.worker.running.routed_steps import Router, pass_on_end
 from loom.worker.running.run_trace import RunTrace
 from loom.worker.running.runtime import WorkerRuntime
 from loom.worker.running.segments import TraceLog
@@ -160,6 +161,8 @@ class Run:
         self._ends = StepEnds(self._log, self._instance, runtime, self._now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(self._log, self._ends, runtime.limits, self._now, claimed.head.queue)
         self._keeper = keeping.Keeper(self._log, self._instance.shelf, self._others, self._now)
+        self._routed = instance.routed
+        self._router = Router(self._log, instance, self._ends, runtime, claimed.head, retry, self._now)
         self._inbox = Inbox(self._log)
         self._open_waits = OpenWaits(self._log)
         self._blocked = self._instance.blocked_steps
@@ -174,6 +177,7 @@ class Run:
         self._undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
         self._pauses = Pauses()
         self._children_to_ignore: set[str] = set()  # keys whose outcome no gather needs; goes with the next append
+        self._routed_report: c.PendingWork | None = None  # the last one for which `_consume_routed` has looked
         self._has_unread = False  # the execution has ended with messages in its inbox
         self._stopping = False
 
@@ -328,6 +332,8 @@ class Run:
                 await self._log.record_cancel(self._now(), is_idle=self._is_idle_with_undos())
             elif stop := self._instance.cancels.take_call():
                 await self._others.stop_children(stop)
+            elif (self._routed.open or self._router.unstarted) and await self._advance_routed():
+                continue
             elif misfit := self._instance.take_misfit():
                 await self._set_aside(*misfit)
             elif sleep := self._sleeps.take(now):
@@ -365,7 +371,7 @@ class Run:
         """A cleanup also keeps its place beside timers and messages, because a wait for one would use up its time."""
         self._seat.is_urgent = self._log.cancel_seq is not None
         is_waiting = self._has_waits and (not self._seat.is_urgent or bool(self._children.started))
-        self._seat.keep(not is_waiting and not self._pauses)
+        self._seat.keep(not is_waiting and not self._pauses and not self._routed.leaving)
 
     async def _catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""
@@ -396,6 +402,8 @@ class Run:
             for command in commands:
                 if command.open and not self._stopping:
                     await self._begin(command)
+        if self._router.unstarted and not self._stopping:
+            await self._advance_routed()
 
     def _remember_wait(self, command: Command) -> None:
         if not isinstance(command.request, _WAITS):
@@ -434,10 +442,12 @@ class Run:
         match command.request:
             case _ if command.kept is not None:
                 await self._keeper.take(command, command.kept)
-            case RunStep() if command in self._blocked:
+            case RunStep() if command in self._blocked or command.id in self._routed.open:
                 pass
             case RunStep() if command.retry_at is not None and command.retry_at > self._now():
                 self._pauses.add(command.retry_at, command)
+            case RunStep() if command.request.step.queue is not None:
+                self._router.unstarted.append(command)
             case RunStep():
                 await self._catch_up()
                 self._attempts.launch(command)
@@ -468,6 +478,61 @@ class Run:
     async def _append(self, *events: NewEvent) -> None:
         ignore_outcomes, self._children_to_ignore = tuple(sorted(self._children_to_ignore)), set()
         await self._log.append(*events, ignore_outcomes=ignore_outcomes)
+
+    # Routed steps.
+
+    async def _advance_routed(self) -> bool:
+        """Take the next action for the steps on other queues, and return whether there was one."""
+        if self._router.unstarted:
+            await self._router.start()
+        elif step := self._routed.take_ended():
+            if not await self._router.record_end(step) and self._has_begun:
+                await self._begin(step.command)
+        elif self._routed.unwanted:
+            await self._router.cancel_unwanted()
+        elif not (self._routed.leaving or self._instance.done) or not await self._consume_routed():
+            return False
+        self._open_waits.mark_changed()
+        return True
+
+    async def _consume_routed(self) -> bool:
+        """Look for outcomes once for each report. `_consume` doesn't while new commands wait, or after the end."""
+        pending = self._log.pending
+        if pending is not None and (pending is self._routed_report or not pending.outcomes):
+            return False
+        self._log.pending = self._routed_report = pending or c.PendingWork(messages=True, outcomes=True)
+        return await self._consume_outcomes()
+
+    async def _finish_routed(self, *, has_succeeded: bool) -> RunResult | None:
+        """Wait for the routed steps of the ended function. Return None when the execution can go on to its end.
+
+        After a success it parks for those that are still wanted, which may not have had a worker yet. Otherwise these
+        get the drain limit, as running steps do. Cancelled ones get as long as they do before a cleanup.
+        """
+        give_up_at, go_on_at = self._now() + self._runtime.drain_ms, math.inf
+        self._seat.keep(False)
+        while self._routed.open or self._router.unstarted:
+            self._log.wake.clear()
+            self._log.check_owned()
+            if self._stopping:
+                return await self._drain()
+            if await self._advance_routed():
+                continue
+            wanted, now = [step for step in self._routed.open.values() if step.is_wanted], self._now()
+            if wanted and has_succeeded and self._log.cancel_seq is None:
+                self._waits, self._pauses = {}, Pauses()
+                self._batches.clear()
+                self._routed.await_only(with_undo=False)
+                await self._write_park()
+                return RunResult.PARKED
+            if wanted and now >= give_up_at:
+                for step in wanted:
+                    self._routed.give_up(step)
+            elif wanted or (not self._routed.has_undos and now < (go_on_at := min(go_on_at, now + WAIT_MAX_MS))):
+                await self._wait_until(((give_up_at if wanted else go_on_at) - now) / 1000)
+            else:
+                break
+        return None
 
     # Record results.
 
@@ -550,7 +615,7 @@ class Run:
     @property
     def _is_undoing(self) -> bool:
         """True while an undo is open, or the undos wait for running steps."""
-        return self._undos.has_begun and (self._undos.is_waiting or self._attempts.live)
+        return self._undos.has_begun and (self._undos.is_waiting or self._attempts.live or self._routed.has_undos)
 
     def _iterate_waits(self) -> Iterable[Command]:
         return chain(self._waits.values(), self._children.started.values())
@@ -681,11 +746,16 @@ class Run:
         terminal = self._terminal()
         if (bug := self._ends.locate_bug(terminal)) is not None:
             return await self._block_for(bug)
+        continuation = continuation_in(self._instance.outcome)
+        has_succeeded = continuation is not None or is_completion(terminal)
         if not self._undos.has_begun:
             await self._wind_down()
-        continuation = continuation_in(self._instance.outcome)
-        if self._undo(is_due=continuation is None and not is_completion(terminal)):
+            if self._routed.open and (result := await self._finish_routed(has_succeeded=has_succeeded)):
+                return result
+        if self._undo(is_due=not has_succeeded):
             return None
+        if self._instance.step_end is not None:
+            terminal = pass_on_end(self._instance.step_end, terminal)
         return await (self._end(terminal) if continuation is None else self._continue(continuation))
 
     async def _wind_down(self) -> None:
@@ -711,8 +781,8 @@ class Run:
         self._undos.begin()
         self._waits.clear()
         self._batches.clear()
-        self._children.started.clear()
-        return self._attempts.live or self._undos.take_next()
+        self._routed.await_only(with_undo=True)
+        return self._attempts.live or self._routed.has_undos or self._undos.take_next()
 
     async def _continue(self, continuation: Continuation) -> RunResult:
         """Start the next run of the chain. An input that is too large is a bug."""
@@ -741,7 +811,9 @@ class Run:
 
     async def _end(self, terminal: NewEvent | BaseException) -> RunResult:
         """Write the last event, or fail the execution with the given exception."""
-        if isinstance(terminal, NewEvent):
+        if isinstance(terminal, NewEvent) and terminal.kind == EventKind.EXECUTION_FAILED:  # of a routed step
+            await self._log.write(terminal)
+        elif isinstance(terminal, NewEvent):
             result = await self._log.values.write_packed(Packed(terminal.payload, terminal.types))
             await self._log.write(replace(terminal, payload=result.json, types=result.types))
         else:
@@ -766,7 +838,10 @@ class Run:
         return await self._end(Shredded(error.subject))
 
     async def _drain(self) -> RunResult:
+        """The child of a routed step ends with the step's result, because its queue may get no other worker."""
         await self._stop_function()
+        if (end := self._instance.step_end) is not None and end.kind == EventKind.STEP_COMPLETED:
+            return await self._end(pass_on_end(end, asyncio.CancelledError()))
         await self._log.release()
         return RunResult.RELEASED
 

@@ -50,7 +50,7 @@ class StepEnds:
         event = await self._event_for(running)
         if event is not None and running.has_begun:
             event = event_factory.add_duration(event, ran_ms)
-        if event is None or not await self._record_end(running.command, event):
+        if event is None or not await self.record_end(running.command, event):
             return False
         if running.command.ended and self._has_traces(running):
             self._log.forget_step(running.command.id, running.view.checkpoint.ref)
@@ -58,7 +58,7 @@ class StepEnds:
 
     async def record_failure(self, command: Command, error: BaseException) -> None:
         """Record that a command which has no attempts has failed."""
-        await self._record_end(command, event_factory.step_failed(command, bugs.blame_arguments(error), self._now()))
+        await self.record_end(command, event_factory.step_failed(command, bugs.blame_arguments(error), self._now()))
 
     def locate_bug(self, error: object) -> BaseException | None:
         """Return the bug that blocks the execution if the workflow function ends with `error`, or None."""
@@ -69,7 +69,7 @@ class StepEnds:
         if isinstance(error, Shredded) and error.subject == self._log.values.subject:
             raise error
 
-    async def _record_end(self, command: Command, event: NewEvent) -> bool:
+    async def record_end(self, command: Command, event: NewEvent) -> bool:
         """Record the end of a command or attempt, and return True.
 
         Return False if the command failed with a bug that at once ended the workflow function. The log then doesn't get

@@ -12,6 +12,7 @@ from loom.kernel.model import parks as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns.entries import name_in
 from loom.kernel.store import blocked_steps
 from loom.kernel.store.rates import rate_of
@@ -242,11 +243,19 @@ class Timeline:
 
     def _begin_child(self, event: Event, form: Form) -> None:
         key, child = _read_text(form, "key"), _read_text(form["child"], "execution_id")
+        if (route := read_route(key)) and (step := ("step", route.command)) in self._open:
+            self._tokens.pop(step, None)  # any owner may record its end
+            self.children[key], note = self._open[step], _cut(f"on the queue {route.queue}")
+            return self._update(
+                step, event, replace(self._rows[self._open[step]], child=child, note=note, state="running")
+            )
         row = make_child(key, child, form.get("workflow"), event.recorded_at)
         self._begin(("child", key), replace(row, seqs=(event.seq,), note="kept in a rerun" if "kept" in form else ""))
         self.children[key] = self._open["child", key]
 
     def _end_child(self, event: Event, form: Form) -> None:
+        if (route := read_route(form["key"])) and (step := ("step", route.command)) in self._open:
+            return self._update(step, event, self._rows[self._open[step]])
         text = format_outcome(form["status"], form["outcome"])
         if ("child", form["key"]) not in self._open:  # an earlier run has started it
             self._begin_child(event, form)

@@ -23,7 +23,7 @@ def list_rows(
         if place is None and head.link > 1:  # an earlier run has started it
             workflow = edge.workflow and WorkflowKey.parse(edge.workflow).name
             inherited.append(_apply_edge(make_child(edge.child_key, "", workflow, head.created_at), edge))
-        elif place is not None and rows[place].ended_at is None:
+        elif place is not None and rows[place].ended_at is None and _is_of_edge(rows[place], edge):
             rows[place] = _apply_edge(rows[place], edge)
     present = [row if row.ended_at is not None else _apply_head(row, head, now) for row in (*inherited, *rows.values())]
     return sorted((*_list_worker_waits(timeline, head, owners, now), *present), key=lambda row: row.began_at)
@@ -37,6 +37,8 @@ def apply_children(rows: Iterable[Row], heads: Mapping[str, Head]) -> list[Row]:
 def _apply_child(row: Row, child: Head) -> Row:
     if row.ended_at is not None:
         return replace(row, ended_at=max(row.began_at, min(row.ended_at, child.ended_at or row.ended_at)))
+    if row.kind == "step" and row.state == "blocked":  # a routed undo, whose child has failed
+        return row
     if child.ended_at is not None:  # its edge has moved on to a later run of the parent
         return replace(
             row, state=read_state(child.final_status or child.status), ended_at=max(row.began_at, child.ended_at)
@@ -44,6 +46,11 @@ def _apply_child(row: Row, child: Head) -> Row:
     if child.display_status == "blocked":
         return replace(row, state="blocked")
     return row if child.display_status == "running" else replace(row, state="waiting")
+
+
+def _is_of_edge(row: Row, edge: Edge) -> bool:
+    """A routed step may have had earlier children, and a routed undo blocks when its child has failed."""
+    return row.kind == "child" or (row.child == edge.child.execution_id and row.state != "blocked")
 
 
 def _apply_edge(row: Row, edge: Edge) -> Row:
@@ -56,7 +63,7 @@ def _apply_edge(row: Row, edge: Edge) -> Row:
 
 def _apply_head(row: Row, head: Head, now: int) -> Row:
     """Return an open row in the state that it has, if its execution is in this one."""
-    if row.kind == "child":  # it may outlive its parent
+    if row.kind == "child" or (row.child and row.state != "blocked"):  # it may outlive its parent
         return row if row.state == "running" else replace(row, ended_at=max(row.began_at, head.ended_at or now))
     if head.ended_at is not None:
         state: State = "failed" if row.state == "blocked" else "unfinished"

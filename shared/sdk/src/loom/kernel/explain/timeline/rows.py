@@ -46,7 +46,7 @@ class Row:
     failures: int = 0  # attempts after which the step went on
     text: str = ""  # the beginning of its result or error
     note: str = ""
-    child: str | None = None  # its id
+    child: str | None = None  # its id, also for a routed step
 
     @property
     def seq(self) -> int:

@@ -1,0 +1,37 @@
+"""The children of routed steps. A rerun takes none of them, but keeps a result that only the child has recorded."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from loom.errors import IllegalTransition
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import Edge
+from loom.kernel.model.raw_json import RawJson, split_members
+from loom.kernel.model.routed_steps import read_route
+from loom.kernel.reruns.entries import Entry
+
+Result = tuple[RawJson | None, RawJson | None]
+"""A result and its note, as they are stored."""
+
+
+def check_ended(old: Head, edges: Iterable[Edge]) -> None:
+    """Raise IllegalTransition while a child may still complete its step, which the new run would then repeat."""
+    for edge in edges:
+        if not edge.ended and (route := read_route(edge.child_key)):
+            raise IllegalTransition(
+                f"the step {route.command} of {old.execution_id} hasn't ended on the queue {route.queue}: "
+                f"wait for it, or cancel its child {edge.child.execution_id}",
+                execution_id=old.execution_id,
+            )
+
+
+def list_results(log: Sequence[Entry], edges: Iterable[Edge]) -> dict[str, Result]:
+    """Return the results of the completed children by step. The log still has those of deleted ones."""
+    completed = ((read_route(edge.child_key), edge) for edge in edges if edge.status == "completed")
+    results: dict[str, Result] = {route.command: (edge.outcome, edge.types) for route, edge in completed if route}
+    for entry in log:
+        if entry.routed and entry.event.kind == K.CHILD_OUTCOME and entry.form["status"] == "completed":
+            results[entry.routed] = split_members(entry.event.payload)["outcome"], entry.event.types
+    return results
