@@ -36,7 +36,8 @@ def only_programs_fail(trial: Trial) -> Iterator[str]:
     for run in trial.ledger.runs.values():
         kind, message = run.end.get("type"), run.end.get("message", "")
         is_of_step = kind == "StepFailed" and not any(error in message for error in OWN_ERRORS)
-        if run.head.status == "failed" and (kind not in OWN_ERRORS or is_of_step):
+        is_own = run.is_step and kind == "TypeError"  # the bug of a routed step, which blocks its caller
+        if run.head.status == "failed" and not is_own and (kind not in OWN_ERRORS or is_of_step):
             yield f"{run.id} has failed with {kind}: {message}"
 
 

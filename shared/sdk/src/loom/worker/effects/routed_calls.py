@@ -135,7 +135,10 @@ def _match_names(names: list[list[str]]) -> type[BaseException]:
         def __instancecheck__(cls, error: object) -> bool:
             return any(_is_named(each, *name) for each in type(error).__mro__ for name in names)
 
-    return Named("NonRetryable", (Exception,), {})
+    class NonRetryable(Exception, metaclass=Named):
+        pass
+
+    return NonRetryable
 
 
 def _is_named(cls: type, module: str, name: str) -> bool:
