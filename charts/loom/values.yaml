@@ -369,6 +369,24 @@ workerDefaults:
   # Number of steps that each pod runs at the same time.
   # @schema {minimum: 1}
   concurrency: 10
+  keda:
+    # Scale by the places that the queue needs, instead of by `replicas` or `autoscaling`. KEDA must be installed.
+    enabled: false
+    # Minimum number of pods. With 0, an execution of an idle queue waits for KEDA's next poll and for a pod to start.
+    # @schema {minimum: 0}
+    minReplicas: 1
+    # Maximum number of pods.
+    # @schema {minimum: 1}
+    maxReplicas: 10
+    # Seconds between two polls while there are no pods.
+    # @schema {minimum: 1}
+    pollingSeconds: 15
+    # Seconds for which the load must stay lower before pods are stopped.
+    # @schema {minimum: 0, maximum: 3600}
+    cooldownSeconds: 300
+    # Kubernetes namespace of KEDA, whose pods the network policy then admits to the event store.
+    # @schema {minLength: 1}
+    namespace: keda
   # Seconds after a pod's death until other workers take over its executions.
   # @schema {minimum: 1}
   leaseSeconds: 60

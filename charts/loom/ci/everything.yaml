@@ -63,6 +63,7 @@ workers:
   orders: {}
   reports:
     queue: reports
+    keda: {enabled: true, minReplicas: 0}
     drainSeconds: 600
     key: {existingSecret: reports-key, key: key}
     envFrom: [{secretRef: {name: reports}}]

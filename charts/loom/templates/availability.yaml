@@ -1,6 +1,7 @@
 {{- range $role, $component := print (include "loom.components" .) (include "loom.workers" .) | fromYaml }}
 {{- $of := dict "root" $ "role" $role }}
-{{- $scaling := $component.autoscaling }}
+{{- $hasKeda := not (empty ($component.keda).enabled) }}
+{{- $scaling := ternary $component.keda $component.autoscaling $hasKeda }}
 {{- if gt (ternary $scaling.minReplicas $component.replicas $scaling.enabled | int) 1 }}
 ---
 apiVersion: policy/v1
@@ -14,7 +15,7 @@ spec:
     matchLabels:
       {{- include "loom.selector" $of | nindent 6 }}
 {{- end }}
-{{- if $scaling.enabled }}
+{{- if and $scaling.enabled (not $hasKeda) }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

@@ -1,5 +1,11 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $workers := include "loom.workers" . | fromYaml | keys | sortAlpha }}
+{{- $scalers := dict }}
+{{- range include "loom.workers" . | fromYaml }}
+{{- if (.keda).enabled }}
+{{- $_ := set $scalers (toString .keda.namespace) true }}
+{{- end }}
+{{- end }}
 {{- $callers := dict
   "event-store" (concat (list "supervisor" "timers" "retention" "test") $workers)
   "supervisor" (list "timers")
@@ -30,6 +36,11 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "loom.selector" (dict "root" $ "role" .) | nindent 14 }}
+        {{- end }}
+        {{- if eq $role "event-store" }}
+        {{- range keys $scalers | sortAlpha }}
+        - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: {{ quote . }}}}
+        {{- end }}
         {{- end }}
         {{- if has $role (list "event-store" "timers") }}
         {{- with $.Values.networkPolicy.clients }}

@@ -6,7 +6,7 @@ kind: Deployment
 metadata:
   {{- include "loom.metadata" $of | nindent 2 }}
 spec:
-  {{- if not $worker.autoscaling.enabled }}
+  {{- if not (or $worker.autoscaling.enabled ($worker.keda).enabled) }}
   replicas: {{ int64 $worker.replicas }}
   {{- end }}
   selector:

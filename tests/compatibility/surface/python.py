@@ -43,7 +43,7 @@ RETURNED = {
     "loom.worker": ("Checkpoint", "Received", "Request", "Step", "ThisStep", "Workflow"),
     "loom.client": (
         "DecidedApproval", "Execution", "Firing", "LogEvent", "OpenApproval", "Outcome", "Schedule", "StartOptions",
-        "StepUpdate", "WorkflowRef",
+        "StepUpdate", "WorkflowRef", "CancelPreview", "CancelReport", "CancelMatch",
     ),
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",

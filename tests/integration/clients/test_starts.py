@@ -142,6 +142,27 @@ async def test_a_start_has_the_group_and_priority_of_its_query():
     assert "acme" in response.json()["why"]
 
 
+async def test_a_start_and_a_schedule_have_their_tags():
+    """A list with several tags wants all of them."""
+
+    async def find(*tags):
+        return sorted(
+            item["id"][:5] for item in (await http.get("/executions:short", params={"tag": tags})).json()["items"]
+        )
+
+    async with open_door(same) as http:
+        await http.post(SAME, params={"id": "both", "delay": "1h", "tag": ["customer:7 &é", "eu"]})
+        await http.post("/executions/one/send/hello", params={"start": "greet", "tag": "eu"})
+        schedule = {"workflow": "greet", "every": "1h", "tags": ["eu"]}
+        (await http.put("/schedules/daily?check=false", json=schedule)).raise_for_status()
+        async with loom.Client(url_of(http)) as client:
+            await client.run_schedule("daily")
+        refused = await http.put("/schedules/daily?check=false", json=schedule | {"tags": "eu"})
+
+        assert (await find("eu", "customer:7 &é"), await find("eu")) == (["both"], ["both", "daily", "one"])
+    assert "tags must be a list of texts" in refused.json()["detail"]
+
+
 async def test_the_sdk_derives_an_id_from_a_name_that_ids_cannot_contain(http):
     """The route and the SDK have one rule."""
     async with loom.Client(url_of(http)) as client:
@@ -223,6 +244,7 @@ async def test_a_coded_result_stays_coded(length):
         ("?id=a/b", "", "id: must be 1 to 200 of the characters"),
         ("?priority=101", "", "priority: must be"),
         ("?priority=high", "", "priority: must be"),
+        ("?tag=a&tag=", "", "tag: must be"),
         ("?group=*", "", "group: must be"),
         ("?id=a&id=b", "", "the query has id several times"),
         ("?wiat=1s", "", "'wiat' is not a query parameter of this call: use wait, id, queue"),

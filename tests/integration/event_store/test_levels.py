@@ -15,6 +15,7 @@ from loom.instruments import Gauge
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import Child, ChildWait, Operator, OperatorWait, Wait
+from loom_event_store.monitoring import queue_gauge
 from loom_event_store.monitoring.gauges import (
     GAUGES,
     SLOW_EVERY_S,
@@ -248,3 +249,41 @@ async def test_slow_gauges_are_read_less_often() -> None:
 
     assert len(began) == 5
     assert 2.0 * len(began) <= SLOW_SHARE * now
+
+
+async def test_only_some_queues_get_a_series(store: MeasuredStore, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A queue keeps its series while others come, reports 0 when it is empty, and gives way after an hour."""
+    monkeypatch.setattr(queue_gauge, "NAMED_MAX", 1)
+    now_s = 0.0
+    gauges = Gauges(store, monotonic=lambda: now_s)
+
+    async def start_in(queue: str) -> None:
+        await store.ask(c.Start(namespace=SHOP, execution_id=queue, batch_id=queue, workflow="w", queue=queue))
+
+    async def read_waiting() -> dict[str, float]:
+        await gauges.read()
+        return {
+            name: count for (name, status), count in metrics.QUEUE_EXECUTIONS.series().items() if status == "waiting"
+        }
+
+    await start_in("gpu")
+    assert await read_waiting() == {"shop/gpu": 1}
+    await store.ask(
+        c.Claim(
+            namespace=SHOP,
+            execution_id="gpu",
+            incarnation="*",
+            token=0,
+            grant_secret="s" * 30,
+            owner="me",
+            ttl_ms=60_000,
+        )
+    )
+    await start_in("a")
+    await start_in("b")
+    assert await read_waiting() == {"shop/gpu": 0, "other": 2}
+    assert metrics.QUEUE_EXECUTIONS.series()["shop/gpu", "running"] == 1
+    await store.ask(c.Terminate(namespace=SHOP, execution_id="gpu", incarnation="*"))
+    assert await read_waiting() == {"shop/gpu": 0, "other": 2}
+    now_s += queue_gauge.IDLE_S
+    assert await read_waiting() == {"shop/a": 1, "other": 1}

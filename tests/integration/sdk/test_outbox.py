@@ -448,14 +448,16 @@ async def test_a_keyed_codec_needs_the_subject_of_a_receiver(shop):
     assert subjects == ["ada"] * 3  # a codec's first value is encoded twice, to see if it is random
 
 
-async def test_a_start_keeps_its_group_and_priority(shop):
+async def test_a_start_keeps_its_group_priority_and_tags(shop):
     """They wait in the table with the rest of the call."""
     async with shop.pool.acquire() as connection:
-        await shop.outbox.start(connection, ship.options(id="order", group="acme", priority=7), 1)
+        await shop.outbox.start(connection, ship.options(id="order", group="acme", priority=7, tags=["eu"]), 1)
+        await shop.outbox.send(connection, "other", "paid", start=ship.options(tags=["eu"]), args=(1,))
     await shop.drain(shop.relay())
 
     head = await shop.client.get("order")
     assert (head.group, head.priority) == ("acme", 7)
+    assert {each.execution_id async for each in shop.client.list(tags=["eu"])} == {"order", "other"}
 
 
 async def test_mistakes_are_raised_in_the_transaction(shop):

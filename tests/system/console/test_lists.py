@@ -130,3 +130,14 @@ async def test_a_bad_filter_keeps_the_form(http, query):
 async def test_a_jump_leads_to_the_id_or_to_those_that_begin_with_it(http, text, to):
     """It needs no namespace."""
     assert (await http.get("/console/jump", params={"id": text})).headers["location"] == f"..{LIST}{to}"
+
+
+async def test_the_search_box_finds_a_tag(http, harness):
+    """An id goes first, and a prefix last."""
+    harness.start("queued", tags=("customer:7", "old", "rep"))
+
+    async def jump(text):
+        return (await http.get("/console/jump", params={"id": text})).headers["location"].removeprefix(f"..{LIST}")
+
+    assert [await jump(text) for text in ("customer:7", "old", "rep")] == ["?tag=customer%3A7", "/old", "?tag=rep"]
+    assert names(await read(http, LIST + await jump("customer:7"))) == ["queued"]

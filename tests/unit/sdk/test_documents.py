@@ -160,3 +160,22 @@ def test_the_agent_in_the_readme_runs() -> None:
             return await (await env.client.start(names["travel"], "a weekend by the sea")).result()
 
     assert run_virtually(scenario) == "Brighton"
+
+
+def test_blocks_of_the_tags_document_run() -> None:
+    """The order is found and cancelled while it waits, and a second one starts its child."""
+    names: dict[str, Any] = {}
+
+    async def scenario() -> None:
+        for block in list_blocks("docs/tags.md"):
+            await run_block(block, names)
+        async with Loom() as env:
+            for customer in "78":
+                await names["place_order"](env.client, customer, f"p{customer}")
+            (id,) = await names["list_orders"](env.client, "7")
+            assert await names["close_account"](env.client, "7") == [id]
+            env.work(names["order"], names["ship"])
+            await env.client.result(*await names["list_orders"](env.client, "8"))
+            assert [head.workflow async for head in env.client.list(tags=["parcel:p8"])] == ["ship"]
+
+    run_virtually(scenario)

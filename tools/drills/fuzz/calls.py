@@ -490,6 +490,13 @@ async def _list_limits(harness: Harness) -> c.ListLimits:
     return c.ListLimits(namespace=harness.namespace, queue=harness.queue)
 
 
+@makes(c.ReadLoad)
+async def _read_load(harness: Harness) -> c.ReadLoad:
+    await harness.start_owned()
+    await harness.start()
+    return c.ReadLoad(namespace=harness.namespace, queue=harness.queue)
+
+
 @makes(c.DeclareLimits)
 async def _declare_limits(harness: Harness) -> c.DeclareLimits:
     limit = c.DeclaredLimit(workflow="export", group="*", running=2)

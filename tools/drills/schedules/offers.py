@@ -99,6 +99,7 @@ def _new_start(scenario: Scenario, id: str, **members: Any) -> c.Start:
 def start(scenario: Scenario) -> Iterator[Any]:
     if "it" not in scenario.executions:
         yield _new_start(scenario, "new")
+        yield _new_start(scenario, "new", tags=("t",))
         return
     tombstone = scenario.it.head.status is Status.DELETED
     yield _new_start(
@@ -111,6 +112,7 @@ def start(scenario: Scenario) -> Iterator[Any]:
 def start_child(scenario: Scenario) -> Iterator[Any]:
     if "it" in scenario.executions:
         yield scenario.it.child_call("new", code_version="0")
+        yield scenario.it.child_call("new", code_version="0", tags=("t",))
         yield scenario.it.child_call("k")
         for seq in (each.seq for each in scenario.it.log if each.kind == "EXECUTION_KEPT"):
             old = c.OldChild(seq=seq, item="k", child_id=scenario.executions["ended"].ref.execution_id)
@@ -319,6 +321,9 @@ def cancel(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         given = driver.at | {"chain": driver.chain, "batch_id": scenario.name(), "deadline_ms": CANCEL_MS}
         yield c.Cancel(**given, by="deadline" if driver.head.deadline_at else "request")
+    if "it" in scenario.executions:
+        given = scenario.it.at | {"chain": scenario.it.chain, "batch_id": scenario.name()}
+        yield c.Cancel(**given, statuses=("pending", "parked"))
 
 
 @_offer
@@ -495,6 +500,11 @@ def declare_limits(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def list_limits(scenario: Scenario) -> Iterator[Any]:
     yield c.ListLimits(**_queue(scenario))
+
+
+@_offer
+def read_load(scenario: Scenario) -> Iterator[Any]:
+    yield c.ReadLoad(**_queue(scenario))
 
 
 @_offer

@@ -97,6 +97,11 @@ class Run:
         )
 
     @property
+    def tags(self) -> list[str]:
+        """The tags of its start."""
+        return [tag for form in self.read(EventKind.EXECUTION_STARTED) for tag in form.get("tags", ())]
+
+    @property
     def was_terminated_by_parent(self) -> bool:
         return self.end.get("by") == "parent" and self.head.cancel_seq is None
 
@@ -106,7 +111,8 @@ class Run:
 
     def read_effects(self) -> dict[str, str]:
         """Return the `what` of each step by its id."""
-        return {form["command"]: form["label"] for form in self.read(EventKind.STEP_STARTED) if "label" in form}
+        steps = (form for form in self.read(EventKind.STEP_STARTED) if "child_key" not in form)
+        return {form["command"]: form["label"] for form in steps if "label" in form}
 
     def read_results(self) -> list[str]:
         """Return the `what` of the steps that have a result, in the order of the log."""

@@ -96,8 +96,8 @@ class Operator:
             id = f"o{next(self._numbers)}"
             options = {"group": GROUP if action.grouped else None, "priority": action.priority}
             options |= {"timeout": action.timeout} if action.timeout else {}
-            workflow = ORDER.options(id=id, key=id, subject=id, **options)
             is_old = self._world.story.old_rules and not self._ledger.runs
+            workflow = ORDER.options(id=id, key=id, subject=id, tags=() if is_old else [id], **options)
             rows.features_on = tuple(gate for gate in FEATURES if not (is_old and gate == REPLAY_7))
             await self._call(action, lambda notes: self._client.start(workflow, program, id, 0, notes))  # noqa: B023
             rows.features_on = FEATURES
@@ -148,7 +148,11 @@ class Operator:
     async def _cancel(self, action: s.Cancel) -> None:
         for run in await self._pick(action, lambda run: _is_live(run) and not (action.pick is None and run.is_child)):
             with suppress(Refused):
-                await self._client.cancel(run.id, deadline=CANCEL_DEADLINE_S)
+                if run.id in run.tags:
+                    preview = await self._client.preview_cancel(tags=[run.id], id_prefix=run.id)
+                    await preview.apply(deadline=CANCEL_DEADLINE_S)
+                else:
+                    await self._client.cancel(run.id, deadline=CANCEL_DEADLINE_S)
 
     async def _terminate(self, action: s.Terminate) -> None:
         for run in await self._pick(action, _is_live):

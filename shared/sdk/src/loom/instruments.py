@@ -16,7 +16,7 @@ from opentelemetry.metrics import CallbackOptions, Observation
 
 Role = Literal["event-store", "supervisor", "timers", "retention", "worker"]
 Labels = Mapping[str, frozenset[str] | None]
-"""The values that each label may have. None: the templates of a service's routes, which the router bounds."""
+"""The values that each label may have. None: whoever feeds the metric bounds them, as a router does its routes."""
 
 Recorder = Callable[[float], None]
 
@@ -119,6 +119,11 @@ class Gauge(_StoredMetric):
         values = self._values_of(**labels)
         with self._lock:
             self._series[values] = value
+
+    def replace(self, series: Mapping[tuple[str, ...], float]) -> None:
+        """Replace all series at once. The keys have the values of the labels, in their order."""
+        with self._lock:
+            self._series = dict(series)
 
     def clear(self) -> None:
         """Stop exporting, because another process exports the value now, or because it is unknown."""

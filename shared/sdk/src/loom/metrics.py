@@ -64,6 +64,13 @@ EXECUTIONS = Gauge(
     fed_by=_STORE,
     labels={"status": frozenset({"pending", "limited", "runnable", "running", "parked", "blocked"})},
 )
+QUEUE_EXECUTIONS = Gauge(
+    "loom_queue_executions",
+    "Executions of a queue that need a worker; running: with one, waiting: claimable now, up to about 10,000. "
+    "Beyond 100 queues, the others are added up as other",
+    fed_by=_STORE,
+    labels={"queue": None, "status": frozenset({"waiting", "running"})},
+)
 UNREAD_MESSAGES = Gauge(
     "loom_unread_messages",
     "Messages that were accepted and never read, of executions that ended in the last 24 hours",

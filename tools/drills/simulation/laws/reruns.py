@@ -65,6 +65,8 @@ def new_runs_keep_their_options(trial: Trial) -> Iterator[str]:
         for option in OPTIONS:
             if getattr(old.head, option) != getattr(new.head, option):
                 yield f"a new run of {old.id} has the {option} {getattr(new.head, option)}"
+        if old.tags != new.tags:
+            yield f"a new run of {old.id} has the tags {new.tags}"
 
 
 def handled_failures_rest(trial: Trial) -> Iterator[str]:

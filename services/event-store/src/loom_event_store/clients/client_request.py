@@ -32,11 +32,15 @@ class ClientRequest:
         self.http = http
         self._limits = limits
         query = _read_query(http.query, [each.name for each in parameters if each.place == "query"])
-        self._values = {each: _parse(each, _locate_text(each, http, query)) for each in parameters}
+        self._values = {each: _read(each, http, query) for each in parameters}
 
     def get(self, parameter: Parameter[T]) -> T | None:
         """Return the value of one of the route's parameters, or None if the request has none."""
         return cast("T | None", self._values[parameter])
+
+    def get_all(self, parameter: Parameter[T]) -> tuple[T, ...]:
+        """Return the values of a repeatable parameter."""
+        return cast("tuple[T, ...]", self._values[parameter])
 
     def __getitem__(self, parameter: Parameter[T]) -> T:
         """Return the value of a parameter in the path."""
@@ -77,24 +81,33 @@ def as_json(request: Request) -> Request:
     return replace(request, headers=[(b"content-type", JSON), *request.headers])
 
 
-def _read_query(query: bytes, known: Sequence[str]) -> dict[str, str]:
-    texts: dict[str, str] = {}
+def _read_query(query: bytes, known: Sequence[str]) -> dict[str, list[str]]:
+    texts: dict[str, list[str]] = {}
     for name, text in split_query(query):
         if name not in known:
             remedy = f"use {', '.join(known)}" if known else "leave the query out"
             raise Invalid(f"{name[:60]!a} is not a query parameter of this call: {remedy}")
-        if name in texts:
-            raise Invalid(f"the query has {name} several times: send it once")
-        texts[name] = text
+        texts.setdefault(name, []).append(text)
     return texts
 
 
-def _locate_text(parameter: Parameter[Any], request: Request, query: dict[str, str]) -> str | None:
+def _read(parameter: Parameter[Any], request: Request, query: dict[str, list[str]]) -> object:
+    if parameter.place != "query":
+        return _parse(parameter, _locate_text(parameter, request))
+    texts = query.get(parameter.name, [])
+    if parameter.is_repeatable:
+        return tuple(_parse(parameter, text) for text in texts)
+    if len(texts) > 1:
+        raise Invalid(f"the query has {parameter.name} several times: send it once")
+    return _parse(parameter, texts[0] if texts else None)
+
+
+def _locate_text(parameter: Parameter[Any], request: Request) -> str | None:
     if parameter.name == "Last-Event-ID":
         return read_last_id(request.headers)
     if parameter.place == "header":
         return read_single_header(request.headers, parameter.name)
-    return (query if parameter.place == "query" else request.names).get(parameter.name)
+    return request.names.get(parameter.name)
 
 
 def _parse(parameter: Parameter[T], text: str | None) -> T | None:

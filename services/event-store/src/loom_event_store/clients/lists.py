@@ -4,24 +4,23 @@ from __future__ import annotations
 
 from typing import Any
 
+from loom.client.lists import STORED
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.heads import Head
 from loom.kernel.store.validation import text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to
-from loom_event_store.clients.parameters import Parameter, text
+from loom_event_store.clients.parameters import Parameter, tag, text
 
 LIMIT_MAX = 1_000
 
-_STORED = {status.value: status for status in Status} | {"runnable": Status.RUNNING, "blocked": Status.PARKED}
-
 
 def _parse_status(given: str) -> str:
-    if given not in _STORED:
-        raise ValueError(f"must be one of {', '.join(_STORED)}")
+    if given not in STORED:
+        raise ValueError(f"must be one of {', '.join(STORED)}")
     return given
 
 
@@ -39,11 +38,12 @@ STATUS = Parameter(
     "status",
     "List only executions with this status. `running` includes `runnable`, and `parked` includes `blocked`. "
     "A page of `runnable` or `blocked` ones may be short or empty, so follow the `cursor` until it is null.",
-    {"type": "string", "enum": list(_STORED)},
+    {"type": "string", "enum": list(STORED)},
     _parse_status,
 )
 WORKFLOW = _filter("workflow", "List only executions of the workflow with this name.")
 ID_PREFIX = _filter("id_prefix", "List only executions whose id begins with this text.")
+TAG = tag("List only executions with this tag. If you repeat it, they must have all.")
 CURSOR = _filter("cursor", "The `cursor` of the last response, to get the next page.")
 LIMIT = Parameter(
     "limit",
@@ -58,9 +58,10 @@ async def list_executions_briefly(backend: Backend, request: ClientRequest) -> d
     status = request.get(STATUS)
     call = c.ListExecutions(
         namespace=request.namespace,
-        statuses=None if status is None else (_STORED[status],),
+        statuses=None if status is None else (STORED[status],),
         workflow=request.get(WORKFLOW),
         id_prefix=request.get(ID_PREFIX),
+        tags=request.get_all(TAG),
         cursor=request.get(CURSOR),
         limit=request.get(LIMIT) or 100,
     )
@@ -116,6 +117,6 @@ LIST = Operation(
     act=list_executions_briefly,
     summary="List executions in short form",
     description="List executions, newest first, with five members each.",
-    parameters=(STATUS, WORKFLOW, ID_PREFIX, CURSOR, LIMIT),
+    parameters=(STATUS, WORKFLOW, ID_PREFIX, TAG, CURSOR, LIMIT),
     responses={200: ("A page", refer_to("ShortList"))},
 )

@@ -29,7 +29,17 @@ ARGS = text(
     TextForm(rule="must be 1 to 4096 characters of JSON", longest=4096),
 )
 IF_EXISTS = choice("if_exists", "With `start`: `again` also starts a new run if the last one has ended.", "again")
-_OF_START = (ARGS, IF_EXISTS, start.QUEUE, start.DELAY, start.TIMEOUT, start.SUBJECT, start.GROUP, start.PRIORITY)
+_OF_START = (
+    ARGS,
+    IF_EXISTS,
+    start.QUEUE,
+    start.DELAY,
+    start.TIMEOUT,
+    start.SUBJECT,
+    start.GROUP,
+    start.PRIORITY,
+    start.TAG,
+)
 START_PARAMETERS = (START, *_OF_START)
 
 
@@ -57,7 +67,7 @@ async def build_message(backend: Backend, request: ClientRequest, message_id: st
 
 async def _read_start(backend: Backend, request: ClientRequest) -> c.StartIfAbsent | None:
     if (key := request.get(START)) is None:
-        if given := next((each.name for each in _OF_START if request.get(each) is not None), None):
+        if given := next((each.name for each in _OF_START if request.get(each) not in (None, ())), None):
             raise Invalid(f"{given}: is for the workflow to start: add `start`, or leave it out", member=given)
         return None
     request.require(Scope.START)
@@ -75,6 +85,7 @@ async def _read_start(backend: Backend, request: ClientRequest) -> c.StartIfAbse
         subject=request.get(start.SUBJECT),
         group=request.get(start.GROUP),
         priority=request.get(start.PRIORITY),
+        tags=start.read_tags(request),
     )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Generic, Literal, TypeVar
 
 from loom.kernel import calls as c
@@ -31,11 +31,13 @@ class Parameter(Generic[T]):
     parse: Callable[[str], T]
     place: Location = "query"
     blanks: tuple[str, ...] = ()  # texts that count as no value
+    is_repeatable: bool = False  # the query may have it several times
 
     def describe(self) -> dict[str, Any]:
         """Return the parameter as OpenAPI has it."""
         head = {"name": self.name, "in": self.place, "required": self.place == "path"}
-        return {**head, "description": self.description, "schema": self.schema}
+        schema = {"type": "array", "items": self.schema} if self.is_repeatable else self.schema
+        return {**head, "description": self.description, "schema": schema}
 
 
 def text(name: str, description: str, form: TextForm, place: Location = "query") -> Parameter[str]:
@@ -94,6 +96,11 @@ def choice(name: str, description: str, *choices: str) -> Parameter[Any]:
         return given
 
     return Parameter(name, description, {"type": "string", "enum": list(choices)}, parse)
+
+
+def tag(description: str) -> Parameter[str]:
+    """Return the parameter `tag`, which is repeated for several tags."""
+    return replace(text("tag", description, text_form(c.Start, "tags")), is_repeatable=True)
 
 
 def idempotency_key(description: str) -> Parameter[str]:

@@ -8,7 +8,7 @@ from typing import Any, get_args
 from loom.client.start_checks import doubt_schedule
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.model.raw_json import RawJson, split_members
+from loom.kernel.model.raw_json import NULL, RawJson, split_members
 from loom.kernel.model.times import FORMS, parse_duration
 from loom.kernel.schedules.zones import doubt_zone
 from loom.kernel.store.validation import SCHEDULE_NAME, check_wellformed
@@ -45,6 +45,7 @@ _MEMBERS: dict[str, Any] = {
     "subject": describe_text("Whose data the executions hold, such as a customer."),
     "group": describe_text("The group of the executions, such as a tenant."),
     "priority": {"type": "integer", "description": "The priority of the executions, from -100 to 100."},
+    "tags": {"type": "array", "items": {"type": "string"}, "description": "The tags of the executions."},
 }
 _EXAMPLE = """{"workflow": "report", "cron": "0 6 * * *"}"""
 
@@ -55,7 +56,7 @@ async def put_schedule(backend: Backend, request: ClientRequest) -> dict[str, An
     workflow, _, version = given["workflow"].partition("@")
     options: dict[str, Any] = {name: given.get(name) for name in ("subject", "group", "priority")}
     options |= {"queue": given.get("queue", "default"), "timeout_ms": _read_duration(given, "timeout")}
-    start = c.StartIfAbsent(workflow=workflow, code_version=version or None, input=input, **options)
+    start = c.StartIfAbsent(workflow=workflow, code_version=version or None, input=input, tags=given["tags"], **options)
     check_wellformed(start, backend.limits)
     doubt = None if request.get(CHECK) is False else await doubt_schedule(backend.ask, start, request.namespace)
     if doubt is not None and doubt.refusal is not None:
@@ -78,7 +79,7 @@ async def put_schedule(backend: Backend, request: ClientRequest) -> dict[str, An
 def _read_members(body: RawJson) -> tuple[dict[str, Any], RawJson]:
     """Return the members that aren't null, and the input as it was written. Raises Invalid."""
     texts = split_members(body)
-    input = texts.pop("input", RawJson("[]"))
+    input, tags = texts.pop("input", RawJson("[]")), _read_tags(texts.pop("tags", NULL))
     if unknown := sorted(texts.keys() - _MEMBERS.keys()):
         raise Invalid(f"schedule: {unknown[0][:60]!a} is not known here: use {', '.join(_MEMBERS)}")
     given = {name: None if text[0] in "[{" else text.parse() for name, text in texts.items() if text != "null"}
@@ -90,7 +91,14 @@ def _read_members(body: RawJson) -> tuple[dict[str, Any], RawJson]:
             raise Invalid(
                 f"schedule: {name} must be {' or '.join(schema.get('enum', ['of the type ' + schema['type']]))}"
             )
-    return given, input
+    return given | {"tags": tags}, input
+
+
+def _read_tags(text: RawJson) -> tuple[str, ...]:
+    tags = [] if text == NULL else text.parse()
+    if not isinstance(tags, list) or not all(isinstance(tag, str) for tag in tags):
+        raise Invalid("""schedule: tags must be a list of texts, such as ["customer:7"]""")
+    return tuple(tags)
 
 
 def _read_duration(given: dict[str, Any], name: str) -> int | None:

@@ -22,7 +22,7 @@ from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.checks import check_start
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation
-from loom_event_store.clients.parameters import WAIT, choice, duration, flag, idempotency_key, number, text
+from loom_event_store.clients.parameters import WAIT, choice, duration, flag, idempotency_key, number, tag, text
 from loom_event_store.clients.values import write_value
 from loom_event_store.clients.waits import Wait
 
@@ -44,6 +44,7 @@ IF_EXISTS = choice(
     "`replace` it after its cleanup. The default is `raise`.",
     *("raise", "return", "again", "replace"),
 )
+TAG = tag("A tag by which you can list the execution, such as `customer:7`. Repeat it for several.")
 CHECK = flag(
     "check", "With `false`, start it although the name or the arguments don't fit what workers have published."
 )
@@ -93,7 +94,13 @@ def _read_start(request: ClientRequest) -> c.Start:
         subject=request.get(SUBJECT),
         group=request.get(GROUP),
         priority=request.get(PRIORITY),
+        tags=read_tags(request),
     )
+
+
+def read_tags(request: ClientRequest) -> tuple[str, ...]:
+    """Return the tags of a start, sorted so that a repeat in another order is the same call."""
+    return tuple(sorted(set(request.get_all(TAG))))
 
 
 async def _await_result(
@@ -124,7 +131,7 @@ START = Operation(
     act=start_workflow,
     summary="Start a workflow",
     description="Start an execution of the workflow. With `wait`, which also needs the scope `read`, get its result.",
-    parameters=(NAME, WAIT, ID, IF_EXISTS, QUEUE, DELAY, TIMEOUT, SUBJECT, GROUP, PRIORITY, CHECK, KEY),
+    parameters=(NAME, WAIT, ID, IF_EXISTS, QUEUE, DELAY, TIMEOUT, SUBJECT, GROUP, PRIORITY, TAG, CHECK, KEY),
     body={"description": "The arguments: a list, or an object that has them by name. Any other value is the only one."},
     responses=results.RESPONSES,
 )

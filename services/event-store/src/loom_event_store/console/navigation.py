@@ -1,8 +1,9 @@
-"""The ways from page to page: the switch of namespaces, and the jump to an id."""
+"""The ways from page to page: the switch of namespaces, and the jump to an id or a tag."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 
 from htpy import Element, a, details, div, form, input, li, span, summary, td, tr, ul
 from starlette.responses import Response
@@ -12,6 +13,7 @@ from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.wire.scopes import Scope
 from loom_event_store.console.links import EXECUTIONS, HOME, PAGES, address_of, listing_of, section_of
+from loom_event_store.console.listing import CURRENT
 from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.assets import publish
 from loom_servicekit.pages.frame import Frame, Page, show_page
@@ -19,7 +21,7 @@ from loom_servicekit.pages.icons import show_icon
 from loom_servicekit.pages.parts import show_card, show_header, show_table
 
 ASSETS = publish(__package__)
-NEAR_MAX = 20  # namespaces that the switch lists, and in which a jump looks for an id
+NEAR_MAX = 20  # namespaces that the switch lists, and in which a jump looks for an id or a tag
 
 
 async def read_namespaces(visit: Visit) -> tuple[Namespace, ...]:
@@ -47,7 +49,7 @@ def show_namespaces(section: str, namespaces: Sequence[Namespace]) -> Page:
 
 
 async def locate_jump(visit: Visit) -> str:
-    """Return the address of the execution with the id in the query, or of the list of ids that begin with it."""
+    """Return the address of the execution with the text as its id, else of those with it as a tag, else as a prefix."""
     wanted, chosen = visit.query.get("id", "").strip(), visit.query.get("namespace")
     namespaces = sorted(await read_namespaces(visit), key=lambda name: name != chosen)[:NEAR_MAX]
     for namespace in namespaces:
@@ -55,6 +57,11 @@ async def locate_jump(visit: Visit) -> str:
             return address_of(await visit.store.ask(c.ReadHead(namespace=namespace, execution_id=ExecutionId(wanted))))
         except (NotFound, Deleted, Invalid):
             continue
+    for namespace in namespaces:
+        with suppress(Invalid):
+            call = c.ListExecutions(namespace=namespace, statuses=CURRENT, tags=(wanted,), limit=1)
+            if (await visit.store.ask(call)).items:
+                return listing_of(namespace, tag=wanted)
     return listing_of(namespaces[0], prefix=wanted) if namespaces else EXECUTIONS
 
 
@@ -72,6 +79,8 @@ def _switch(section: str, chosen: Namespace | None, namespaces: Sequence[Namespa
 def _jump(chosen: Namespace | None) -> Element:
     return form(".jump", action="console/jump", role="search")[
         show_icon("search"),
-        input("#jump", name="id", placeholder="Jump to an id", aria_label="Jump to an id", autocomplete="off"),
+        input(
+            "#jump", name="id", placeholder="Find an id or a tag", aria_label="Find an id or a tag", autocomplete="off"
+        ),
         chosen and input(type="hidden", name="namespace", value=chosen),
     ]

@@ -1,6 +1,6 @@
 """The backgrounds that measure the store. Nothing is decided from their numbers.
 
-- `gauges.py` sets the metrics that come from tables.
+- `gauges.py` sets the metrics that come from tables, and `queue_gauge.py` that of each queue.
 - `backlogs.py` logs a warning if work or a hint has waited too long.
 - `stats_loop.py` keeps the stats up to date.
 

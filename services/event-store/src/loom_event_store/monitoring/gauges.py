@@ -11,7 +11,9 @@ from loom import metrics
 from loom.errors import Contended
 from loom.ids import Incarnation, Instant, Sequence
 from loom.kernel.calls import ListDue, ListDueSchedules
+from loom.kernel.store.flow_control import QueueRef
 from loom.stores.event_store import EventStore
+from loom_event_store.monitoring.queue_gauge import LISTED_MAX, QueueGauge
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.storage.gauges import GaugeValues
 from loom_servicekit.observing.metric_export import is_read
@@ -28,6 +30,7 @@ PAGES_MAX = 10  # of satisfied parks, 500 each; enough to see that the longest w
 SHOWN = ("pending", "limited", "runnable", "running", "parked", "blocked")
 GAUGES = (
     metrics.EXECUTIONS,
+    metrics.QUEUE_EXECUTIONS,
     metrics.UNREAD_MESSAGES,
     metrics.RUNNABLE_OLDEST,
     metrics.PARKED_SATISFIED_OLDEST,
@@ -48,6 +51,9 @@ class MeasuredStore(EventStore, Protocol):
     async def count_live(self) -> dict[str, int]:
         """Count the executions that have not ended, by the status that is displayed."""
 
+    async def list_used_queues(self, limit: int) -> tuple[QueueRef, ...]:
+        """Return the queues with pending or running executions, ordered by namespace and name."""
+
     async def count_never_read(self, within_ms: int) -> int:
         """Count the unread messages of the executions that have ended within this time."""
 
@@ -59,10 +65,13 @@ class MeasuredStore(EventStore, Protocol):
 
 
 class Pace:
-    """Runs a slow reading every SLOW_EVERY_S, and less often if it takes long."""
+    """Runs a slow reading every `every_s`, and less often if it takes long."""
 
-    def __init__(self, read: Callable[[], Awaitable[None]], monotonic: Callable[[], float]) -> None:
+    def __init__(
+        self, read: Callable[[], Awaitable[None]], monotonic: Callable[[], float], every_s: float = SLOW_EVERY_S
+    ) -> None:
         self._read = read
+        self._every_s = every_s
         self._monotonic = monotonic
         self._due_at = float("-inf")
 
@@ -74,7 +83,7 @@ class Pace:
             await self._read()
         finally:
             now = self._monotonic()
-            self._due_at = now + max(SLOW_EVERY_S, (now - began_at) / SLOW_SHARE)
+            self._due_at = now + max(self._every_s, (now - began_at) / SLOW_SHARE)
 
 
 class Gauges:
@@ -85,6 +94,8 @@ class Gauges:
         self._monotonic = monotonic
         self._satisfied: dict[tuple[Incarnation, Sequence | None], float] = {}  # when each was first seen
         self._slow = [Pace(read, monotonic) for read in (self._read_satisfied, self._count, self._count_never_read)]
+        self._slow.append(Pace(self._read_queues, monotonic, every_s=0))
+        self._queues = QueueGauge(store)
 
     async def read(self) -> None:
         values = await self._store.read_gauge_values()
@@ -125,6 +136,9 @@ class Gauges:
             return
         for shown in SHOWN:
             metrics.EXECUTIONS.set(counts.get(shown, 0), status=shown)
+
+    async def _read_queues(self) -> None:
+        await self._queues.read(await self._store.list_used_queues(LISTED_MAX), self._monotonic())
 
     async def _count_never_read(self) -> None:
         try:

@@ -138,7 +138,9 @@ def prepare_start(
     call: c.Start, code_version: str, limits: Limits, incarnations: Incarnations
 ) -> FunctionCall[c.Started] | None:
     """Return the function that starts this version, or None if there is none that covers the call."""
-    if call.recreate or call.if_exists not in ("raise", "return") or not _is_inline(call.input, call.types, limits):
+    if call.recreate or call.if_exists not in ("raise", "return"):
+        return None
+    if call.tags or not _is_inline(call.input, call.types, limits):
         return None
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
@@ -233,7 +235,8 @@ def _are_startable(children: list[c.StartChild], limits: Limits) -> bool:
     """Return True if the function can start these children: they are distinct, and their inputs are not too large."""
     keys, batches = {child.child_key for child in children}, {child.batch_id for child in children}
     return len(keys) == len(batches) == len(children) in range(1, limits.append_events + 1) and all(
-        child.code_version is not None and _is_inline(child.input, child.types, limits) for child in children
+        child.code_version is not None and not child.tags and _is_inline(child.input, child.types, limits)
+        for child in children
     )
 
 

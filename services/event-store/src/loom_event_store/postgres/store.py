@@ -23,6 +23,7 @@ from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
+from loom.kernel.store.flow_control import QueueRef
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
@@ -39,7 +40,8 @@ from loom_event_store.postgres.view import PostgresView, Unread
 from loom_event_store.storage import rows
 from loom_event_store.storage.audit import audit_row
 from loom_event_store.storage.best_effort import POLLS_KEPT_MS, PollKey, RateLimiter, RefusalKey
-from loom_event_store.storage.failures import trouble_row
+from loom_event_store.storage.failures import range_of, trouble_row
+from loom_event_store.storage.flow_control import queue_from
 from loom_event_store.storage.gauges import GaugeValues, count_from, gauge_values_from
 from loom_event_store.storage.stats import Stats
 from loom_event_store.storage.store import SqlEventStore
@@ -229,6 +231,9 @@ class PostgresEventStore(SqlEventStore):
             return dict(await at.all("live_counts", count_from, now=await at.number("instant")))
 
         return await self._ask(ask)
+
+    async def list_used_queues(self, limit: int) -> tuple[QueueRef, ...]:
+        return await self._ask(lambda at: at.all("queues", queue_from, **range_of(None), limit=limit))
 
     async def count_never_read(self, within_ms: int) -> int:
         async def ask(at: Statements) -> int:

@@ -25,6 +25,7 @@ from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
+from loom.kernel.store.flow_control import QueueRef
 from loom.tracing import current, current_length
 from loom_event_store.sqlite.claims import decide_claims, has_work_for
 from loom_event_store.sqlite.snapshot import Origin, Snapshot, take_snapshot
@@ -32,7 +33,8 @@ from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.writes import apply, write_audit
 from loom_event_store.storage import rows
 from loom_event_store.storage.best_effort import POLLS_KEPT_MS, PollKey, RefusalKey
-from loom_event_store.storage.failures import trouble_row
+from loom_event_store.storage.failures import range_of, trouble_row
+from loom_event_store.storage.flow_control import queue_from
 from loom_event_store.storage.gauges import GaugeValues, count_from, gauge_values_from
 from loom_event_store.storage.stats import Stats
 from loom_event_store.storage.store import SqlEventStore
@@ -181,6 +183,9 @@ class SqliteEventStore(SqlEventStore):
 
     async def count_live(self) -> dict[str, int]:
         return dict(await self._read(lambda at: at.statements.all("live_counts", count_from, now=at.tx.now)))
+
+    async def list_used_queues(self, limit: int) -> tuple[QueueRef, ...]:
+        return await self._read(lambda at: at.statements.all("queues", queue_from, **range_of(None), limit=limit))
 
     async def count_never_read(self, within_ms: int) -> int:
         def work(at: Snapshot) -> int:

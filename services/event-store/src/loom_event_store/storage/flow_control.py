@@ -11,13 +11,14 @@ from typing import Any, Literal, TypeVar
 from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom.kernel.store.flow_control import Capacity, QueueRef, Slot, Waiter
+from loom.kernel.store.flow_control import Capacity, QueueRef, Slot, Waiter, add_tracks
 from loom_event_store.storage import rows
 from loom_event_store.storage.rows import Parameters, Row
 
 T = TypeVar("T")
 
 _REST_OF_WAITER = itemgetter(*Waiter._fields[3:])
+_THREE: Callable[[Row], tuple[Any, Any, Any]] = itemgetter(0, 1, 2)
 
 
 class SqlFlowControlView:
@@ -30,7 +31,7 @@ class SqlFlowControlView:
     def _all(self, name: str, of: Callable[[Row], T], /, **parameters: Any) -> tuple[T, ...]: ...
 
     @abstractmethod
-    def _list(self, numbers: tuple[int, ...]) -> object: ...
+    def _list(self, items: tuple[int | str, ...]) -> object: ...
 
     @abstractmethod
     def lock_queue(self, queue_ref: QueueRef) -> None: ...
@@ -82,6 +83,19 @@ class SqlFlowControlView:
     def _list_oldest(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[tuple[Waiter, Instant], ...]:
         return self._all("oldest_unclaimed", _unclaimed_from, **name_queue(queue_ref), now=now, limit=limit)
 
+    def count_queued(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[int, int, int]:
+        (counts,) = self._all("count_queued", _THREE, **name_queue(queue_ref), now=now, limit=limit)
+        return counts
+
+    def unheld_groups(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[str, ...]:
+        return self._all("unheld_groups", itemgetter(0), place=str(queue_ref), now=now, limit=limit)
+
+    def count_waiting(
+        self, queue_ref: QueueRef, groups: tuple[str, ...], now: Instant, limit: int
+    ) -> dict[tuple[str, bool], int]:
+        given = {"place": str(queue_ref), "groups": self._list(groups), "now": now, "limit": limit}
+        return add_tracks(self._all("count_waiting", _THREE, **given))
+
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
         return dict(self._all("settled_lanes", _due_from, heads=self._list(tuple(head.row_id for head in heads))))
 
@@ -105,6 +119,11 @@ def state_from(row: Row) -> c.QueueState:
     """Read a row of `queues`."""
     paused_at = Instant(row["paused_at"] or 0) if row["paused"] else None
     return c.QueueState(namespace=row["namespace"], queue=row["name"], paused_at=paused_at, paused_by=row["paused_by"])
+
+
+def queue_from(row: Row) -> QueueRef:
+    """Read a row of the statement `queues`."""
+    return QueueRef(row["namespace"], row["queue"])
 
 
 def _waiter_from(row: Row) -> Waiter:

@@ -65,7 +65,7 @@ class SqlScheduleView:
 def schedule_row(write: WriteSchedule) -> Parameters:
     """Return the columns of a schedule. `forgotten`: the number of its newest firing that isn't kept."""
     schedule, start = write.schedule, write.schedule.start
-    options = {name: value for name, value in rows.plain_row(start).items() if value is not None}
+    options = {name: value for name, value in rows.plain_row(start).items() if value not in (None, ())}
     return {
         **{name: getattr(schedule, name) for name in _STATE},
         **rows.plain_row(schedule.timing),

@@ -24,7 +24,7 @@ from loom.kernel.store.seen_keys import SeenKey
 from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge
 from loom_event_store.storage import rows
 from loom_event_store.storage.failures import SqlFailureView, range_of
-from loom_event_store.storage.flow_control import SqlFlowControlView
+from loom_event_store.storage.flow_control import SqlFlowControlView, queue_from
 from loom_event_store.storage.rows import GREATEST, Row
 from loom_event_store.storage.schedules import SqlScheduleView
 
@@ -141,7 +141,7 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
 
     def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
         wanted = {**range_of(namespace), "limit": limit}
-        return self._all("queues", lambda row: (Namespace(row["namespace"]), row["queue"]), **wanted)
+        return self._all("queues", queue_from, **wanted)
 
     def event(self, head: int, seq: Sequence) -> Event | None:
         return self._first("event", rows.event_from, head=head, seq=seq)

@@ -1,31 +1,65 @@
-"""`loom cancel` asks an execution to stop."""
+"""`loom cancel` asks an execution to stop, or all that match the filters of a list."""
 
 from __future__ import annotations
 
 import secrets
 from argparse import ArgumentParser, Namespace
+from collections import Counter
 
+from loom.client.cancels import OPEN, CancelPlan, apply_cancels, plan_cancels
+from loom.errors import Invalid
+from loom.ids import ANY
 from loom.kernel import calls as c
+from loom.kernel.model.raw_json import encode
+from loom.stores.event_store import EventStore
+from loom.wire.codec import decode_answer
+from loom_cli.commands.list import declare_filters, read_filters
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import (
-    declare_chain,
-    declare_execution,
-    declare_reason,
-    duration,
-)
+from loom_cli.frame.arguments import declare_chain, declare_reason, declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
+from loom_cli.frame.inputs import read_file, write_file
+from loom_cli.frame.output import Output, TableBlock, format_bar
+
+SHOWN_MAX = 20  # executions in a table; --json has all
+
+_FOR_MANY = ("status", "workflow", "prefix", "tag", "group", "since", "until", "roots", "parent", "cause", "plan")
 
 
 def _declare(parser: ArgumentParser) -> None:
-    declare_execution(parser)
+    add = parser.add_argument
+    add("execution", metavar="ID", nargs="?", help="execution ID")
     declare_reason(parser)
-    parser.add_argument(
-        "--deadline", type=duration, metavar="DURATION", help="terminate it after this time (default: 10m)"
-    )
+    add("--deadline", type=duration, metavar="DURATION", help="terminate it after this time (default: 10m)")
     declare_chain(parser)
+    declare_filters(parser, OPEN)
+    add("-y", "--yes", action="store_true", help="cancel the matches of the filters; without this, only preview them")
+    add("--plan", type=filled_text, metavar="FILE", help="write the previewed executions to this file")
+    add("--apply", type=filled_text, metavar="FILE", help="cancel exactly the executions in this file")
+    declare_server(parser)
+
+
+def _check_options(args: Namespace) -> None:
+    given = [name for name in _FOR_MANY if getattr(args, name) not in (None, False)]
+    if (args.execution is not None) + bool(given) + (args.apply is not None) != 1:
+        raise Invalid("pass either the ID of an execution, or filters such as --tag, or --apply with a plan")
+    if args.execution is None and args.chain != ANY:
+        raise Invalid("--chain needs an ID")
 
 
 async def _cancel(args: Namespace, session: Session) -> Exit:
+    _check_options(args)
+    output = session.output
+    async with session.connect(args.url) as server:
+        if args.execution is not None:
+            return await _cancel_one(server.store, args, output)
+        plan = await _make_plan(server.store, args, output) if args.apply is None else _read_plan(args)
+        if args.yes or args.apply is not None:
+            return await _apply(server.store, plan, args, output)
+    _preview(plan, output)
+    return Exit.COMPLETED
+
+
+async def _cancel_one(store: EventStore, args: Namespace, output: Output) -> Exit:
     call = c.Cancel(
         namespace=args.namespace,
         execution_id=args.execution,
@@ -34,16 +68,67 @@ async def _cancel(args: Namespace, session: Session) -> Exit:
         deadline_ms=args.deadline,
         batch_id=secrets.token_hex(16),
     )
-    async with session.connect(args.url) as server:
-        asked = await server.store.ask(call)
-    session.output.value(asked, asked.status)
+    asked = await store.ask(call)
+    output.value(asked, asked.status)
     if asked.cancel_seq is not None:
-        session.output.note(f"cancel requested at event {asked.cancel_seq}; the workflow may still run cleanup code")
-        session.output.hint(session.output.commands.format("result", args.execution), "waits for the execution to end")
+        output.note(f"cancel requested at event {asked.cancel_seq}; the workflow may still run cleanup code")
+        output.hint(output.commands.format("result", args.execution), "waits for the execution to end")
     return Exit.COMPLETED
+
+
+async def _make_plan(store: EventStore, args: Namespace, output: Output) -> CancelPlan:
+    filters = await read_filters(store, args)
+    cause = filters.pop("cause")
+    plan = await plan_cancels(store, c.ListExecutions(namespace=args.namespace, **filters), args.status, cause)
+    if args.plan is not None:
+        write_file(args.plan, encode(plan))
+        output.hint(output.commands.format("cancel", apply=args.plan), "applies this plan, and can be repeated")
+    return plan
+
+
+def _read_plan(args: Namespace) -> CancelPlan:
+    text = read_file(args.apply)
+    try:
+        plan = decode_answer(CancelPlan, text.encode())
+    except Invalid:
+        raise Invalid(f"{args.apply} isn't a plan: write one with loom cancel --plan") from None
+    if plan.namespace != args.namespace:
+        raise Invalid(f"{args.apply} is a plan for another namespace: add --namespace {plan.namespace}")
+    return plan
+
+
+def _preview(plan: CancelPlan, output: Output) -> None:
+    rows = tuple((each.execution_id, each.status, each.workflow) for each in plan.cancels[:SHOWN_MAX])
+    tables = [TableBlock(("execution", "status", "workflow"), rows)]
+    if len(plan.cancels) > SHOWN_MAX:
+        counts = Counter((each.workflow, each.status) for each in plan.cancels).most_common()
+        tables.append(TableBlock(("workflow", "status", "matches"), tuple((*kind, f"{n:,}") for kind, n in counts)))
+    output.result(plan, *tables)
+    if plan.cancels:
+        output.note(
+            f"this is a preview of {len(plan.cancels):,} cancels, and nothing has changed; add --yes to apply it"
+        )
+    else:
+        output.note(f"no open execution matches in namespace {plan.namespace}")
+
+
+async def _apply(store: EventStore, plan: CancelPlan, args: Namespace, output: Output) -> Exit:
+    total = len(plan.cancels)
+    with output.progress(lines=False) as show:
+        report = await apply_cancels(
+            store, plan, args.reason, args.deadline, lambda done: show(format_bar("cancelling", done, total))
+        )
+    rows = (*report.failed.items(), *report.left.items())[:SHOWN_MAX]
+    if rows or output.json:
+        output.result(report, TableBlock(("execution", "wasn't cancelled because"), rows))
+    output.note(f"{len(report.cancelled):,} of {total:,} executions are cancelled; their workflows may still clean up")
+    return Exit.FAILED if report.failed else Exit.COMPLETED
 
 
 DETAILS = """
 The workflow function gets a `CancelledError`. An execution that no worker has claimed yet is cancelled immediately.
+
+Instead of an ID, pass the filters of `loom list`. You get a preview of the matches that haven't ended. --yes searches
+again and cancels them. To cancel exactly what you saw, use --plan and then --apply.
 """
-COMMAND = Command("cancel", "ask an execution to stop, and let it clean up", _declare, _cancel, details=DETAILS)
+COMMAND = Command("cancel", "ask executions to stop, and let them clean up", _declare, _cancel, details=DETAILS)

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Collection, Iterable
 from dataclasses import replace
 from itertools import zip_longest
 from typing import Any
 
 from loom import ids
-from loom.client.lists import read_page
+from loom.client.lists import STORED, read_page
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.heads import Head
 from loom.kernel.model.records import Meta
 from loom.kernel.model.times import read_moment
 from loom.kernel.text.times import show_duration, show_second
@@ -21,14 +21,22 @@ from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import TableBlock
 
-_STORED = {"runnable": Status.RUNNING, "blocked": Status.PARKED}  # display statuses, and the stored ones to search for
 PAGE_MAX = 500
 
 
 def _declare(parser: ArgumentParser) -> None:
-    names = (*(status.value for status in Status), *_STORED)
+    declare_filters(parser, STORED)
+    parser.add_argument("--limit", type=int, default=50, help="maximum number of executions (default: 50)")
     parser.add_argument(
-        "--status", action="append", choices=names, metavar="STATUS", help=f"{', '.join(names)}; repeatable"
+        "--counts", action="store_true", help="print the number of executions in each status instead, up to 1,000"
+    )
+    declare_server(parser)
+
+
+def declare_filters(parser: ArgumentParser, names: Collection[str]) -> None:
+    """Add --status with these names, and the filters of `read_filters`."""
+    parser.add_argument(
+        "--status", action="append", choices=tuple(names), metavar="STATUS", help=f"{', '.join(names)}; repeatable"
     )
     parser.add_argument("--workflow", help="only executions of this workflow")
     parser.add_argument("--prefix", help="only IDs that start with this text")
@@ -39,11 +47,6 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--roots", action="store_true", help="leave out children")
     parser.add_argument("--parent", metavar="ID", help="only the children that this execution has started")
     parser.add_argument("--cause", metavar="ID", help="only the failures of this group, as the console names it")
-    parser.add_argument("--limit", type=int, default=50, help="maximum number of executions (default: 50)")
-    parser.add_argument(
-        "--counts", action="store_true", help="print the number of executions in each status instead, up to 1,000"
-    )
-    declare_server(parser)
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
@@ -65,7 +68,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
 
 async def _read_heads(store: EventStore, args: Namespace) -> tuple[list[tuple[Head, Meta | None]], bool]:
     """Return the newest heads that match the arguments, with their metas, and whether there are more."""
-    filters = await _read_filters(store, args)
+    filters = await read_filters(store, args)
     found: list[tuple[Head, Meta | None]] = []
     async for item in iterate_heads(store, args.namespace, args.status, page=args.limit + 1, **filters):
         if len(found) == args.limit:
@@ -74,7 +77,8 @@ async def _read_heads(store: EventStore, args: Namespace) -> tuple[list[tuple[He
     return found, False
 
 
-async def _read_filters(store: EventStore, args: Namespace) -> dict[str, Any]:
+async def read_filters(store: EventStore, args: Namespace) -> dict[str, Any]:
+    """Return the members of ListExecutions for the filters, without `statuses`, and the `cause`."""
     filters = {"workflow": args.workflow, "id_prefix": args.prefix, "tags": tuple(args.tag or ())}
     for member, text in (("started_since", args.since), ("started_before", args.until)):
         if text is not None:
@@ -97,13 +101,13 @@ async def iterate_heads(
 ) -> AsyncIterator[tuple[Head, Meta | None]]:
     """Yield the heads with these display statuses and their metas, newest first. `filters`: see ListExecutions."""
     wanted = set(statuses or ())
-    stored = tuple({_STORED.get(name) or Status(name) for name in wanted}) or None
+    stored = tuple({STORED[name] for name in wanted}) or None
     call = c.ListExecutions(namespace=ids.Namespace(namespace), statuses=stored, limit=min(PAGE_MAX, page), **filters)
     while True:
         found = await read_page(store, call, cause)
         metas = found.metas or (None,) * len(found.items)  # older stores have none
         for head, meta in zip(found.items, metas, strict=True):
-            if not wanted or (head.rerun_as is None and {head.status.value, head.display_status} & wanted):
+            if not wanted or (head.rerun_as is None and head.has_status(wanted)):
                 yield head, meta
         if found.cursor is None:
             return

@@ -52,6 +52,7 @@ def _declare_set(parser: ArgumentParser) -> None:
     add("--subject", type=filled_text, help="whose data the executions hold")
     add("--group", type=filled_text, help="group of the executions, such as a tenant")
     add("--priority", type=int, metavar="N", help="priority from -100 to 100")
+    add("--tag", action="append", type=filled_text, help="tag of the executions; repeatable")
     declare_codec(parser)
 
 
@@ -105,6 +106,7 @@ async def _set(store: EventStore, args: Namespace, output: Output) -> None:
         subject=args.subject,
         group=args.group,
         priority=args.priority,
+        tags=tuple(args.tag or ()),
     )
     written = await Values(store.ask, args.namespace, load_codec(args.codec, output.warn)).write_start(start)
     shown = await ask(
@@ -170,6 +172,7 @@ def _list_fields(shown: c.ShownSchedule) -> FieldsBlock:
         "subject": start.subject,
         "group": start.group,
         "priority": start.priority,
+        "tags": ", ".join(start.tags),
         "overlap": prose.format_overlap(schedule.timing),
         "catch up": prose.format_catch_up(schedule.timing),
         "start within": prose.format_start_within(schedule),

@@ -52,13 +52,14 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--subject", type=filled_text, help="with --start: whose data the execution holds")
     parser.add_argument("--group", type=filled_text, help="with --start: group of the execution, such as a tenant")
     parser.add_argument("--priority", type=int, metavar="N", help="with --start: priority from -100 to 100")
+    parser.add_argument("--tag", action="append", type=filled_text, help="with --start: tag to find it by; repeatable")
     declare_codec(parser)
 
 
 async def _send(args: Namespace, session: Session) -> Exit:
     if (args.arg or args.arg_file) and args.start is None:
         raise Invalid("--arg and --arg-file are for the workflow to start: add --start WORKFLOW, or leave them out")
-    for option in ("if_exists", "subject", "group", "priority"):
+    for option in ("if_exists", "subject", "group", "priority", "tag"):
         if getattr(args, option) is not None and args.start is None:
             flag = option.replace("_", "-")
             raise Invalid(f"--{flag} is for the workflow to start: add --start WORKFLOW, or leave it out")
@@ -105,6 +106,7 @@ async def _plan_start(args: Namespace, given: Packed, values: Values) -> c.Start
         subject=args.subject,
         group=args.group,
         priority=args.priority,
+        tags=tuple(args.tag or ()),
     )
 
 

@@ -47,6 +47,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--subject", type=filled_text, help="whose data it holds, such as a customer")
     parser.add_argument("--group", type=filled_text, help="group in flow control, such as a tenant")
     parser.add_argument("--priority", type=int, metavar="N", help="-100 to 100; a higher one runs first (default: 0)")
+    parser.add_argument("--tag", action="append", type=filled_text, help="tag to find it by; repeatable")
     parser.add_argument("-w", "--wait", action="store_true", help="wait for the execution to end and print its result")
     declare_codec(parser)
     declare_server(parser)
@@ -75,6 +76,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
             subject=args.subject,
             group=args.group,
             priority=args.priority,
+            tags=tuple(args.tag or ()),
         )
         started = await ask_with_notes(server.store, call)
         with suppress(LoomError):  # the server is older, or the key can't read

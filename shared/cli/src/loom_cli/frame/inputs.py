@@ -143,3 +143,11 @@ def choose_payload(args: Namespace, output: Output) -> Packed:
     if args.payload is not None:
         raise Invalid("--payload-file is the payload: pass either that or PAYLOAD, not both")
     return Packed(read_file(args.payload_file))
+
+
+def write_file(path: str, value: RawJson) -> None:
+    """Write a file that `read_file` can read. Raises Invalid."""
+    try:
+        Path(path).write_text(value + "\n", encoding="utf-8")
+    except OSError as error:
+        raise Invalid(f"{path} can't be written: {error.strerror}") from None

@@ -18,6 +18,8 @@ from loom_cli.exits import advise, exit_of_error
 if TYPE_CHECKING:
     from rich.console import Console, RenderableType
 
+BAR_CHARS = 30
+
 _STYLES = {
     "completed": "green",
     "running": "cyan",
@@ -243,3 +245,9 @@ def _lines(rows: Iterable[tuple[str, ...]]) -> Iterable[str]:
 def visible(text: str) -> str:
     """Escape control characters, so that stored text can't control the user's terminal."""
     return "".join(char if char.isprintable() else char.encode("unicode_escape").decode("ascii") for char in text)
+
+
+def format_bar(verb: str, done: int, total: int) -> str:
+    """Return a line for `Output.progress`."""
+    filled = BAR_CHARS * done // total
+    return f"{verb} {'█' * filled}{'░' * (BAR_CHARS - filled)} {done:,} of {total:,}"

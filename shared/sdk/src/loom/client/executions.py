@@ -12,6 +12,7 @@ from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
 from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals, pack_decision
 from loom.client.audit import audit_one, audit_pages, repair_one
+from loom.client.cancels import CancelPreview, plan_cancels
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.failures import read_failure
@@ -29,7 +30,7 @@ from loom.client.status import read_status
 from loom.client.values import Codec, Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import Duration, ms_left, ms_of
-from loom.errors import ExecutionFailed
+from loom.errors import ExecutionFailed, Invalid
 from loom.ids import (
     ANY,
     Chain,
@@ -169,7 +170,7 @@ class Client(ScheduleMethods, QueueMethods):
         `id`: a message id. If you send the same id again, the execution still receives the message once.
 
         `start`: the workflow to start if no execution has this id, with the arguments `args`. It may have the options
-        `queue`, `delay`, `timeout`, `recreate`, `subject`, `group` and `priority`. Start and message are one
+        `queue`, `delay`, `timeout`, `recreate`, `subject`, `group`, `priority` and `tags`. Start and message are one
         transaction, so no message is lost if several senders are first. Raises NotFound if there is no execution and no
         `start`, and Deleted if the execution was deleted and `recreate` isn't set.
 
@@ -543,9 +544,52 @@ class Client(ScheduleMethods, QueueMethods):
         leaves out children, and `parent` lists only the children that the run with this id has started. `cause` is the
         id of a group of failures.
         """
-        call = c.ListExecutions(
+        call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent)
+        call = replace(call, statuses=None if statuses is None else tuple(Status(status) for status in statuses))
+        async for head in list_heads(self.store, call, cause, limit):
+            yield head
+
+    async def preview_cancel(
+        self,
+        *,
+        statuses: Iterable[Status | str] | None = None,
+        workflow: str | None = None,
+        id_prefix: str | None = None,
+        group: str | None = None,
+        tags: Iterable[str] | None = None,
+        since: datetime | timedelta | None = None,
+        until: datetime | timedelta | None = None,
+        roots: bool = False,
+        parent: str | None = None,
+        cause: str | None = None,
+    ) -> CancelPreview:
+        """Find the executions that match the filters of `list` and haven't ended, to cancel them together.
+
+            preview = await client.preview_cancel(tags=["customer:7"])
+            report = await preview.apply(reason="account closed")
+
+        Raises Invalid if a filter is empty, or if there is none besides `roots`.
+        """
+        call = await self._build_list(
+            workflow, id_prefix, group, () if tags is None else tags, since, until, roots, parent
+        )
+        if tags is not None and not call.tags:
+            raise Invalid("the filter tags is empty: give it a value, or leave it out")
+        return CancelPreview(self.store, await plan_cancels(self.store, call, statuses, cause))
+
+    async def _build_list(
+        self,
+        workflow: str | None,
+        id_prefix: str | None,
+        group: str | None,
+        tags: Iterable[str],
+        since: datetime | timedelta | None,
+        until: datetime | timedelta | None,
+        roots: bool,
+        parent: str | None,
+    ) -> c.ListExecutions:
+        return c.ListExecutions(
             namespace=self.namespace,
-            statuses=None if statuses is None else tuple(Status(status) for status in statuses),
             workflow=workflow,
             id_prefix=id_prefix,
             group=group,
@@ -555,8 +599,6 @@ class Client(ScheduleMethods, QueueMethods):
             roots=roots,
             parent=None if parent is None else (await self.get(parent)).incarnation,
         )
-        async for head in list_heads(self.store, call, cause, limit):
-            yield head
 
 
 class Execution(Generic[R]):

@@ -9,12 +9,14 @@ from datetime import datetime, timedelta
 from loom.clock import ms_of
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.times import instant_of
 from loom.kernel.rules.lists import matches
 from loom.stores.event_store import EventStore
 
 PAGE = 100
+STORED = {status.value: status for status in Status} | {"runnable": Status.RUNNING, "blocked": Status.PARKED}
+"""The status to search for, by each one that is displayed."""
 
 
 async def read_page(store: EventStore, call: c.ListExecutions, cause: str | None) -> c.Executions:

@@ -38,7 +38,7 @@ class Outgoing:
     async def build_start(self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any) -> c.Start:
         """Return the call for `Client.start`. Large arguments are stored first."""
         options = workflow.read_options(
-            "id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"
+            "id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority", "tags"
         )
         key = options.get("key") or secrets.token_hex(16)
         packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter)
@@ -59,13 +59,14 @@ class Outgoing:
             subject=options.get("subject"),
             group=options.get("group"),
             priority=options.get("priority"),
+            tags=tuple(options.get("tags", ())),
         )
 
     async def build_scheduled_start(
         self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any
     ) -> c.StartIfAbsent:
         """Return the start for `Client.schedule`. A schedule outlives deploys, so only a named version is kept."""
-        workflow.read_options("queue", "timeout", "subject", "group", "priority")
+        workflow.read_options("queue", "timeout", "subject", "group", "priority", "tags")
         workflow.check_arguments(args, kwargs)
         start = workflow.describe_start(args, self._converter, DEFAULT_QUEUE, kwargs)
         return await self._values.write_start(start if workflow.is_exact else replace(start, code_version=None))

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
 from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import Converter, Packed
+from loom.client.tags import read_tags
 from loom.clock import Duration, ms_left
 from loom.kernel.calls import StartIfAbsent
 from loom.kernel.store.validation import GROUP, PRIORITY
@@ -33,6 +34,8 @@ class StartOptions(TypedDict, total=False):
     subject: str
     group: str | None
     priority: int | None
+    tags: Iterable[str]
+    label: str | None
     on_parent_close: Close
     scope: Scope
 
@@ -68,6 +71,7 @@ class WorkflowRef(Generic[P, R]):
         - `key`: the same key finds the same execution again, instead of starting another one
         - `group`: such as a tenant. The groups of a queue take turns, and may have limits
         - `priority`: from -100 to 100, by default 0. Workers get a higher one first. Children inherit both
+        - `tags`: texts by which you can list and cancel it from its start, such as `["customer:7"]`
 
         Only for `client.start`:
 
@@ -84,8 +88,13 @@ class WorkflowRef(Generic[P, R]):
           its parent ends
         - `scope`: with `chain`, the default, that end is the end of the last run, with `run` the end of the run that
           started the child
+        - `label`: a text beside the child's name in its parent's timeline
         """
         _check_flow(options.get("group"), options.get("priority"))
+        if "tags" in options:
+            options["tags"] = read_tags(options["tags"])
+        if not isinstance(label := options.get("label"), str | None):
+            raise TypeError(f"the label of a child must be a text, not {type(label).__name__}: use an f-string")
         changed = copy.copy(self)
         changed.chosen = {**self.chosen, **options}
         return changed
@@ -122,7 +131,7 @@ class WorkflowRef(Generic[P, R]):
     ) -> StartIfAbsent:
         """Return the start for a schedule, or for a message without a receiver. `queue`: that option's default."""
         options = self.read_options(
-            "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"
+            "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority", "tags"
         )
         if options.get("if_exists", "return") not in ("return", "again"):
             raise TypeError(f'a message can\'t start {self.name} with if_exists="{options["if_exists"]}": use "again"')
@@ -140,6 +149,7 @@ class WorkflowRef(Generic[P, R]):
             subject=options.get("subject"),
             group=options.get("group"),
             priority=options.get("priority"),
+            tags=tuple(options.get("tags", ())),
         )
 
     def read_result_type(self, converter: Converter) -> Any:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import islice
@@ -23,6 +23,7 @@ from loom.kernel.store.flow_control import (
     Slot,
     Waiter,
     WriteLimits,
+    add_tracks,
     has_slot,
     is_laned,
     is_new,
@@ -101,6 +102,24 @@ class LaneRows:
     def list_limited(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[Waiter, ...]:
         free = (head for head in self._list_in_queue(queue_ref) if is_free(head, now))
         return tuple(Waiter.of(head) for head in islice(free, limit) if self.is_limited(head, now))
+
+    def count_queued(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[int, int, int]:
+        heads = self._list_in_queue(queue_ref)
+        leases = Counter(head.holds_lease(now) for head in heads if has_slot(head, "running"))
+        plain = sum(is_waiting(head) and not is_laned(head) and is_free(head, now) for head in heads)
+        return leases[True], leases[False], min(plain, limit)
+
+    def unheld_groups(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[str, ...]:
+        due = (lane.group for lane in self._list_lanes(queue_ref) if lane.due_at is not None and lane.due_at <= now)
+        return tuple(sorted({*due, *(change.group for change in self.change_rows[queue_ref])}))[:limit]
+
+    def count_waiting(
+        self, queue_ref: QueueRef, groups: tuple[str, ...], now: Instant, limit: int
+    ) -> dict[tuple[str, bool], int]:
+        members = ((group, head) for group in groups for head in self._members[queue_ref, group].values())
+        due = ((group, head) for group, head in members if is_waiting(head) and is_free(head, now))
+        tracks = Counter((group, is_new(head), track_of(head)) for group, head in due)
+        return add_tracks((group, new, min(count, limit)) for (group, new, _), count in tracks.items())
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
         changed = {(queue_ref, change.group) for queue_ref, changes in self.change_rows.items() for change in changes}

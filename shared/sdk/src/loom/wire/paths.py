@@ -167,6 +167,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.ListFailures, READ, "GET", _N + "/failures", "Group failed and blocked executions by cause"),
     Path(c.ListFailed, READ, "GET", _N + "/failures/{cause}/executions", "List the executions with one cause"),
     Path(c.ListQueues, READ, "GET", "/v1/queues", "List queues with their waiting executions"),
+    Path(c.ReadLoad, READ, "GET", _N + "/queues:load", "Count the places that a queue needs"),
     Path(c.PauseQueue, OPERATE, "POST", _N + "/queues:pause", "Pause a queue"),
     Path(c.ResumeQueue, OPERATE, "POST", _N + "/queues:resume", "Resume a paused queue"),
     Path(c.SetLimit, OPERATE, "PUT", _N + "/limits", "Set limits of a group"),

@@ -25,6 +25,7 @@ from loom.wire.members import fields_of
 
 FAULTS_MAX = 10
 ITEMS_MAX = 50_000  # of a list without a limit of its own, unless an event log may be longer
+TAGGED = (c.SetMeta, NewMeta, c.Start, c.StartIfAbsent, c.StartChild, c.NewChild)
 
 _Place = tuple[str | int, ...]
 
@@ -61,8 +62,7 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.Postpone, "items"): TOGETHER_MAX,
         (c.ReadNews, "items"): TOGETHER_MAX,
         (c.Audit, "incarnations"): TOGETHER_MAX,
-        (c.SetMeta, "tags"): limits.meta_tags,
-        (NewMeta, "tags"): limits.meta_tags,
+        **{(each, "tags"): limits.meta_tags for each in TAGGED},
     }
     return own.get((cls, name), max(ITEMS_MAX, limits.log_events))
 

@@ -366,7 +366,9 @@ class Context:
         used the key for another workflow or other arguments.
         """
         ref = as_ref(workflow)
-        options = ref.read_options("key", "queue", "delay", "timeout", "on_parent_close", "scope", "group", "priority")
+        options = ref.read_options(
+            "key", "queue", "delay", "timeout", "on_parent_close", "scope", "group", "priority", "tags", "label"
+        )
         arguments = ref.arrange_input(args, kwargs)
         input = ref.pack_input(arguments, self._commands.converter)
         request = BeginChild(
@@ -384,6 +386,8 @@ class Context:
             exact_version=ref.is_exact,
             group=options.get("group"),
             priority=options.get("priority"),
+            tags=tuple(options.get("tags", ())),
+            label=options.get("label"),
         )
         return self._ask_for_child(ref.name, request, {"version": ref.version or "0", "input": arguments})
 
@@ -608,7 +612,7 @@ class Context:
         self.board.set_status(value)
 
     def tag(self, *tags: str) -> None:
-        """Add tags by which others can list executions: `ctx.tag("eu", f"customer:{customer}")`."""
+        """Add tags to those of the start, by which others can list executions: `ctx.tag("eu", f"plan:{plan}")`."""
         self._commands.branch()
         self.board.add_tags(*tags)
 

@@ -51,7 +51,7 @@ def _meta_rule(limits: Limits) -> Rule:
     return {"properties": {"tags": {"maxItems": limits.meta_tags}}}
 
 
-def _set_meta_rule(limits: Limits) -> Rule:
+def _owner_and_meta_rule(limits: Limits) -> Rule:
     return {**_owner_rule(limits), **_meta_rule(limits)}
 
 
@@ -120,14 +120,17 @@ _RULES: Mapping[type, Callable[[Limits], Rule]] = {
     c.RenewBatch: _renewal_rule,
     c.Claim: _claim_rule,
     c.Park: _park_rule,
-    c.StartChild: _owner_rule,
+    c.Start: _meta_rule,
+    c.StartIfAbsent: _meta_rule,
+    c.NewChild: _meta_rule,
+    c.StartChild: _owner_and_meta_rule,
     c.StartChildren: _children_rule,
     c.CancelChildren: lambda limits: {
         "properties": {"keys": {"minItems": 1, "maxItems": limits.append_events, "uniqueItems": True}}
     },
     c.Attach: _owner_rule,
     c.ContinueAsNew: _continue_rule,
-    c.SetMeta: _set_meta_rule,
+    c.SetMeta: _owner_and_meta_rule,
     c.AddReport: _report_rule,
     NewMeta: _meta_rule,
     NewEvent: _event_rule,

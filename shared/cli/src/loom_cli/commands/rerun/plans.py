@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from argparse import Namespace
 from collections.abc import Sequence
-from pathlib import Path
 
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
 from loom.errors import Forbidden, Invalid, LoomError, Refused, Shredded, StoreUnavailable
@@ -19,10 +18,8 @@ from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom_cli.commands.list import iterate_heads
 from loom_cli.exits import Exit
-from loom_cli.frame.inputs import read_file
-from loom_cli.frame.output import FieldsBlock, Output, TableBlock
-
-BAR_CHARS = 30
+from loom_cli.frame.inputs import read_file, write_file
+from loom_cli.frame.output import FieldsBlock, Output, TableBlock, format_bar
 
 Family = Sequence[Planned]
 """The reruns of an execution and its children. If one of them fails, the later ones aren't made."""
@@ -35,10 +32,7 @@ class PlanFile:
 
 def write_plan(path: str, families: Sequence[Family], output: Output) -> None:
     """Write the file for --apply. Raises Invalid."""
-    try:
-        Path(path).write_text(encode({"reruns": families}) + "\n", encoding="utf-8")
-    except OSError as error:
-        raise Invalid(f"{path} can't be written: {error.strerror}") from None
+    write_file(path, encode({"reruns": families}))
     output.hint(output.commands.format("rerun", apply=path), "applies this plan, and can be repeated")
 
 
@@ -59,7 +53,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
     exit = Exit.COMPLETED
     with output.progress(lines=False) as show:
         for done, head in enumerate(heads):
-            show(_format_bar("planning", done, len(heads)))
+            show(format_bar("planning", done, len(heads)))
             if head.is_renamed:
                 output.note(f"{head.execution_id} is left out: a later run has its ID, so it can only be forked")
                 continue
@@ -120,7 +114,7 @@ async def apply_many(store: EventStore, families: Sequence[Family], rate: float,
     due = loop.time()
     with output.progress(lines=False) as show:
         for done, family in enumerate(families):
-            show(_format_bar("rerunning", done, len(families)))
+            show(format_bar("rerunning", done, len(families)))
             await asyncio.sleep(due - loop.time())
             due = loop.time() + len(family) / rate
             items.append({"execution_id": family[-1].call.execution_id, "problem": await _try_apply(store, family)})
@@ -140,8 +134,3 @@ async def _try_apply(store: EventStore, family: Family) -> str | None:
     except LoomError as error:
         return error.detail
     return None
-
-
-def _format_bar(verb: str, done: int, total: int) -> str:
-    filled = BAR_CHARS * done // total
-    return f"{verb} {'█' * filled}{'░' * (BAR_CHARS - filled)} {done:,} of {total:,}"

@@ -83,6 +83,7 @@ class StartChild(Call[ChildStarted]):
     group: str | None = None
     priority: int | None = None
     input_digest: str | None = None
+    tags: tuple[str, ...] = ()
     kept: OldChild | None = None
 
 
@@ -105,6 +106,7 @@ class NewChild:
     group: str | None = None
     priority: int | None = None
     input_digest: str | None = None
+    tags: tuple[str, ...] = ()
 
     def start_alone(self, namespace: Namespace, execution_id: ExecutionId, credential: Credential) -> StartChild:
         """Return the call that starts only this child. The store recognises it as a retry of the call for several."""

@@ -20,6 +20,8 @@ from loom.kernel.calls.call import Call
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import NULL, RawJson
 
+OpenStatus = Literal["pending", "running", "runnable", "parked", "blocked"]
+
 
 @lenient_dataclass
 class CancelRequested:
@@ -39,6 +41,8 @@ class Cancel(Call[CancelRequested]):
     children. A second request can only shorten it.
 
     `by`: the cause of the request. You can send `deadline` only after the execution's `deadline_at` has passed.
+
+    `statuses`: fail with `unchanged-mismatch` unless its `status` or `display_status` is one of these.
     """
 
     namespace: Namespace
@@ -48,6 +52,7 @@ class Cancel(Call[CancelRequested]):
     by: Literal["request", "deadline", "parent"] = "request"
     deadline_ms: int | None = None
     batch_id: str | None = None
+    statuses: tuple[OpenStatus, ...] = ()
 
 
 @lenient_dataclass

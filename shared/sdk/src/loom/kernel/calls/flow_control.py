@@ -184,3 +184,28 @@ class Queues:
 @strict_dataclass
 class ListQueues(Query[Queues]):
     """List the queues of all namespaces that are paused or have executions, and how long the oldest has waited."""
+
+
+@lenient_dataclass
+class Load:
+    """The executions of a queue that need a worker. `places`: the sum of `running` and `waiting`.
+
+    `running`: those that have a worker. `waiting`: those that a worker could claim now, within the limits of their
+    groups. `more`: the count stopped early, at about 10,000 waiting executions or 1,000 groups, so there may be more.
+    """
+
+    places: int
+    running: int
+    waiting: int
+    more: bool
+
+
+@strict_dataclass
+class ReadLoad(Query[Load]):
+    """Count the places that the workers of a queue need, for an autoscaler. An unused queue needs none.
+
+    Executions that are parked or delayed don't count, nor do those that a limit or a pause holds. `queue`: its name.
+    """
+
+    namespace: Namespace
+    queue: str

@@ -25,7 +25,7 @@ class PastEffect:
     `id`: the step's id, the child's key, or the name of anything else. `type`: `step`, `child`, `send`, `emit`,
     `message`, `reply` or `approval`. `status`: `completed`, `failed`, `cancelled` or `unfinished`.
     `keeps_key`: it runs again with its old idempotency key, unless its arguments have changed. `is_rerun`: it is a
-    child that goes on from its own log. `name`: the name for `keep_names` and `repeat_names`. `label`: a step's label.
+    child that goes on from its own log. `name`: the name for `keep_names` and `repeat_names`. `label`: its label.
     `is_undone`: its undo has run or the call names it as `undone`, so it runs again with a new key.
     `child`: the id of the child that has had the effect, if it isn't the old run's own. `is_replaced`: it
     gets a result from `results`.

@@ -59,6 +59,7 @@ class Start(Call[Started]):
     subject: str | None = None
     group: str | None = None
     priority: int | None = None
+    tags: tuple[str, ...] = ()
 
 
 @strict_dataclass
@@ -85,3 +86,4 @@ class StartIfAbsent:
     subject: str | None = None
     group: str | None = None
     priority: int | None = None
+    tags: tuple[str, ...] = ()

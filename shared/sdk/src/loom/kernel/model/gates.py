@@ -61,6 +61,7 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
    `ctx.receive_many` parks on a number of unread messages, and a STEP_COMPLETED ends its batch.
    A step may have children, which run it on another queue (`routed_steps.py`).
    Without a note, `{"base64": ...}` becomes bytes where these are expected.
+   `ctx.tag` keeps the `tags` of the first event.
 """
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import field
 from enum import StrEnum
 from typing import Literal
@@ -169,6 +170,10 @@ class Head:
         if self.status is Status.PARKED and any(isinstance(wait, OperatorWait) for wait in self.waits):
             return "blocked"
         return self.status.value
+
+    def has_status(self, names: Collection[str]) -> bool:
+        """Return whether the `status` or the `display_status` is one of these."""
+        return self.status.value in names or self.display_status in names
 
     def holds_lease(self, now: Instant) -> bool:
         """Return True while `lease_until > now`.

@@ -128,6 +128,7 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
     undone = list_undone(log)
     ends = {entry.command: entry for entry in log if entry.is_end}
     closed = {entry.form["key"]: entry.form["status"] for entry in log if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
+    labels = {each.form.get("child_key"): each.form.get("label") for each in log if each.kind == K.STEP_STARTED}
     for entry in log:
         form = entry.form
         if entry.kind == K.STEP_STARTED and entry.type in KEYED:
@@ -138,8 +139,8 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
             elif UNDOES not in form:
                 yield entry, replace(effect, is_undone=True)
         elif entry.kind == K.CHILD_STARTED:
-            status = children.get(form["key"], "cancelled")
-            yield entry, PastEffect(id=form["key"], type="child", status=status, name=form["workflow"])
+            status, label = children.get(form["key"], "cancelled"), labels.get(form["key"])
+            yield entry, PastEffect(id=form["key"], type="child", status=status, name=form["workflow"], label=label)
         elif entry.type == "emit":
             yield entry, PastEffect(id=entry.name.removeprefix("emit "), type="emit", status="completed")
         elif entry.kind == K.MESSAGE_CONSUMED and form["name"] != DECISION:

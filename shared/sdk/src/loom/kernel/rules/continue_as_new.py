@@ -103,7 +103,8 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
     )
     changes = ChangeBuilder(view, tx, following)
     changes.reset_claim_counts()
-    record_start(changes, call, cancel=request, reason="continued", schedule=_read_schedule(view, head))
+    schedule, tags = _read_schedule(view, head), _read_tags(view, head)
+    record_start(changes, call, cancel=request, reason="continued", schedule=schedule, tags=tags)
     return changes
 
 
@@ -111,6 +112,13 @@ def _read_schedule(view: View, head: Head) -> dict[str, Any] | None:
     """Return the `schedule` of the link's first event. Only a derived id or a fork can have one."""
     first = view.event(head.row_id, Sequence(1)) if "~" in head.execution_id or head.rerun_of else None
     return None if first is None else split_members(first.payload)["schedule"].parse()
+
+
+def _read_tags(view: View, head: Head) -> tuple[str, ...]:
+    """Return the `tags` of the link's first event. Without tags in the meta, that event needn't be read."""
+    meta = view.meta(head.row_id)
+    first = view.event(head.row_id, Sequence(1)) if meta and meta.tags else None
+    return () if first is None else tuple(split_members(first.payload)["tags"].parse() or ())
 
 
 def _version_of_next_link(view: View, call: c.ContinueAsNew, head: Head, now: Instant) -> str:

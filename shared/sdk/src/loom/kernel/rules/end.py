@@ -5,10 +5,19 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import ExecutionPinned, IllegalTransition, Invalid, NotYet, ResumeContended
+from loom.errors import (
+    ExecutionPinned,
+    FleetBehind,
+    IllegalTransition,
+    Invalid,
+    NotYet,
+    ResumeContended,
+    UnchangedMismatch,
+)
 from loom.ids import ANY, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind, request_in
+from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import EDGE_STATUS, LIVE, Head, Status
 from loom.kernel.model.hints import ChildDone
 from loom.kernel.model.legality import Writer, check_legal
@@ -129,7 +138,8 @@ def cancel(view: View, call: c.Cancel, tx: TxContext) -> Change:
 
     An execution that has never run ends at once. A parked one is resumed. The worker of a running one is notified. If
     there is a request already, the only effect is an earlier deadline. The chain `*` includes a waiting replacement.
-    Raises IllegalTransition if it has ended, NotYet for `by` deadline before `deadline_at` has passed.
+    Raises IllegalTransition if it has ended, NotYet for `by` deadline before `deadline_at` has passed, and
+    UnchangedMismatch if it has none of the `statuses`.
     """
     named = view.head_named(call.namespace, call.execution_id)
     if stopped := recall_stop(view, named, call):
@@ -139,6 +149,7 @@ def cancel(view: View, call: c.Cancel, tx: TxContext) -> Change:
     )
     if first_event(view, head, call) is not None:
         return Change((), _build_requested(head))
+    _check_status(head, call, tx)
     changes = _cancel_run(view, head, call, tx)
     if call.chain == ANY:
         changes.write(*remember_stop(call, head, tx))
@@ -157,6 +168,13 @@ def _cancel_run(view: View, head: Head, call: c.Cancel, tx: TxContext) -> Change
     changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
     request_cancel(changes, call.by, call.reason, call.deadline_ms)
     return changes
+
+
+def _check_status(head: Head, call: c.Cancel, tx: TxContext) -> None:
+    if call.statuses and REPLAY_7 not in tx.features:
+        raise FleetBehind(f"a cancel by status needs the feature gate {REPLAY_7}: finish the upgrade, then turn it on")
+    if call.statuses and not head.has_status(call.statuses):
+        raise UnchangedMismatch(f"{head.execution_id} is {head.display_status} now", execution_id=head.execution_id)
 
 
 def cancel_children(view: View, call: c.CancelChildren, tx: TxContext) -> Change:

@@ -16,6 +16,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.idempotency import first_event, read_input
 from loom.kernel.rules.sizes import check_payload_size
+from loom.kernel.rules.tags import write_tags
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import digest_of, recreated_incarnation
 from loom.kernel.store.flow_control import check_gate, place_child
@@ -199,14 +200,18 @@ def record_start(
     reason: str = "started",
     schedule: dict[str, Any] | None = None,
     follows: dict[str, Any] | None = None,
+    tags: tuple[str, ...] = (),
 ) -> None:
     """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
 
     `schedule`: the `name` of the schedule that has started the chain, the `time`, and its zone's `offset_s`. Under
     replay rules 7 it may also have the `zone` with its `rules`, and `expires_at`, the last moment to get a worker.
     `follows`: the `execution` that a replacement waits for, and its own `delay_ms`.
+    `tags`: for a next link, those of the chain's start. It gets its meta from the link before.
     """
     head = changes.head
+    if not isinstance(call, c.ContinueAsNew):
+        write_tags(changes, tags := call.tags)
     payload = {
         "workflow": head.workflow,
         "code_version": head.code_version,
@@ -217,6 +222,7 @@ def record_start(
         **({"schedule": schedule} if schedule else {}),
         **({"follows": follows} if follows else {}),
         **encode_trace_length(changes.tx.trace_length),
+        **({"tags": tags} if tags else {}),
     }
     changes.add(EventKind.EXECUTION_STARTED, encode(payload), types=call.types)
     changes.hint_runnable(reason)

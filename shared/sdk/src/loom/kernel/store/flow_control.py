@@ -6,6 +6,7 @@ heads. Every other write leaves a *change*, which names the group. No limit reli
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple, Protocol
@@ -61,6 +62,11 @@ class Capacity:
         if self.running is not None and self.running_taken >= self.running:
             return "running"
         return "open" if is_new and self.open is not None and self.open_taken >= self.open else None
+
+    def count_admitted(self, *, new: int, begun: int) -> int:
+        """Return how many of these waiting executions could be claimed at once."""
+        count = begun + (new if self.open is None else min(new, max(0, self.open - self.open_taken)))
+        return count if self.running is None else min(count, max(0, self.running - self.running_taken))
 
 
 def list_numbers(limit: c.GroupLimit | c.SetLimit | c.DeclaredLimit) -> dict[str, int]:
@@ -139,6 +145,14 @@ def track_of(head: Head) -> str:
     return f"{head.replay} {head.priority or 0} {flags} {head.workflow_key}"
 
 
+def add_tracks(counts: Iterable[tuple[str, bool, int]]) -> dict[tuple[str, bool], int]:
+    """Return the sums of the counts of tracks, by their group and `is_new`."""
+    sums: Counter[tuple[str, bool]] = Counter()
+    for group, new, count in counts:
+        sums[group, bool(new)] += count
+    return sums
+
+
 @dataclass(frozen=True, slots=True)
 class WriteLimits(Write):
     """Replace an operator's limits of `group`, or with None all that code declares for the queue.
@@ -212,6 +226,17 @@ class FlowControlView(Protocol):
 
     def list_limited(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[Waiter, ...]:
         """Return the limited ones among the `limit` executions that have waited longest."""
+
+    def count_queued(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[int, int, int]:
+        """Count the executions with a lease, those with an expired one, and up to `limit` plain ones that are due."""
+
+    def unheld_groups(self, queue_ref: QueueRef, now: Instant, limit: int) -> tuple[str, ...]:
+        """Return groups with a change, or with a lane that is ready or due. No other has anything to claim."""
+
+    def count_waiting(
+        self, queue_ref: QueueRef, groups: tuple[str, ...], now: Instant, limit: int
+    ) -> dict[tuple[str, bool], int]:
+        """Count the waiting executions that are due, by group and `is_new`. Count up to `limit` in each track."""
 
     def settled_lanes(self, heads: tuple[Head, ...]) -> dict[int, Instant | Literal["missing"] | None]:
         """Return by `row_id` the `due_at` of each waiting head's lane. Leave out those whose group has a change."""

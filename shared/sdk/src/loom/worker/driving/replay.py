@@ -330,6 +330,8 @@ class WorkflowInstance:
 
     def _begin(self, event: Event, payload: Any) -> None:
         self.context.advance_time(event.recorded_at)
+        if "tags" in payload:
+            self.context.board.start_tags = payload["tags"]
         if schedule := payload.get("schedule"):
             self.context.take_schedule(schedule)
         if is_too_late(self._claimed, schedule, self._claimed.status_at):

@@ -149,6 +149,8 @@ class BeginChild:
     group: str | None
     priority: int | None
     input_digest: str | None  # of the value, which a codec may turn into other bytes each time
+    tags: tuple[str, ...] = ()
+    label: str | None = None
 
     @property
     def digested(self) -> Any:
@@ -184,6 +186,7 @@ class BeginChild:
             group=self.group,
             priority=self.priority,
             input_digest=self.input_digest,
+            tags=self.tags,
         )
 
 

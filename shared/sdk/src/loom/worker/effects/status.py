@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from loom.client.status import encode_status
+from loom.client.tags import check_tags
 from loom.kernel.model.records import Meta, NewMeta
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import text_form
@@ -17,6 +19,7 @@ class StatusBoard:
     """The latest status and tags, and those that the store has. They are no events: a replay sets them again."""
 
     def __init__(self) -> None:
+        self.start_tags: Sequence[str] = ()  # the store has them, but a write of tags replaces all
         self._latest = NewMeta()
         self._stored = NewMeta()
 
@@ -35,13 +38,7 @@ class StatusBoard:
 
     def add_tags(self, *tags: str) -> None:
         """Add tags. Raises ValueError if one is malformed, or if there are too many."""
-        rule = next((rule for tag in tags if (rule := text_form(NewMeta, "tags").why_not(tag))), None)
-        if rule:
-            raise misuse(f"a tag {rule}")
-        together = tuple(dict.fromkeys((*(self._latest.tags or ()), *tags)))
-        if len(together) > _LIMITS.meta_tags:
-            raise misuse(f"{len(together)} tags, at most {_LIMITS.meta_tags}: put the others into the status")
-        self._set(tags=together)
+        self._set(tags=check_tags((*self.start_tags, *(self._latest.tags or ()), *tags)))
 
     def _set(self, **members: Any) -> None:
         latest = self._latest

@@ -15,7 +15,7 @@ from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import blocked_steps, map_progress, shelves
 from loom.worker.driving import defaults
 from loom.worker.effects.bugs import is_bug
-from loom.worker.effects.commands import FIRST_BRANCH, Command, Emit, RunStep
+from loom.worker.effects.commands import FIRST_BRANCH, BeginChild, Command, Emit, RunStep
 from loom.worker.labels import make_label, make_line
 
 
@@ -25,6 +25,8 @@ def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
     label, undoes = (_read_label(step, has_codec), step.undoes) if step else (None, None)
     kept = command.kept.id if command.kept and command.kept.child is None else None
     texts = {"label": label, "key": command.key, UNDOES: undoes, shelves.MEMBER: kept}
+    if isinstance(command.request, BeginChild) and command.request.label:
+        texts |= {"label": make_line(command.request.label), "child_key": command.request.key}
     given = {name: text for name, text in texts.items() if text}
     return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **more)
 

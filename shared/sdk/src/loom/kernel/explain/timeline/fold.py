@@ -58,6 +58,7 @@ class Timeline:
         self._open: dict[Key, int] = {}
         self._waits: set[Key] = set()
         self._tokens: dict[Key, Token] = {}  # under which the running attempts began
+        self._labels: dict[str, str] = {}  # of the children that are about to start, by key
         self._resumed_at = 0  # 0 while it is parked
 
     @property
@@ -78,6 +79,8 @@ class Timeline:
         command, type = _read_text(form, "command"), form.get("type")
         if type == "sleep":
             self._begin_timer(event, command, form.get("wake_at"))
+        elif type == "child" and "child_key" in form:
+            self._labels[_read_text(form, "child_key")] = _cut(_read_text(form, "label"))
         elif type not in _UNSEEN:
             label = form.get("label")
             row = _make_step(event, form, label=_cut(label) if isinstance(label, str) else "")
@@ -250,6 +253,7 @@ class Timeline:
                 step, event, replace(self._rows[self._open[step]], child=child, note=note, state="running")
             )
         row = make_child(key, child, form.get("workflow"), event.recorded_at)
+        row = replace(row, label=self._labels.pop(key, "") or row.label)
         self._begin(("child", key), replace(row, seqs=(event.seq,), note="kept in a rerun" if "kept" in form else ""))
         self.children[key] = self._open["child", key]
 

@@ -1,0 +1,181 @@
+"""Cancels of all executions that match the filters of a list. A preview names them, and only those are cancelled."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import groupby
+from typing import get_args
+
+from loom.client.lists import STORED, read_page
+from loom.clock import Duration, ms_of
+from loom.errors import (
+    Deleted,
+    Gone,
+    IllegalTransition,
+    Invalid,
+    NotFound,
+    ResumeContended,
+    UnchangedMismatch,
+)
+from loom.ids import Chain, ExecutionId, Instant, Namespace, lenient_dataclass
+from loom.kernel import calls as c
+from loom.kernel.calls.end import OpenStatus
+from loom.kernel.model.heads import Head
+from loom.stores.event_store import EventStore
+
+PAGE = 500
+AT_ONCE = 16  # cancels; more would crowd out the calls of workers
+SEARCHES_MAX = 4  # one for all matches, and the others for the runs that have begun during the search before
+OPEN: tuple[OpenStatus, ...] = get_args(OpenStatus)
+
+_NARROWING = ("workflow", "id_prefix", "tags", "group", "started_since", "started_before", "parent")
+
+
+@lenient_dataclass
+class CancelMatch:
+    """An execution in a `CancelPreview`, with the `status` that it had then."""
+
+    execution_id: ExecutionId
+    chain: Chain
+    workflow: str
+    status: str
+
+
+@lenient_dataclass
+class CancelPlan:
+    """The executions to cancel, parents first. With `statuses`, each only while it has one of them."""
+
+    namespace: Namespace
+    statuses: tuple[OpenStatus, ...]
+    cancels: tuple[CancelMatch, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CancelReport:
+    """The outcome of `CancelPreview.apply`. `cancelled`: the ids of those that have ended or are cleaning up.
+
+    The others have the reason by id. `left`: they had ended or changed their status. `failed`: try these again.
+    """
+
+    cancelled: list[str] = field(default_factory=list)
+    left: dict[str, str] = field(default_factory=dict)
+    failed: dict[str, str] = field(default_factory=dict)
+
+
+class CancelPreview:
+    """The executions that `Client.preview_cancel` has found. Nothing has changed until you call `apply`."""
+
+    def __init__(self, store: EventStore, plan: CancelPlan) -> None:
+        self._store = store
+        self._plan = plan
+
+    @property
+    def matches(self) -> tuple[CancelMatch, ...]:
+        """The executions, each with its `execution_id`, `workflow` and `status`."""
+        return self._plan.cancels
+
+    async def apply(self, *, reason: str | None = None, deadline: Duration | None = None) -> CancelReport:
+        """Cancel these executions and no others: `report = await preview.apply(reason="account closed")`.
+
+        The arguments are those of `Client.cancel`. After an error, such as an outage, you can call it again.
+        """
+        return await apply_cancels(self._store, self._plan, reason, ms_of(deadline))
+
+
+async def plan_cancels(
+    store: EventStore, call: c.ListExecutions, statuses: Iterable[str] | None, cause: str | None
+) -> CancelPlan:
+    """Find the matches that haven't ended. Raises Invalid without a filter, and for an empty one."""
+    wanted = _read_statuses(statuses)
+    _check_filters({name: getattr(call, name) for name in _NARROWING} | {"cause": cause, "statuses": wanted})
+    call = replace(call, statuses=tuple(sorted({STORED[name] for name in wanted or OPEN})), limit=PAGE)
+    found = {
+        head.chain: CancelMatch(
+            execution_id=head.execution_id, chain=head.chain, workflow=head.workflow, status=head.display_status
+        )
+        async for head in _search(store, replace(call, blocked=wanted == ("blocked",)), cause)
+        if head.has_status(wanted or OPEN)
+    }
+    oldest_first = reversed(found.values())
+    cancels = tuple(sorted(oldest_first, key=_depth_of))
+    return CancelPlan(namespace=call.namespace, statuses=wanted or (("blocked",) if cause else ()), cancels=cancels)
+
+
+def _read_statuses(statuses: Iterable[str] | None) -> tuple[OpenStatus, ...]:
+    if statuses is None:
+        return ()
+    given = {statuses} if isinstance(statuses, str) else set(statuses)
+    if not given or not given <= set(OPEN):
+        raise Invalid(f"only executions that haven't ended can be cancelled: choose among {', '.join(OPEN)}")
+    return tuple(name for name in OPEN if name in given)
+
+
+def _check_filters(filters: dict[str, object]) -> None:
+    """An empty text usually comes from a variable that wasn't set."""
+    if empty := [name for name, value in filters.items() if value == ""]:
+        raise Invalid(f"the filter {empty[0]} is empty: give it a value, or leave it out")
+    if all(value in (None, ()) for value in filters.values()):
+        raise Invalid("without a filter, all executions would be cancelled: pass one, such as a tag or a status")
+
+
+async def _search(store: EventStore, call: c.ListExecutions, cause: str | None) -> AsyncIterator[Head]:
+    """Yield the matches, some twice. A chain that continues as new between two pages moves to the top of the list."""
+    for search in range(SEARCHES_MAX):
+        began_at, pages, cursor = (await store.ask(c.ReadStore())).now or 0, 0, None
+        while cursor is not None or not pages:
+            page = await read_page(store, replace(call, cursor=cursor), cause)
+            for head in page.items:
+                if not search or head.link > 1:
+                    yield head
+            pages, cursor = pages + 1, page.cursor
+        if pages == 1 or cause is not None:
+            return
+        call = replace(call, started_since=Instant(max(began_at, call.started_since or 0)))
+
+
+def _depth_of(match: CancelMatch) -> int:
+    return match.execution_id.count("~c")
+
+
+async def apply_cancels(
+    store: EventStore,
+    plan: CancelPlan,
+    reason: str | None,
+    deadline_ms: int | None,
+    show_progress: Callable[[int], object] = lambda done: None,
+) -> CancelReport:
+    """Cancel the executions of the plan. Raises the errors that further ones would get, too."""
+    report = CancelReport()
+
+    async def cancel(match: CancelMatch) -> None:
+        call = c.Cancel(
+            namespace=plan.namespace,
+            execution_id=ExecutionId(match.execution_id.removesuffix(f"~{int(match.chain)}")),  # of a replacement
+            chain=match.chain,
+            reason=reason,
+            deadline_ms=deadline_ms,
+            statuses=plan.statuses,
+        )
+        try:
+            await store.ask(call)
+            report.cancelled.append(match.execution_id)
+        except (IllegalTransition, UnchangedMismatch, Gone, Deleted, NotFound) as error:
+            report.left[match.execution_id] = error.detail
+        except ResumeContended as error:
+            report.failed[match.execution_id] = error.detail
+
+    for portion in _split(plan.cancels):
+        show_progress(len(report.cancelled) + len(report.left) + len(report.failed))
+        for error in await asyncio.gather(*map(cancel, portion), return_exceptions=True):
+            if error is not None:
+                raise error
+    return report
+
+
+def _split(matches: Sequence[CancelMatch]) -> Iterator[Sequence[CancelMatch]]:
+    """Yield the matches to cancel at once. A parent comes first, or it would go on with its child's error."""
+    for _, alike in groupby(matches, _depth_of):
+        level = list(alike)
+        yield from (level[first : first + AT_ONCE] for first in range(0, len(level), AT_ONCE))

@@ -1,0 +1,27 @@
+"""The tags of a start. The meta has them for lists, and the first event for workers, which add the workflow's own."""
+
+from __future__ import annotations
+
+from loom.errors import FleetBehind
+from loom.kernel.model.gates import REPLAY_7
+from loom.kernel.model.raw_json import NULL
+from loom.kernel.model.records import Meta, NewMeta
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.sizes import check_meta_size
+from loom.kernel.store.change import WriteMeta
+
+
+def write_tags(changes: ChangeBuilder, tags: tuple[str, ...]) -> None:
+    """Give a new head its first meta, if it has tags.
+
+    Raises TooLarge for too many. Raises FleetBehind if older workers may claim it, whose `ctx.tag` would erase them.
+    """
+    if not tags:
+        return
+    head = changes.head
+    check_meta_size(NewMeta(tags=tags), changes.tx.limits)
+    if head.replay < 7:
+        raise FleetBehind(
+            f"tags at a start need the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on"
+        )
+    changes.write(WriteMeta(head.row_id, Meta(version=1, meta=NULL, tags=tuple(dict.fromkeys(tags)), fence=head.token)))
