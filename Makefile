@@ -66,7 +66,7 @@ pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
 LONG := test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions chart agents laws conformance \
-        access boot-storm failover frozen limits asks killpoints neighbours upgrade fuzz soak storm
+        access boot-storm failover frozen limits asks killpoints receipts neighbours upgrade fuzz soak storm
 
 # How long `make laws` runs the simulation.
 MINUTES       ?= 15
@@ -77,10 +77,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints neighbours invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints receipts neighbours invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dist dumps failover fuzz jaeger limits record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -299,6 +299,9 @@ asks: $(STAMP) ## Kill workers and servers among 1,000 requests, and race decide
 
 killpoints: $(STAMP) ## Kill a worker before and after each write of a workflow, and list the repeated effects
 	@$(BIN)/python -m tools.drills.killpoints
+
+receipts: $(STAMP) ## Kill and freeze workers around the commits of 1,000 steps with a transaction, and count the rows
+	@$(BIN)/python -m tools.drills.receipts $(or $(ARGS),1000)
 
 neighbours: $(STAMP) ## Check that executions that kill or block their worker don't harm others
 	@$(BIN)/python -m tools.drills.neighbours

@@ -27,6 +27,7 @@ NAMED = {
     "loom.clock": ("ManualClock",),
     "loom.django": ("setup",),
     "loom.hooks": ("around_steps",),
+    "loom.receipts": ("Pruned", "declare_table", "prune"),
     "loom.worker.approvals": ("Decided",),
     "loom.worker.warm": ("Warm",),
     "loom.stores.event_store": ("EventStore",),

@@ -4,12 +4,20 @@ import loom
 from tests.repo.typed.page import Order, charge, order, quote, warehouse
 
 
+@loom.step(transaction=lambda: None)
+async def debit(connection: object, account: str, cents: int) -> int:
+    """Callers don't pass the connection."""
+    return cents
+
+
 async def make_mistakes(ctx: loom.Context, client: loom.Client, cart: Order) -> None:
-    """Make ten mistakes. Nothing runs this function."""
+    """Make one mistake in each line. Nothing runs this function."""
     await charge(17)  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
     await charge(cart, timeout=5)  # type: ignore[call-arg]  # pyright: ignore[reportCallIssue]
     await charge.options(retries=3)(cart)  # type: ignore[call-arg]  # pyright: ignore[reportCallIssue]
     await warehouse.reserve("loom", count="2")  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
+    await debit(None, "ada", 5)  # type: ignore[call-arg, arg-type]  # pyright: ignore[reportCallIssue]
+    (await debit("ada", 5)).upper()  # type: ignore[attr-defined]  # pyright: ignore
     (await charge(cart)).cents  # type: ignore[attr-defined]  # pyright: ignore
     await ctx.run_child(quote, 17)  # type: ignore[call-overload]  # pyright: ignore
     await ctx.start_child(quote, "loom", key="quote")  # type: ignore[call-arg]  # pyright: ignore

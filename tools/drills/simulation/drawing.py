@@ -82,6 +82,7 @@ class _Author:
             short_logs=self._short_logs,
             embedded=self._chance(0.25),
             routed=Random(f"routed {self._seed}").choices(["", "always", "even", "odd"], [17, 1, 1, 1])[0],
+            transactions=Random(f"transactions {self._seed}").random() < 0.12,
             seed=self._seed,
         )
 

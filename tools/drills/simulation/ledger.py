@@ -165,6 +165,13 @@ class Applied(Entry):
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)
+class Committed(Applied):
+    """An attempt of this run has committed its transaction. No key has kept it from doing so."""
+
+    run: Run
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
 class Recorded(Entry):
     """The store has written the start of a step, or with `is_result` its result."""
 

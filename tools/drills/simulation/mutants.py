@@ -23,6 +23,7 @@ from loom.worker.approvals import Approvals
 from loom.worker.driving.undos import Undos
 from loom.worker.effects.cancels import Cancels
 from loom.worker.running.key_samples import KeySamples
+from loom.worker.running.receipts import Receipts
 from loom_timers.sweep import OverdueParks
 from tests.fixtures.mutant import always_false, always_true, no_op
 from tests.fixtures.patches import Patch, combine, patch_decision, patch_function
@@ -98,6 +99,7 @@ MUTANTS = {
             }
         ),
     ),
+    "receipt that nobody closes": Mutant("commits_are_results", 63, patch_function("close", _leave_parked, Receipts)),
     "preview that keeps everything": Mutant(
         "previews_come_true", 2, _change_preview(lambda preview: {"kept": preview.kept + preview.again})
     ),

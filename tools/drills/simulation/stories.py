@@ -172,6 +172,7 @@ class Story:
     `old_rules`: the first order begins before the newest feature gate is on. `short_logs`: a map can overfill a log.
     `embedded`: each worker's process has services of its own. `routed`: after how many deploys, even or odd, the steps
     `ship` and `charge` and their undos have a queue.
+    `transactions`: each step commits with a receipt, unless steps are routed.
     """
 
     actions: tuple[Action, ...] = ()
@@ -184,4 +185,5 @@ class Story:
     short_logs: bool = False
     embedded: bool = False
     routed: Literal["", "always", "even", "odd"] = ""
+    transactions: bool = False
     seed: int = 0

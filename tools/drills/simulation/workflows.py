@@ -13,7 +13,8 @@ from loom.kernel.model.heads import Head
 from loom.worker.registry import Workflow
 from loom.worker.this_step import ThisStep
 from tools.drills.simulation import programs as p
-from tools.drills.simulation.ledger import Applied, Attempt, Diary, Ledger, family_of, is_within
+from tools.drills.simulation.database import Connection, Database
+from tools.drills.simulation.ledger import Applied, Attempt, Committed, Diary, Ledger, family_of, is_within
 from tools.drills.simulation.store import draw
 
 BATCH_S = 7
@@ -27,15 +28,17 @@ FAILURES = (loom.StepFailed, loom.ChildFailed, TimeoutError)
 class Shop:
     """The programs by their place, and a service that applies each idempotency key once.
 
-    `mended`: the families whose steps no longer have their trouble. `routed`: as in `Story`.
+    `mended`: the families whose steps no longer have their trouble. `routed`: as in `Story`. With a `database`, an
+    effect is a commit instead.
     """
 
     current: ClassVar[Shop]  # for the steps with a queue, which can't be methods
 
-    def __init__(self, ledger: Ledger, routed: str = "") -> None:
+    def __init__(self, ledger: Ledger, routed: str = "", database: Database | None = None) -> None:
         Shop.current = self
         self.routed = routed
         self.ledger = ledger
+        self._database = database
         self.programs: dict[str, p.Body] = {}
         self.mended: set[str] = set()
         self._keys: set[str] = set()
@@ -64,11 +67,18 @@ class Shop:
                 return run.head
         return caller
 
-    async def serve(self, job: dict[str, Any]) -> str:
+    def make_step(self, method: Any, **options: Any) -> Any:
+        """Return the step for `serve` or `undo`."""
+        if self._database is None:
+            return loom.step(**options)(method)
+        function = _undo_in_transaction if method == self.undo else _serve_in_transaction
+        return loom.step(transaction=self._database.connect, **{"name": "undo", **options})(function)
+
+    async def serve(self, job: dict[str, Any], connection: Connection | None = None) -> str:
         """Have an effect at the end of the step, and return a receipt for it. `job` has members of `Attempt`."""
         step = loom.this_step()
         takes, trouble = job.pop("takes"), job.pop("trouble")
-        head = self._locate_runner(step)
+        head, run = self._locate_runner(step), self.ledger.list_runs(step.execution_id)[-1]
         job["is_stale"] = head.ended or head.token > step.fence
         attempt = Attempt(execution_id=step.execution_id, name=step.name, key=step.idempotency_key, **job)
         self.ledger.add(attempt)
@@ -78,17 +88,29 @@ class Shop:
             raise loom.Fatal("declined")
         if is_troubled and trouble in ("down", "bug"):
             raise ConnectionError("no response") if trouble == "down" else TypeError("a bug")
+        is_lost = (is_troubled and trouble == "lost") or (trouble == "flaky" and step.attempt == 1)
+        if connection is not None:
+            connection.write(lambda: self.ledger.add(Committed(attempt=attempt, run=run)), loses_response=is_lost)
+            return attempt.receipt
         if attempt.key not in self._keys:
             self._keys.add(attempt.key)
             self.ledger.add(Applied(attempt=attempt))
-        if (is_troubled and trouble == "lost") or (trouble == "flaky" and step.attempt == 1):
+        if is_lost:
             raise TimeoutError
         return attempt.receipt
 
-    async def undo(self, job: dict[str, Any], receipt: str) -> str:
+    async def undo(self, job: dict[str, Any], receipt: str, connection: Connection | None = None) -> str:
         """Undo the effect that has this receipt."""
         changes = {"what": f"{job['what']}/undo", "takes": 1, "trouble": job["undo"], "undo": None, "undoes": receipt}
-        return await self.serve(job | changes)
+        return await self.serve(job | changes, connection)
+
+
+async def _serve_in_transaction(connection: Connection, job: dict[str, Any]) -> str:
+    return await Shop.current.serve(job, connection)
+
+
+async def _undo_in_transaction(connection: Connection, job: dict[str, Any], receipt: str) -> str:
+    return await Shop.current.undo(job, receipt, connection)
 
 
 async def _serve(job: dict[str, Any]) -> str:
@@ -146,8 +168,8 @@ class _Interpreter:
     def _step(self, step: p.Step, place: str, what: str = "", cleans: str | None = None) -> Awaitable[str]:
         what = what or place
         rate = RATE if step.rated else None
-        function = loom.step(name=step.name, label=what, rate=rate)(self._shop.serve)
-        undo = loom.step(label=f"{what}/undo", rate=rate)(self._shop.undo)
+        function = self._shop.make_step(self._shop.serve, name=step.name, label=what, rate=rate)
+        undo = self._shop.make_step(self._shop.undo, label=f"{what}/undo", rate=rate)
         if step.name in ROUTED and self._shop.routed in ("always", ("even", "odd")[self._deploys % 2]):
             function = ROUTED[step.name].options(label=what, rate=rate)
             undo = ROUTED["undo"].options(label=f"{what}/undo", rate=rate)

@@ -35,6 +35,7 @@ from loom_supervisor.app import build_service as build_supervisor
 from loom_supervisor.settings import SupervisorSettings
 from loom_timers.app import build_service as build_timers
 from loom_timers.settings import TimersSettings
+from tools.drills.simulation.database import Database
 from tools.drills.simulation.ledger import Crashed, Ledger, read_time
 from tools.drills.simulation.store import Link, WatchedStore, draw
 from tools.drills.simulation.stories import KillWorker, Story
@@ -54,7 +55,7 @@ class World:
         self.timers = MemoryTimerStore(LoopClock())
         self.codec = {"": None, "keyed": Keys(), "nonce": KeysWithNonces()}[story.codec]
         self.client = loom.Client(Link(self.store, story), codec=self.codec)
-        self.shop = Shop(ledger, story.routed)
+        self.shop = Shop(ledger, story.routed, Database() if story.transactions and not story.routed else None)
         self._bus = LossyBus(story)
         self._deploys = 0
         self._processes = count()

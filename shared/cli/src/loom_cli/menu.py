@@ -27,6 +27,7 @@ from loom_cli.commands import (
     pin,
     policy,
     queues,
+    receipts,
     restore,
     result,
     resume,
@@ -84,7 +85,14 @@ MENU: dict[str, tuple[Command, ...]] = {
         trace.COMMAND,
     ),
     "Control what starts when": (schedule.COMMAND, queues.COMMAND, limit.COMMAND, outbox.COMMAND),
-    "Keep and delete executions": (policy.COMMAND, pin.COMMAND, unpin.COMMAND, archive.COMMAND, delete.COMMAND),
+    "Keep and delete executions": (
+        policy.COMMAND,
+        pin.COMMAND,
+        unpin.COMMAND,
+        archive.COMMAND,
+        delete.COMMAND,
+        receipts.COMMAND,
+    ),
     "Operate an installation": (
         doctor.COMMAND,
         key.COMMAND,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from loom.kernel.model.events import EventKind
-from tools.drills.simulation.ledger import Answered, Attempt, Ledger, Recorded, Reran, family_of
+from tools.drills.simulation.ledger import Answered, Attempt, Committed, Ledger, Recorded, Reran, family_of
 from tools.drills.simulation.trials import Trial
 
 
@@ -40,7 +40,19 @@ def results_are_their_own(trial: Trial) -> Iterator[str]:
                 yield f"{run.id} asked for {what}, and got the result of {result}"
 
 
-LAWS = (never_twice, attempts_share_their_key, effects_have_their_own_key, results_are_their_own)
+def commits_are_results(trial: Trial) -> Iterator[str]:
+    """A step commits its transaction once at most. Its run doesn't end without that result, unless it is cut short."""
+    keys: set[str] = set()
+    for commit in trial.ledger.select(Committed):
+        attempt, run = commit.attempt, commit.run
+        if attempt.key in keys:
+            yield f"{attempt.name} {attempt.what} has committed twice with the key {attempt.key}"
+        keys.add(attempt.key)
+        if run.head.ended and not run.was_cut_short and attempt.what not in run.read_results():
+            yield f"{attempt.name} {attempt.what} has committed, but {run.id} has ended without its result"
+
+
+LAWS = (never_twice, attempts_share_their_key, effects_have_their_own_key, results_are_their_own, commits_are_results)
 
 
 def _pair_attempts(ledger: Ledger) -> Iterator[tuple[Attempt, Attempt, bool]]:

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from loom.kernel.model.events import EventKind
-from tools.drills.simulation.ledger import Accepted, Attempt, Ledger, Recorded, Reran
+from tools.drills.simulation.ledger import Accepted, Attempt, Committed, Ledger, Recorded, Reran
 from tools.drills.simulation.trials import Trial
 
 OPTIONS = ("workflow", "code_version", "queue", "subject", "group", "priority")
@@ -87,7 +87,11 @@ def handled_failures_rest(trial: Trial) -> Iterator[str]:
 
 
 def readers_see_each_result_once(trial: Trial) -> Iterator[str]:
-    """A reader of all runs gets each recorded result once, although reruns copy them."""
+    """A reader of all runs gets each recorded result once, although reruns copy them.
+
+    A step at which the operator starts a rerun keeps its key, so one with a transaction records its result again.
+    """
+    starts = sum(each.is_explicit for each in trial.ledger.select(Reran)) if trial.ledger.select(Committed) else 0
     for execution_id, events in trial.reports.histories.items():
         results = Counter(
             event.payload["result"]
@@ -97,7 +101,7 @@ def readers_see_each_result_once(trial: Trial) -> Iterator[str]:
             and "kept" not in event.payload
         )
         for receipt, times in results.items():
-            if times > sum(each.receipt == receipt for each in trial.ledger.select(Attempt)) > 0:
+            if times - starts > sum(each.receipt == receipt for each in trial.ledger.select(Attempt)) > 0:
                 yield f"the events of {execution_id} have the result {receipt} {times} times"
 
 

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import inspect
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Coroutine
 from importlib import import_module
-from typing import Any, Protocol
+from typing import Any, Protocol, TypeVar, cast
 
 from loom.outbox.table import Row
+
+A = TypeVar("A")
 
 _INSERT = """INSERT INTO loom_outbox (namespace, execution_id, kind, call, large_values, traceparent)
 VALUES ({}, {}, {}, {}, {}, {})"""
@@ -36,18 +38,32 @@ def insert_row(connection: Any, row: Row, objection: Objection) -> Awaitable[obj
             f"the outbox can't write through a {kind.__name__}, because that would bypass your transaction: "
             "pass the connection or session that has the transaction"
         )
-    for base in kind.__mro__:
-        if insert := _BY_PACKAGE.get(base.__module__.partition(".")[0]):
-            inserting = insert(connection, row, objection)
-            return inserting if inspect.isawaitable(inserting) else None
+    if package := locate_package(connection):
+        inserting = _BY_PACKAGE[package](connection, row, objection)
+        return inserting if inspect.isawaitable(inserting) else None
     raise TypeError(
         f"the outbox can't write through a {kind.__name__}: pass a connection of asyncpg, psycopg, psycopg2 or "
         "Django, or a session or connection of SQLAlchemy, as the first argument"
     )
 
 
+def locate_package(given: object) -> str | None:
+    """Return the driver to which an object belongs, or None."""
+    packages = (base.__module__.partition(".")[0] for base in given.__class__.__mro__)
+    return next((package for package in packages if package in _BY_PACKAGE), None)
+
+
+def finish(work: Coroutine[Any, Any, A]) -> A:
+    """Run a coroutine that waits for nothing. A loop on another thread would leave Django's transaction."""
+    try:
+        work.send(None)
+    except StopIteration as done:
+        return cast(A, done.value)
+    raise AssertionError("work for a sync driver must not wait")
+
+
 async def _through_asyncpg(connection: Any, row: Row, objection: Objection) -> None:
-    if not _has_begun(connection):
+    if not has_begun(connection):
         objection("make the call inside `async with connection.transaction()`, on the same connection")
     await connection.execute(_NUMBERED, *row)
 
@@ -73,7 +89,7 @@ def _through_psycopg2(given: Any, row: Row, objection: Objection) -> None:
 
 
 def _through_django(connection: Any, row: Row, objection: Objection) -> None:
-    if connection.get_autocommit() and not _has_begun(connection.connection):
+    if connection.get_autocommit() and not has_begun(connection.connection):
         objection(
             f"this connection is django.db.connections[{connection.alias!r}], "
             "so pass that of the alias in your `transaction.atomic(using=...)`"
@@ -90,20 +106,20 @@ def _through_sqlalchemy(given: Any, row: Row, objection: Objection) -> object:
     insert = import_module("sqlalchemy").text(_NAMED)
     connection = session.connection(bind_arguments={"clause": insert}) if hasattr(session, "get_bind") else session
     pooled = connection.connection
-    if _has_autocommit(pooled.dbapi_connection) and not _has_begun(pooled.driver_connection):
+    if _has_autocommit(pooled.dbapi_connection) and not has_begun(pooled.driver_connection):
         objection("use a connection without the isolation level AUTOCOMMIT, on which even `begin()` begins nothing")
     return session.execute(insert, row._asdict())
 
 
 def _commits_at_once(connection: Any) -> bool:
-    return _has_autocommit(connection) and not _has_begun(connection)
+    return _has_autocommit(connection) and not has_begun(connection)
 
 
 def _has_autocommit(connection: Any) -> bool:
     return getattr(connection, "autocommit", False) is True
 
 
-def _has_begun(connection: Any) -> bool:
+def has_begun(connection: Any) -> bool:
     """Return whether the server has an open transaction for a connection of asyncpg, psycopg or psycopg2."""
     if hasattr(connection, "is_in_transaction"):
         return bool(connection.is_in_transaction())

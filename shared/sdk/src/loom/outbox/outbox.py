@@ -17,7 +17,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.large_values import Reference
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import check_wellformed
-from loom.outbox.drivers import AsyncConnection, insert_row
+from loom.outbox.drivers import AsyncConnection, finish, insert_row
 from loom.outbox.relay import Pool, Relay
 from loom.outbox.table import Entry, declare_table
 
@@ -144,7 +144,7 @@ class Outbox:
     ) -> Awaitable[str] | str:
         namespace, codec, large = self._client.namespace, self._client.codec, _LargeValues()
         outgoing = Outgoing(namespace, Converter(has_codec=codec is not None), Values(large.keep, namespace, codec))
-        call = _finish(build(outgoing))
+        call = finish(build(outgoing))
         check_wellformed(call, Limits())
         inserting = insert_row(connection, Entry(call, tuple(large.kept)).encode(), partial(self._object, call))
         return call.execution_id if inserting is None else _return_after(inserting, call.execution_id)
@@ -171,15 +171,6 @@ class _LargeValues:
             raise TypeError("the outbox can't look up whose key a message needs: pass the receiver's `subject`")
         self.kept.append(call.data)
         return cast(A, c.ValueStored(payload=Reference(digest=call.digest, size=len(call.data)).payload))
-
-
-def _finish(building: Coroutine[Any, Any, A]) -> A:
-    """Run a coroutine that waits for nothing. A loop on another thread would leave Django's transaction."""
-    try:
-        building.send(None)
-    except StopIteration as done:
-        return cast(A, done.value)
-    raise AssertionError("building a call must not wait")
 
 
 async def _return_after(inserting: Awaitable[object], execution_id: str) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import secrets
 from contextlib import suppress
 from random import Random
 from typing import Any, Self
@@ -42,6 +43,7 @@ class Loom:
         self._workers: dict[Worker, asyncio.Task[None]] = {}
         self._beside: dict[Worker, list[Worker]] = {}  # those for the queues of its steps
         self._crashes: list[CrashingStore] = []
+        self._receipt_salt = f" {secrets.token_hex(8)}"  # the database may have the receipts of earlier tests
 
     async def __aenter__(self) -> Self:
         loop = asyncio.get_running_loop()
@@ -90,6 +92,7 @@ class Loom:
     def _start(self, client: Client, work: list[Work], options: dict[str, Any]) -> Worker:
         worker = Worker(client, work, **{"idle_ms": 10, "rng": Random(3), "warm": _AGELESS, **options})
         worker.cache = CheckedCache(worker.cache.limits, self.memory, options.get("codec") or client.codec)
+        worker._receipt_salt = self._receipt_salt
         self._workers[worker] = asyncio.create_task(worker.run())
         return worker
 

@@ -129,6 +129,7 @@ class Worker:
         self._name = WorkerName(name) if name else None
         self.owner = f"{name or 'worker'}-{secrets.token_hex(8)}"  # differs for each start of the process
         self.cache = WarmCache(warm)
+        self._receipt_salt = ""
         self._gates = Gates(self._store)
         self._declaration = Declaration(self._store, self._namespace, self._queue, self._workflows.values())
         self._runs: dict[asyncio.Task[None], Run] = {}
@@ -225,6 +226,7 @@ class Worker:
             codec=self._codec,
             retry=self._retry,
             tries_alone=tries_alone,
+            receipt_salt=self._receipt_salt,
         )
 
     async def _work(self, runtime: WorkerRuntime) -> None:

@@ -13,6 +13,8 @@ from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar
 from loom.client.payloads.annotations import read_result_type
 from loom.clock import Duration, ms_left, ms_of
 from loom.hooks import HOOKS
+from loom.misuse import misuse
+from loom.outbox.transactions import check_source
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.labels import Label, check_label
 from loom.worker.rates import Rate, read_rate
@@ -20,6 +22,7 @@ from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read
 from loom.worker.routing import check_queue
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
+from loom.worker.transactions import in_transaction
 from loom.worker.undos import why_unfit
 
 P = ParamSpec("P")
@@ -59,15 +62,17 @@ class Step(Generic[P, R, T]):
         label: Label | None = None,
         queue: str | None = None,
         non_retryable: tuple[type[BaseException], ...] = (),  # in addition to those of whichever policy applies
+        transaction: object = None,
     ) -> None:
-        functools.update_wrapper(self, function)
+        functools.update_wrapper(self, function if transaction is None else in_transaction(function, transaction))
+        self.has_transaction = transaction is not None
         self.name = name
         self.label = check_label(label)
         self.retry = read_retry(retry)
         self.timeout_ms = ms_of(timeout)
         self.rate = read_rate(rate)
         self.undo: Step[..., Any, Any] | None = None
-        self.queue = None if queue is None else check_queue(queue, name, function)
+        self.queue = None if queue is None else self._check_queue(queue)
         self._non_retryable = non_retryable
         self._defined: Step[..., Any, Any] | None = None  # in a copy that `options` has made
 
@@ -106,7 +111,7 @@ class Step(Generic[P, R, T]):
         step._defined = self._defined or self
         step.label = check_label(label) or self.label
         if queue is not _UNCHANGED:
-            step.queue = check_queue(queue, self.name, self.plain)
+            step.queue = self._check_queue(queue)
         if retry is not _UNCHANGED:
             step.retry = read_retry(retry)
         if timeout is not _UNCHANGED:
@@ -116,6 +121,14 @@ class Step(Generic[P, R, T]):
         if undo is not _UNCHANGED:
             step.undo = None if undo is None else self._check_undo(undo)
         return step
+
+    def _check_queue(self, queue: str | None) -> str | None:
+        """A receipt is fenced by the tokens of one log, but a rerun gives a step with a queue another."""
+        if queue is not None and self.has_transaction:
+            raise TypeError(
+                f"step {self.name} can't have both `queue` and `transaction`: call it from a child on that queue"
+            )
+        return check_queue(queue, self.name, self.plain)
 
     def _check_undo(self, undo: object) -> Step[..., Any, Any]:
         if not isinstance(undo, Step):
@@ -134,7 +147,13 @@ class Step(Generic[P, R, T]):
                 f"step {self.name} was called while a coroutine or generator is being closed, and nothing could record "
                 f"it: call it earlier, or call {self.name}.plain to run the function unrecorded"
             )
-        return _run_unrecorded(self, enter_call(self.name), args, kwargs)
+        view = enter_call(self.name)
+        if self.has_transaction and view.execution_id is not None:
+            raise misuse(
+                f"step {self.name} has a transaction, but inside another step it would commit again with each attempt "
+                f"of that: call it from the workflow function, or call {self.name}.plain to accept this"
+            )
+        return _run_unrecorded(self, view, args, kwargs)
 
     @overload
     def __get__(self, instance: None, owner: type, /) -> Self: ...
@@ -159,6 +178,17 @@ class StepDecorator(Protocol):
     def __call__(self, function: Callable[P, R], /) -> Step[P, R, R]: ...
 
 
+class TransactionDecorator(Protocol):
+    """The decorator that `@loom.step(transaction=..)` returns. Callers don't pass the first parameter."""
+
+    @overload
+    def __call__(
+        self, function: Callable[Concatenate[Any, P], Coroutine[Any, Any, R]], /
+    ) -> Step[P, R, Coroutine[Any, Any, R]]: ...
+    @overload
+    def __call__(self, function: Callable[Concatenate[Any, P], R], /) -> Step[P, R, R]: ...
+
+
 @overload
 def step(function: Callable[P, Coroutine[Any, Any, R]], /) -> Step[P, R, Coroutine[Any, Any, R]]: ...
 @overload
@@ -173,6 +203,16 @@ def step(
     label: Label | None = None,
     queue: str | None = None,
 ) -> StepDecorator: ...
+@overload
+def step(
+    *,
+    transaction: object,
+    name: str | None = None,
+    retry: Retry | None = DEFAULT_RETRY,
+    timeout: Duration | None = None,
+    rate: Rate | None = None,
+    label: Label | None = None,
+) -> TransactionDecorator: ...
 def step(
     function: Any = None,
     /,
@@ -183,6 +223,7 @@ def step(
     rate: Rate | None = None,
     label: Label | None = None,
     queue: str | None = None,
+    transaction: object = _UNCHANGED,
 ) -> Any:
     """Make a function with side effects a step, which a workflow function calls: `receipt = await charge(order)`.
 
@@ -198,12 +239,17 @@ def step(
       `lambda order: order.id`. You may change it at any time. A worker with a codec doesn't call the function
     - `queue`: the workers of this queue run the step, instead of the workflow's worker. Its arguments are then stored.
       Raises TypeError for a closure or a method
+    - `transaction`: a pool or an engine of your Postgres, or a function that returns one. The step gets a connection
+      as its first argument, which callers leave out. Its writes there commit with its result, and so exactly once
 
     A sync function runs in a thread. After a timeout that thread isn't stopped: it runs until the function returns.
     """
 
+    source = None if transaction is _UNCHANGED else check_source(transaction)
+
     def decorate(function: Callable[..., Any]) -> Step[..., Any, Any]:
-        return Step(function, name or function.__name__, retry, timeout, rate=rate, label=label, queue=queue)
+        own_name = name or function.__name__
+        return Step(function, own_name, retry, timeout, rate=rate, label=label, queue=queue, transaction=source)
 
     return decorate if function is None else decorate(function)
 

@@ -30,6 +30,7 @@ from loom.worker.step_calls.stragglers import guard_shutdown
 from loom.worker.step_calls.variables import make_step_variables
 from loom.worker.steps import Step, retry_of
 from loom.worker.this_step import Ending, ThisStep, as_this_step
+from loom.worker.transactions import TURN, Turn
 
 STRAGGLING_S = 5.0  # after it was cancelled, an async step keeps its place for this long
 CLEANUP_S = 60.0  # and its execution waits this much longer for its result, unless it has timed out
@@ -142,7 +143,7 @@ class Attempts:
         """True while a step runs that is cancelled, or began before a cancel request. A thread can't be stopped."""
         return bool(self._leaving or (self._unwanted and any(not running.has_left for running in self._unwanted)))
 
-    def launch(self, command: Command) -> None:
+    def launch(self, command: Command, turn: Turn | None = None) -> None:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
         assert isinstance(command.request, RunStep)
         own, request = self._credential, command.request
@@ -156,6 +157,8 @@ class Attempts:
             _reporter=Reporter(command.id, self._side.report),
         )
         retry, variables = retry_of(request.step, self._retry), make_step_variables(request.variables)
+        if turn is not None:
+            variables.run(TURN.set, turn)
         running = RunningAttempt(command, request, view, retry, variables)
         running.task = asyncio.create_task(self._run(running), name=command.id, context=variables)
         self._running[command.id] = running

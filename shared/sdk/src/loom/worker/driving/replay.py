@@ -26,6 +26,7 @@ from loom.worker.driving.blocked_steps import BlockedSteps
 from loom.worker.driving.causes import list_causes
 from loom.worker.driving.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.driving.leftovers import Leftovers
+from loom.worker.driving.receipts import OpenReceipts
 from loom.worker.driving.routed_steps import RoutedSteps
 from loom.worker.driving.shelves import Shelf
 from loom.worker.driving.undos import Undos
@@ -89,6 +90,7 @@ class WorkflowInstance:
         self.blocked_steps = BlockedSteps()
         self.undos = Undos(self.commands, self.context.now)
         self.shelf = Shelf()
+        self.receipts = OpenReceipts()
         self._leftovers = Leftovers(self.commands)
         self._result: Packed | None = None
         self.done = False  # the function has ended, and so have the children that it cancels and its tasks' cleanups
@@ -316,6 +318,8 @@ class WorkflowInstance:
         self.blocked_steps.release()
         self.undos.close()
         self.routed.open.clear()
+        if self.receipts.steps:
+            self.receipts.clear()
         self.commands.new.clear()
         self.context.forget_children()
         self.commands.context = self.loop.context = None
@@ -332,6 +336,7 @@ class WorkflowInstance:
         self.context.advance_time(event.recorded_at)
         if "tags" in payload:
             self.context.board.start_tags = payload["tags"]
+        self.receipts.started_at = event.recorded_at
         if schedule := payload.get("schedule"):
             self.context.take_schedule(schedule)
         if is_too_late(self._claimed, schedule, self._claimed.status_at):
@@ -380,6 +385,8 @@ class WorkflowInstance:
         command.tried_by = event.fence
         if isinstance(command.request, Sleep):
             command.wake_at = Instant(payload["wake_at"])
+        elif isinstance(command.request, RunStep) and command.request.step.has_transaction:
+            self.receipts.apply_start(command, event, payload)
 
     def _add_undo(self, step: str, id: str, event: Event) -> None:
         """Add an undo that an earlier owner has begun."""
@@ -398,6 +405,7 @@ class WorkflowInstance:
         command.held_by, command.lost_owners = None, 0
         self.blocked_steps.apply_retry(command, payload)
         self.routed.close(command)
+        self.receipts.apply_retry(command, event, payload)
 
     def _mark_delayed(self, event: Event, payload: Any) -> None:
         """Note the step's turn. Its rate isn't compared, so the code may have another one by now, or none."""
@@ -423,6 +431,8 @@ class WorkflowInstance:
             self.routed.close(command)
         if self._workflow.serves_step and isinstance(command.request, RunStep):
             self.step_end = event
+        if self.receipts.steps:
+            self.receipts.apply_end(command)
         if command.has_undo and not self.loop.is_detached:
             self._register_undo(command, event, payload)
         if event.kind == EventKind.STEP_FAILED:
@@ -587,6 +597,8 @@ class WorkflowInstance:
         self._parked = True
         self.context.maps.room.apply_park(payload)
         self.blocked_steps.apply_park(payload)
+        if self.receipts.steps:
+            self.receipts.apply_park(event, payload)
         self._left_over.clear()
         if event.seq <= self._copied:  # its timers and marks were those of another run
             return
@@ -620,6 +632,8 @@ class WorkflowInstance:
     def _deliver_resume(self, event: Event, payload: Any) -> None:
         self._parked = False
         self.blocked_steps.apply_resume(payload)
+        if self.receipts.steps:
+            self.receipts.apply_resume(event)
         if self._asked_at is not None:
             self._end_question(payload, event.recorded_at - self._asked_at)
         if payload.get("by") == "operator":

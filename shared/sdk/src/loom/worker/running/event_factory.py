@@ -13,7 +13,7 @@ from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import blocked_steps, map_progress, shelves
-from loom.worker.driving import defaults
+from loom.worker.driving import defaults, receipts
 from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, BeginChild, Command, Emit, RunStep
 from loom.worker.labels import make_label, make_line
@@ -117,6 +117,11 @@ def step_blocked(command: Command, attempt: int, error: BaseException, at: Insta
 def add_duration(event: NewEvent, ran_ms: int) -> NewEvent:
     """Add to the end of an attempt how long it ran. The time before that, it waited for a worker or a place."""
     return replace(event, payload=RawJson(f'{event.payload[:-1]},"ran_ms":{ran_ms}}}'))
+
+
+def add_doubt(event: NewEvent) -> NewEvent:
+    """Add to a failed attempt that the step's transaction may have committed, or still may."""
+    return replace(event, payload=RawJson(f'{event.payload[:-1]},"{receipts.IN_DOUBT}":true}}'))
 
 
 def cancel_heard(request: Sequence, at: Instant, *, is_idle: bool = False) -> NewEvent:

@@ -78,6 +78,7 @@ from loom.worker.running.missed_messages import report_unanswered, report_unread
 from loom.worker.running.open_waits import OpenWaits
 from loom.worker.running.other_executions import OtherExecutions
 from loom.worker.running.owned_log import EventRejected, OwnedLog, in_callback
+from loom.worker.running.receipts import InDoubt
 from loom.worker.running.routed_steps import Router, pass_on_end
 from loom.worker.running.run_trace import RunTrace
 from loom.worker.running.runtime import WorkerRuntime
@@ -158,6 +159,7 @@ class Run:
         )
         self._cancelled_steps = CancelledSteps(self._log, instance, self._attempts, self._now)
         self._undos = instance.undos
+        self._receipts = instance.receipts
         self._ends = StepEnds(self._log, self._instance, runtime, self._now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(self._log, self._ends, runtime.limits, self._now, claimed.head.queue)
         self._keeper = keeping.Keeper(self._log, self._instance.shelf, self._others, self._now)
@@ -226,7 +228,7 @@ class Run:
                 return await self._leave_to_deadline() or await self._check_crash_loop() or await self._advance()
             except (NonDeterminism, NotReplaySafe) as error:
                 return await self._leave_to_newer_code() or await self._block(error)
-            except (StepFailed, UnsupportedValue) as error:
+            except (StepFailed, UnsupportedValue, InDoubt) as error:
                 return await self._block_for(error)
             except Question as question:
                 return await self._block_to_ask(question)
@@ -320,6 +322,8 @@ class Run:
             for name in self._instance.context.patches.take_new():
                 await self._announcer.record_patch(name)
             if self._keeper.children and await self._keeper.take_due(is_cancelled=self._log.cancel_seq is not None):
+                continue
+            if self._receipts.unwanted and await self._give_up(self._receipts.unwanted):
                 continue
             if self._instance.done and not self._is_undoing:
                 if result := await self._settle():
@@ -448,9 +452,10 @@ class Run:
                 self._pauses.add(command.retry_at, command)
             case RunStep() if command.request.step.queue is not None:
                 self._router.unstarted.append(command)
-            case RunStep():
+            case RunStep(step=step):
                 await self._catch_up()
-                self._attempts.launch(command)
+                turn = self._ends.receipts.begin_attempt(command) if step.has_transaction else None
+                self._attempts.launch(command, turn)
             case Sleep() if self._is_over(command):
                 await self._end_at_once(command, command.request)
             case AwaitBatch():
@@ -542,6 +547,19 @@ class Run:
             assert command.retry_at is not None, "only a step with another attempt is still open"
             self._pauses.add(command.retry_at, command)
             self._open_waits.mark_changed()
+
+    async def _give_up(self, steps: Iterable[Command], *, also_running: bool = False) -> bool:
+        """Record the end of these steps with a transaction, unless an attempt will. Return whether there were any.
+
+        A frozen worker could otherwise commit one after the workflow has gone on without it.
+        """
+        if self._attempts.ended and not also_running:
+            return False
+        running = set() if also_running else set(self._attempts.steps)
+        idle = [step for step in steps if step.id not in running]
+        for step in idle:
+            await self._ends.record_given_up(step)
+        return bool(idle)
 
     async def _consume(self) -> bool:
         """Pass a message, or the outcomes of children, to the waits that need them. Return whether there were any.
@@ -752,6 +770,8 @@ class Run:
             await self._wind_down()
             if self._routed.open and (result := await self._finish_routed(has_succeeded=has_succeeded)):
                 return result
+        if self._receipts.steps:
+            await self._give_up(self._receipts.steps, also_running=True)
         if self._undo(is_due=not has_succeeded):
             return None
         if self._instance.step_end is not None:

@@ -31,3 +31,4 @@ class WorkerRuntime:
     codec: Codec | None
     retry: Retry
     tries_alone: bool  # the worker can run a suspicious execution in a separate process
+    receipt_salt: str  # for the keys of receipts in tests, whose idempotency keys repeat

@@ -5,21 +5,27 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Callable
+from functools import cached_property, partial
+from typing import cast
 
 from loom.client.failures import RAISED_BY_USERS
+from loom.client.payloads.converter import Packed
 from loom.errors import Shredded, UnsupportedValue
 from loom.ids import Instant
-from loom.kernel.model.events import NewEvent
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.store import blocked_steps
 from loom.worker.driving.attempts import RunningAttempt
 from loom.worker.driving.rates import Delayed, Unanswered
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects import bugs
 from loom.worker.effects.bugs import outline_error
-from loom.worker.effects.commands import Command
+from loom.worker.effects.commands import Command, RunStep
 from loom.worker.effects.outcomes import check_size
 from loom.worker.running import event_factory
 from loom.worker.running.owned_log import OwnedLog
+from loom.worker.running.receipts import Receipts
 from loom.worker.running.runtime import WorkerRuntime
+from loom.worker.transactions import Committed
 
 logger = logging.getLogger("loom.worker.run")
 
@@ -43,11 +49,19 @@ class StepEnds:
         self._now = now
         self._blocks_on_bug = blocks_on_bug
 
+    @cached_property
+    def receipts(self) -> Receipts:
+        """The receipts of the steps with a transaction."""
+        return Receipts(
+            self._log, self._instance.receipts, self._runtime, partial(_pack, self._instance, self._runtime)
+        )
+
     async def record_attempt(self, running: RunningAttempt) -> bool:
         """Record the end of an attempt. Return False if the next owner must run it again instead."""
         await running.view.finish_reports()
         ran_ms = running.count_ms()
-        event = await self._event_for(running)
+        has_transaction = running.request.step.has_transaction
+        event = await (self._event_for_transaction(running) if has_transaction else self._event_for(running))
         if event is not None and running.has_begun:
             event = event_factory.add_duration(event, ran_ms)
         if event is None or not await self.record_end(running.command, event):
@@ -59,6 +73,10 @@ class StepEnds:
     async def record_failure(self, command: Command, error: BaseException) -> None:
         """Record that a command which has no attempts has failed."""
         await self.record_end(command, event_factory.step_failed(command, bugs.blame_arguments(error), self._now()))
+
+    async def record_given_up(self, step: Command) -> None:
+        """Record the end of a step with a transaction that gets no further attempt. Raises InDoubt."""
+        await self._log.record(await self._close(step, event_factory.step_cancelled(step, "cancel", self._now())))
 
     def locate_bug(self, error: object) -> BaseException | None:
         """Return the bug that blocks the execution if the workflow function ends with `error`, or None."""
@@ -118,6 +136,33 @@ class StepEnds:
         retry_at = running.plan_next(error, now, self._runtime.rng)
         return event_factory.step_retried(command, number, error, now, retry_at)
 
+    async def _event_for_transaction(self, running: RunningAttempt) -> NewEvent | None:
+        """Return the same for a step with a transaction, whose receipt has the last word. Raises InDoubt."""
+        if (step := running.command).ended:  # the run has given it up
+            return None
+        is_in_doubt = self.receipts.end_attempts(step)
+        if not running.task.cancelled() and running.task.exception() is None:
+            return await self._complete(step, cast(Committed, running.task.result()))
+        event = await self._event_for(running)
+        if event is None or event.kind == EventKind.EXECUTION_STEP_DELAYED:
+            return event
+        if event.kind == EventKind.STEP_RETRIED and blocked_steps.MEMBER not in event.payload.parse():
+            return event_factory.add_doubt(event) if is_in_doubt else event
+        return None if is_in_doubt and self._instance.loop.is_detached else await self._close(step, event)
+
+    async def _close(self, step: Command, failure: NewEvent) -> NewEvent:
+        """Return the event with the step's result if it has committed. Otherwise it never will: return `failure`."""
+        if committed := await self.receipts.close(step):
+            return await self._complete(step, committed)
+        if failure.kind == EventKind.STEP_FAILED:
+            self.receipts.forget(step)
+        return failure
+
+    async def _complete(self, step: Command, committed: Committed) -> NewEvent:
+        """An error here must not fail the step, so it ends the run. The next owner reads the receipt."""
+        self.receipts.forget(step)
+        return event_factory.step_completed(step, self._now(), await self._log.values.write_packed(committed.result))
+
     def _is_left_open(self, running: RunningAttempt, error: BaseException) -> bool:
         """Return whether the log must not get this failure, because the workflow function was stopped (loop rule 13).
 
@@ -139,12 +184,9 @@ class StepEnds:
 
         The step has had its effect, so the function would be wrong to react as it does to a failure.
         """
-        request = running.request
         try:
-            subject = f"the result of step {request.step.name}"
-            packed = self._instance.converter.pack(running.task.result(), subject, request.result_type)
-            packed = await self._log.values.write_packed(check_size(packed, self._runtime.limits.value_bytes))
-            return event_factory.step_completed(running.command, now, packed)
+            packed = _pack(self._instance, self._runtime, running.request, running.task.result())
+            return event_factory.step_completed(running.command, now, await self._log.values.write_packed(packed))
         except RAISED_BY_USERS as error:  # encoding may call user code
             self.raise_if_shredded(error)
             if self._is_left_open(running, error):
@@ -152,3 +194,9 @@ class StepEnds:
             if isinstance(error, UnsupportedValue) and self._blocks_on_bug and self._is_needed(running.command):
                 raise
             return event_factory.step_failed(running.command, error, now)
+
+
+def _pack(instance: WorkflowInstance, runtime: WorkerRuntime, request: RunStep, result: object) -> Packed:
+    """Return a step's result for the event log. Raises UnsupportedValue and ResultTooLarge."""
+    packed = instance.converter.pack(result, f"the result of step {request.step.name}", request.result_type)
+    return check_size(packed, runtime.limits.value_bytes)

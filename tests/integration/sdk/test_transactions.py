@@ -1,0 +1,758 @@
+"""Steps with a transaction on a real Postgres. A connection that stops at its commit stands for a frozen worker."""
+# ruff: noqa: D103 - workflows and fixtures are named by what they do
+
+import asyncio
+import threading
+import zlib
+from contextlib import asynccontextmanager, closing, suppress
+from decimal import Decimal
+from functools import partial
+from random import Random
+from types import SimpleNamespace
+
+import asyncpg
+import psycopg
+import psycopg2
+import psycopg2.extras
+import psycopg2.pool
+import pytest
+import sqlalchemy
+from alembic.autogenerate import produce_migrations, render_python_code
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from psycopg.rows import dict_row
+from sqlalchemy.ext.asyncio import async_sessionmaker, create_async_engine
+from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, scoped_session, sessionmaker
+
+import loom
+from loom import receipts
+from loom.clock import SystemClock
+from loom.kernel import calls as c
+from loom.stores.memory import MemoryEventStore
+from loom.testing import Loom, run_virtually
+from loom.testing.crashes import CrashingStore
+from loom.worker import transactions
+from loom.worker.driving.receipts import OpenReceipts
+from loom.worker.running import event_factory
+from loom.worker.running import receipts as closer
+from loom.worker.running.run import Run
+from tests.fixtures.documents import list_blocks
+from tests.fixtures.patches import patch_function
+from tests.fixtures.served_store import run_worker
+
+TABLES = "CREATE TABLE entries (id serial PRIMARY KEY, text text); CREATE TABLE accounts (name text, cents integer)"
+INSERT = "INSERT INTO entries (text) VALUES ('x') RETURNING id"
+QUICK = loom.Retry(3, initial=0)
+
+
+class Gate:
+    """Stops the first caller until it is opened."""
+
+    def __init__(self):
+        self.reached, self.opened = asyncio.Event(), asyncio.Event()
+
+    async def __call__(self):
+        if not self.reached.is_set():
+            self.reached.set()
+            await self.opened.wait()
+
+
+class Bank:
+    """An application's database, a store, and a step that inserts a row. Its points are passed around the commit."""
+
+    def __init__(self, url, pool):
+        self.url, self.pool = url, pool
+        self.client = loom.Client(MemoryEventStore(SystemClock()))
+        self.points = {}
+        self.calls = 0
+        self.is_down = False
+        self.open = 0  # connections of steps
+
+    async def at(self, point):
+        if act := self.points.get(point):
+            await act()
+
+    @asynccontextmanager
+    async def connect(self):
+        bank = self
+
+        class Connection(asyncpg.Connection):
+            has_inserted = False
+
+            async def fetchval(self, *args):
+                self.has_inserted = True
+                return await super().fetchval(*args)
+
+            async def execute(self, query, *args):
+                is_commit = query == "COMMIT;" and self.has_inserted
+                await bank.at(is_commit and "before the commit")
+                await super().execute(query, *args)
+                await bank.at(is_commit and "after the commit")
+
+        if self.is_down:
+            raise ConnectionRefusedError("the database is down")
+        connection = await asyncpg.connect(self.url, connection_class=Connection)
+        self.open += 1
+        try:
+            yield connection
+        finally:
+            connection.terminate()
+            self.open -= 1
+
+    def make_step(self, **options):
+        @loom.step(transaction=self.connect, **{"retry": QUICK, **options})
+        async def insert(connection) -> int:
+            self.calls += 1
+            id = await connection.fetchval(INSERT)
+            await self.at("before the receipt")
+            return id
+
+        return insert
+
+    async def rows(self):
+        return [row["id"] for row in await self.pool.fetch("SELECT id FROM entries ORDER BY id")]
+
+    async def until(self, *statuses, id="e"):
+        await until(lambda: self.has_status(id, statuses))
+
+    async def has_status(self, id, statuses):
+        return (await self.client.get(id)).display_status in statuses
+
+    async def outcome(self, id="e"):
+        """Return the result, or the reason for another end."""
+        await self.until("completed", "failed", "cancelled", "blocked", id=id)
+        head = await self.client.get(id)
+        if head.display_status == "blocked":
+            return f"blocked: {head.waits[0].operator.reason}"
+        try:
+            return await self.client.result(id)
+        except loom.ExecutionFailed as error:
+            return f"{head.display_status}: {error}"
+
+    async def run(self, workflow, id="e", **options):
+        await self.client.start(workflow.options(id=id))
+        async with self.work(workflow, **options):
+            return await self.outcome(id)
+
+    def work(self, workflow, store=None, **options):
+        client = loom.Client(store or self.client.store, codec=self.client.codec)
+        return run_worker(client, [workflow], idle_ms=5, **options)
+
+    async def evict(self):
+        head = await self.client.get("e")
+        await self.client.store.ask(
+            c.Evict(namespace="default", execution_id="e", incarnation=head.incarnation, token=head.token)
+        )
+
+    @asynccontextmanager
+    async def frozen(self, workflow, point):
+        """Run the block while a worker has lost the execution at this point. Then let it go on, to its end."""
+        gate = self.points[point] = Gate()
+        await self.client.start(workflow.options(id="e"))
+        async with self.work(workflow, concurrency=1):
+            await gate.reached.wait()
+            await self.evict()
+            try:
+                yield gate
+            finally:
+                gate.opened.set()
+            await until(lambda: not self.open)
+
+    async def has_lock_wait(self):
+        return await self.pool.fetchval(
+            "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND datname = current_database()"
+        )
+
+    def make_engine(self, create=sqlalchemy.create_engine, driver="psycopg", **options):
+        url = self.url.replace("postgresql:", f"postgresql+{driver}:")
+        return create(url, poolclass=sqlalchemy.NullPool, **options)
+
+
+async def until(holds):
+    while not (await held if asyncio.iscoroutine(held := holds()) else held):  # noqa: ASYNC110 - nothing tells of it
+        await asyncio.sleep(0.005)
+
+
+def call_once(step):
+    @loom.workflow
+    async def once(ctx: loom.Context):
+        return await step()
+
+    return once
+
+
+def fail_once(error=ConnectionResetError):
+    errors = [error("lost")]
+
+    async def fail():
+        if errors:
+            raise errors.pop()
+
+    return fail
+
+
+@pytest.fixture
+async def bank(postgres, shell):
+    name = await postgres.create_database()
+    url = postgres.database_url(name)
+    async with asyncpg.create_pool(url, min_size=0, max_size=4) as pool:
+        await pool.execute((await shell("receipts", "sql")).out + TABLES)
+        yield Bank(url, pool)
+    await postgres.drop_database(name)
+
+
+# Drivers.
+
+
+class Base(DeclarativeBase):
+    pass
+
+
+class Entry(Base):
+    __tablename__ = "entries"
+    id: Mapped[int] = mapped_column(primary_key=True)
+
+
+def execute(connection, statement):
+    if "sqlalchemy" in type(connection).__module__:
+        return connection.execute(sqlalchemy.text(statement))
+    if isinstance(connection, psycopg2.extensions.connection):
+        return connection.cursor().execute(statement)
+    return connection.execute(statement)
+
+
+SYNC = {
+    "psycopg": lambda bank: partial(psycopg.connect, bank.url, row_factory=dict_row),
+    "psycopg2": lambda bank: partial(psycopg2.connect, bank.url, cursor_factory=psycopg2.extras.RealDictCursor),
+    "psycopg2 pool": lambda bank: psycopg2.pool.ThreadedConnectionPool(0, 2, bank.url),
+    "engine": lambda bank: bank.make_engine(),
+    "sessions": lambda bank: lambda: scoped_session(sessionmaker(bank.make_engine(driver="psycopg2"))),
+}
+ASYNC = {
+    "asyncpg pool": lambda bank: bank.pool,
+    "later pool": lambda bank: lambda: bank.pool,
+    "asyncpg": lambda bank: partial(asyncpg.connect, bank.url),
+    "async psycopg": lambda bank: partial(psycopg.AsyncConnection.connect, bank.url, autocommit=True),
+    "async engine": lambda bank: bank.make_engine(create_async_engine),
+    "async sessions": lambda bank: async_sessionmaker(bank.make_engine(create_async_engine, "asyncpg")),
+}
+
+
+def make_step(bank, driver, *statements, result=lambda: None):
+    """Return a step that runs these statements. It catches the error of one that begins with `try`."""
+
+    def run_sync(connection):
+        bank.calls += 1
+        for statement in statements:
+            with suppress(*[Exception] * statement.startswith("try")):
+                execute(connection, statement.removeprefix("try"))
+        return result()
+
+    async def run_async(connection):
+        bank.calls += 1
+        for statement in statements:
+            with suppress(*[Exception] * statement.startswith("try")):
+                await execute(connection, statement.removeprefix("try"))
+        return result()
+
+    return loom.step(transaction=(SYNC | ASYNC)[driver](bank), retry=QUICK)(run_sync if driver in SYNC else run_async)
+
+
+@pytest.mark.parametrize("driver", [*SYNC, *ASYNC])
+async def test_a_crash_after_the_commit_repeats_nothing(bank, driver):
+    """The first attempt raises, and the second one's result is lost. The receipt keeps its type."""
+    value = ("100% :key $1 \N{SNOWMAN}", Decimal("1.10"))
+    workflow = call_once(make_step(bank, driver, INSERT, result=lambda: value if bank.calls > 1 else 1 / 0))
+    crashing = CrashingStore(bank.client.store, "STEP_COMPLETED")
+    await bank.client.start(workflow.options(id="e"))
+
+    async with bank.work(workflow, crashing):
+        await until(lambda: crashing.has_crashed or bank.has_status("e", ("failed", "blocked")))
+        assert crashing.has_crashed, await bank.outcome()
+        await bank.evict()
+        assert await bank.outcome() == value
+
+    assert (await bank.rows(), bank.calls) == ([2], 2)
+
+
+@pytest.mark.parametrize("driver", ["asyncpg pool", "psycopg", "psycopg2", "async sessions"])
+async def test_a_step_that_ends_or_aborts_its_transaction_commits_nothing(bank, driver):
+    """It blocks without a retry. A savepoint is fine."""
+    for id, (statement, cause) in enumerate(
+        [("COMMIT", "ended"), ("try COMMIT", "ended"), ("ROLLBACK", "ended"), ("try SELECT 1 / 0", "savepoint")]
+    ):
+        outcome = await bank.run(call_once(make_step(bank, driver, INSERT, statement)), str(id))
+        assert str(outcome).startswith("blocked")
+        assert cause in outcome
+    assert (await bank.rows(), bank.calls) == ([], 4)
+
+    await bank.run(call_once(make_step(bank, driver, INSERT, "SAVEPOINT s", "try SELECT 1 / 0", "ROLLBACK TO s")))
+    assert await bank.rows() == [5]
+
+
+async def test_a_session_is_flushed_and_may_not_commit(bank):
+    @loom.step(transaction=sessionmaker(bank.make_engine()))
+    def add(session, ending: str) -> Entry | None:
+        session.add(Entry())
+        return getattr(session, ending)() and None
+
+    @loom.workflow
+    async def ending(ctx: loom.Context):
+        return await add(ctx.execution_id)
+
+    assert "remove the commit" in await bank.run(ending, "commit")
+    assert "remove the commit" in await bank.run(ending, "rollback")
+    assert await bank.run(ending, "in_transaction") is None
+    assert len(await bank.rows()) == 1
+
+
+async def test_a_rollback_that_the_driver_hides_is_no_success(bank):
+    @loom.step(transaction=SYNC["psycopg"](bank))
+    def give_up(connection):
+        raise psycopg.Rollback
+
+    assert "has rolled back" in await bank.run(call_once(give_up))
+
+
+async def test_a_source_that_cant_work_is_explained(bank):
+    def sync(connection): ...
+    async def not_sync(connection): ...
+
+    cases = [
+        (bank.pool, sync, "with `async def`"),
+        (partial(asyncpg.connect, bank.url), sync, "with `async def`"),
+        (bank.make_engine(), not_sync, "with `def`"),
+        (SYNC["psycopg"](bank), not_sync, "with `def`"),
+        (lambda: None, sync, "has returned a NoneType"),
+        (bank.make_engine().begin, sync, "inside a transaction"),
+        (bank.make_engine(isolation_level="AUTOCOMMIT"), sync, "AUTOCOMMIT"),
+    ]
+    for id, (source, function, cause) in enumerate(cases):
+        assert cause in await bank.run(call_once(loom.step(transaction=source)(function)), str(id))
+
+    with pytest.raises(TypeError, match="lambda: pool"):
+        loom.step(transaction=None)
+    with pytest.raises(TypeError, match="both `queue` and `transaction`"):
+        bank.make_step().options(queue="gpu")
+    with closing(psycopg.connect(bank.url)) as connection, pytest.raises(TypeError, match="not a Connection"):
+        loom.step(transaction=connection)
+    for unfit in (lambda: 1, lambda self, connection: 1, lambda *args: 1):
+        with pytest.raises(TypeError, match="first parameter"):
+            loom.step(transaction=bank.pool)(unfit)
+
+
+async def test_a_missing_table_blocks_until_it_is_created(bank):
+    await bank.pool.execute("DROP TABLE loom_receipts")
+    workflow = call_once(bank.make_step())
+
+    assert "`loom receipts sql`" in await bank.run(workflow)
+    assert bank.calls == 0
+
+    await bank.pool.execute(receipts.CREATE)
+    await bank.client.resume("e")
+    async with bank.work(workflow):
+        assert [await bank.outcome()] == await bank.rows()
+
+
+async def test_outside_a_workflow_it_has_no_receipt_and_inside_a_step_it_is_refused(bank):
+    insert = bank.make_step()
+
+    @loom.step(retry=None)
+    async def outer():
+        return await insert()
+
+    @loom.step(transaction=bank.pool)
+    async def with_plain(connection):
+        return [await insert.plain(), await connection.fetchval(INSERT)]
+
+    assert [await insert(), await insert()] == [1, 2]
+    assert "call it from the workflow function" in await bank.run(call_once(outer))
+    assert await bank.pool.fetchval("SELECT count(*) FROM loom_receipts") == 0
+    assert await bank.run(call_once(with_plain), "plain") == [3, 4]
+
+
+async def test_the_result_passes_the_codec_or_nothing_is_committed(bank):
+    """A large value is in the receipt itself."""
+
+    class Compressed:
+        encode, decode = staticmethod(zlib.compress), staticmethod(zlib.decompress)
+
+    bank.client = loom.Client(bank.client.store, codec=Compressed())
+    text = "".join(f"{number * 2654435761 % 2**32:x}" for number in range(50_000))
+
+    assert "UnsupportedValue" in await bank.run(call_once(make_step(bank, "asyncpg pool", INSERT, result=object)), "o")
+    assert await bank.rows() == []
+    assert await bank.run(call_once(make_step(bank, "asyncpg pool", result=lambda: text))) == text
+    stored = await bank.pool.fetchval("SELECT result FROM loom_receipts")
+    assert zlib.decompress(stored.partition(b"\n")[2]).decode() == f'"{text}"'
+
+
+@pytest.mark.parametrize("level", ["repeatable read", "serializable"])
+async def test_unrelated_steps_dont_conflict_at_any_level(bank, postgres, level):
+    await postgres.set_isolation(bank.url.rpartition("/")[2], level)
+    barrier, insert = asyncio.Barrier(4), bank.make_step(retry=None)
+    bank.points = {"before the receipt": barrier.wait, "before the commit": barrier.wait}
+
+    @loom.workflow
+    async def four(ctx: loom.Context):
+        return sorted(await asyncio.gather(*(insert() for _ in range(4))))
+
+    assert await bank.run(four) == await bank.rows() == [1, 2, 3, 4]
+
+
+# Late and lost commits.
+
+
+@pytest.mark.parametrize("retry", [None, QUICK, loom.Retry(1, then="block")])
+async def test_a_commit_whose_response_is_lost_is_the_result(bank, retry):
+    bank.points["after the commit"] = fail_once()
+
+    assert await bank.run(call_once(bank.make_step(retry=retry))) == 1
+    assert (await bank.rows(), bank.calls) == ([1], 1)
+
+
+async def test_a_frozen_worker_cant_commit_after_its_successor(bank):
+    workflow = call_once(bank.make_step())
+
+    async with bank.frozen(workflow, "before the receipt"), bank.work(workflow):
+        assert await bank.outcome() == 2
+
+    assert await bank.rows() == [2]
+
+
+@pytest.mark.parametrize("end", ["failure", "timeout", "cancel", "cleanup"])
+async def test_a_frozen_worker_cant_commit_after_a_recorded_end(bank, end):
+    """After a cancel, the successor makes no attempt. The receipt is closed before a cleanup begins."""
+    insert, gave_up = bank.make_step(retry=None), asyncio.Event()
+
+    @loom.step
+    async def go_on():
+        gave_up.set()
+        await until(lambda: not bank.open)
+
+    def build(step):
+        @loom.workflow
+        async def pay(ctx: loom.Context):
+            try:
+                return await step()
+            finally:
+                if end == "cleanup":
+                    await go_on()
+
+        return pay
+
+    async with bank.frozen(build(insert), "before the receipt") as gate:
+        if end in ("failure", "timeout"):
+            bank.points["before the receipt"] = fail_once() if end == "failure" else asyncio.Event().wait
+        else:
+            await bank.client.cancel("e")
+        async with bank.work(build(insert.options(timeout=0.05) if end == "timeout" else insert)):
+            if end == "cleanup":
+                await gave_up.wait()
+                gate.opened.set()
+            assert not isinstance(await bank.outcome(), int)
+
+    assert await bank.rows() == []
+
+
+@pytest.mark.parametrize("level", ["read committed", "serializable"])
+async def test_a_late_commit_that_comes_first_is_recorded_and_undone(bank, postgres, level):
+    """The successor waits for the frozen transaction before it ends the cancelled execution."""
+    await postgres.set_isolation(bank.url.rpartition("/")[2], level)
+    undone = []
+
+    @loom.step(transaction=bank.pool)
+    async def delete(connection, id: int):
+        undone.append(await connection.fetchval("DELETE FROM entries WHERE id = $1 RETURNING id", id))
+
+    workflow = call_once(bank.make_step().options(undo=delete))
+    async with bank.frozen(workflow, "before the commit") as gate:
+        await bank.client.cancel("e")
+        async with bank.work(workflow):
+            await until(bank.has_lock_wait)
+            gate.opened.set()
+            assert (await bank.outcome()).startswith("cancelled")
+
+    assert (await bank.rows(), undone, bank.calls) == ([], [1], 1)
+
+
+async def test_postgres_frees_the_locks_of_a_frozen_worker(bank):
+    """The limit is the lease, or a shorter timeout of the step, or a stricter setting."""
+
+    async def read_limit(connection):
+        return await connection.fetchval("SHOW idle_in_transaction_session_timeout")
+
+    step = loom.step(transaction=bank.pool)(read_limit)
+    strict = partial(asyncpg.connect, bank.url, server_settings={"idle_in_transaction_session_timeout": "20500"})
+
+    assert await bank.run(call_once(step), "lease") == "1min"
+    assert await bank.run(call_once(step.options(timeout=40)), "timeout") == "40s"
+    assert await bank.run(call_once(loom.step(transaction=strict)(read_limit)), "strict") == "20500ms"
+
+
+async def test_a_hung_thread_cant_commit_after_a_cancel(bank):
+    entered, released, left = threading.Event(), threading.Event(), threading.Event()
+
+    class Connection(psycopg.Connection):
+        def close(self):
+            super().close()
+            left.set()
+
+    @loom.step(transaction=partial(Connection.connect, bank.url))
+    def hang(connection):
+        connection.execute(INSERT)
+        entered.set()
+        released.wait()
+
+    @loom.workflow
+    async def race(ctx: loom.Context):
+        await ctx.gather(hang(), ctx.step("wait", lambda: entered.wait()), policy="any")
+
+    await bank.run(race)
+    released.set()
+    await until(left.is_set)
+
+    assert await bank.rows() == []
+
+
+async def test_a_step_in_a_pause_is_closed_when_the_workflow_ends(bank):
+    """Its commit was lost, and nothing awaits its next attempt. A park in between keeps the doubt."""
+    bank.points["after the commit"] = fail_once()
+    insert = bank.make_step(retry=loom.Retry(2, initial=600, cap=600, jitter=False))
+
+    @loom.workflow
+    async def leave(ctx: loom.Context):
+        insert()
+        await ctx.receive("stop")
+
+    await bank.client.start(leave.options(id="e"))
+    async with bank.work(leave):
+        await bank.until("parked")
+        await bank.client.send("e", "stop")
+        await bank.outcome()
+
+    kinds = [event.kind async for event in bank.client.events("e")]
+    assert kinds[-2:] == ["STEP_COMPLETED", "EXECUTION_COMPLETED"]
+
+
+async def test_a_database_that_is_down_blocks_only_a_step_in_doubt(bank, monkeypatch):
+    monkeypatch.setattr(closer, "PATIENCE_S", -60)
+    patient = call_once(bank.make_step(retry=loom.Retry(2, initial=600, cap=600, jitter=False)))
+    bank.is_down = True
+    await bank.client.start(patient.options(id="sure"))
+    async with bank.work(patient):
+        await bank.until("parked", id="sure")
+        await bank.client.cancel("sure")
+        assert (await bank.outcome("sure")).startswith("cancelled")
+
+    async def go_down():
+        bank.is_down = True
+        raise ConnectionResetError
+
+    workflow, bank.is_down, bank.points["after the commit"] = call_once(bank.make_step()), False, go_down
+    assert "step insert may have committed" in await bank.run(workflow)
+
+    bank.is_down = False
+    await bank.client.resume("e")
+    async with bank.work(workflow):
+        assert [await bank.outcome()] == await bank.rows() == [1]
+
+
+# Reruns.
+
+
+async def test_reruns_write_again_only_with_a_new_key(bank):
+    insert, is_broken = bank.make_step(retry=None), True
+
+    @loom.step(retry=None)
+    async def ship():
+        if is_broken:
+            raise ConnectionError
+
+    @loom.workflow
+    async def order(ctx: loom.Context):
+        first = await insert()
+        with suppress(loom.StepFailed):
+            await ship()
+        return [first, await insert()]
+
+    async def rerun(id="e", **options):
+        await bank.client.rerun("e", **options)
+        return await bank.outcome(id)
+
+    bank.points["before the commit"] = fail_once()
+    await bank.client.start(order.options(id="e"))
+    async with bank.work(order):
+        assert (await bank.outcome()).startswith("failed")
+        assert await rerun() == [2, 3]
+        assert await rerun(keep=["insert"]) == [2, 3]
+        assert await rerun(repeat=["insert"]) == [2, 4]
+        assert await rerun(start_at="insert") == [2, 5]
+        assert await rerun(start_at="insert", new_keys=True) == [6, 7]
+        assert await rerun("fork", start_at="insert", new_id="fork") == [8, 9]
+
+    assert await bank.rows() == [*range(2, 10)]
+
+
+async def test_a_rerun_finds_what_a_terminated_run_has_committed(bank):
+    workflow = call_once(bank.make_step())
+
+    async with bank.frozen(workflow, "before the commit"):
+        await bank.client.terminate("e")
+    await bank.client.rerun("e")
+
+    async with bank.work(workflow):
+        assert [await bank.outcome()] == await bank.rows() == [1]
+    assert bank.calls == 1
+
+
+async def test_a_receipt_is_only_for_its_own_call(bank):
+    """A key comes again for other arguments after a failover that has lost events, and later for a recreated id."""
+
+    @loom.step(transaction=bank.pool, retry=QUICK)
+    async def insert(connection, text: str):
+        return [text, await connection.fetchval(INSERT), loom.this_step().idempotency_key]
+
+    async def run(text, now):
+        clock = SimpleNamespace(now=lambda: now)
+        bank.client = loom.Client(MemoryEventStore(clock, rng=Random(1)))
+        return await bank.run(call_once(partial(insert, text)))
+
+    key = (first := await run("a", 1_000))[2]
+
+    assert [first, await run("b", 1_000), await run("a", 2_000)] == [["a", 1, key], ["b", 2, key], ["a", 3, key]]
+
+
+async def test_prune_keeps_the_receipts_that_a_rerun_may_need(bank, shell, monkeypatch):
+    monkeypatch.setattr(receipts, "PAGE_RUNS", 2)
+    insert = bank.make_step()
+
+    for id in ("deleted", "rerun"):
+        await bank.run(call_once(insert), id)
+    old = [await bank.client.get("deleted"), (await bank.client.rerun("rerun", start_at="insert")).of]
+    for run in old:
+        await bank.client.store.ask(
+            c.Delete(namespace="default", execution_id=run.execution_id, incarnation=run.incarnation)
+        )
+    await bank.pool.execute("INSERT INTO loom_receipts VALUES ('other', 'e', 1, 'k', '{}')")
+
+    assert await receipts.prune(bank.pool, bank.client) == (0, 2)
+    assert await receipts.prune(bank.pool, bank.client, older_than=0, dry_run=True) == (1, 1)
+    await bank.pool.execute("INSERT INTO loom_receipts VALUES ('default', 'rerun', 1, 'of an earlier run', '{}')")
+    assert await receipts.prune(bank.pool, bank.client, older_than=0) == (2, 1)
+    assert await bank.pool.fetchval("SELECT array_agg(execution_id ORDER BY namespace) FROM loom_receipts") == [
+        "rerun",
+        "e",
+    ]
+    done = await shell("receipts", "prune", "--database", bank.url, "--namespace", "other", "--older-than", "0s")
+    assert done.out == "1 deleted, 0 kept\n"
+
+
+# The manual.
+
+
+async def test_the_example_of_the_manual_runs_on_virtual_time(bank):
+    """With a crash, and a pool that exists only after the import. Tests have the same keys, but their own receipts."""
+    names = {"loom": loom}
+    exec(list_blocks("docs/transactions.md")[0], names)
+    await bank.pool.execute("INSERT INTO accounts VALUES ('ada', 1300)")
+
+    async def scenario():
+        async with asyncpg.create_pool(bank.url, min_size=1) as names["pool"], Loom() as env:
+            env.work(names["pay"], crash_at="STEP_COMPLETED")
+            return await (await env.client.start(names["pay"].options(id="e"), "ada")).result()
+
+    assert [await asyncio.to_thread(run_virtually, scenario) for _ in range(2)] == [800, 300]
+    assert await bank.pool.fetchval("SELECT cents FROM accounts") == 300
+
+
+async def test_alembic_creates_the_same_table_and_never_drops_it(bank):
+    columns = "column_name, udt_name, is_nullable, column_default"
+    catalogue = (
+        f"SELECT {columns} FROM information_schema.columns WHERE table_name = 'loom_receipts' ORDER BY 1",
+        "SELECT indexdef FROM pg_indexes WHERE tablename = 'loom_receipts'",
+    )
+    printed, metadata = [await bank.pool.fetch(query) for query in catalogue], sqlalchemy.MetaData()
+    await bank.pool.execute("DROP TABLE entries, accounts, loom_receipts")
+    for _ in range(2):
+        exec(*list_blocks("docs/transactions.md", "Drivers"), {"loom": loom, "target_metadata": metadata})
+
+    with bank.make_engine().begin() as connection:
+        context = MigrationContext.configure(connection, opts={"compare_server_default": True})
+        code = render_python_code(produce_migrations(context, metadata).upgrade_ops, migration_context=context)
+        names = {"op": Operations(context), "sa": sqlalchemy, "postgresql": sqlalchemy.dialects.postgresql}
+        exec(f"if True:\n    {code}", names)
+        assert produce_migrations(context, metadata).upgrade_ops.is_empty()
+
+    assert [await bank.pool.fetch(query) for query in catalogue] == printed
+
+
+# Mutants.
+
+
+async def _do_nothing(*_, **__):
+    return None
+
+
+def _give_up_only(when):
+    right = Run._give_up
+    return patch_function(
+        "_give_up", lambda *args, **kwargs: right(*args, **kwargs) if when(kwargs) else _do_nothing(), Run
+    )
+
+
+def _change_sql(name, old, new):
+    assert old in getattr(transactions, name)
+    return patch_function(name, getattr(transactions, name).replace(old, new), transactions)
+
+
+def _start_with(change):
+    right = OpenReceipts.apply_start
+    return patch_function("apply_start", lambda *args: right(*args[:-1], change(args[-1])), OpenReceipts)
+
+
+_AFTER_END = test_a_frozen_worker_cant_commit_after_a_recorded_end
+MUTANTS = {
+    "no closing before a failure": (
+        patch_function("close", _do_nothing, closer.Receipts),
+        partial(test_a_commit_whose_response_is_lost_is_the_result, retry=None),
+    ),
+    "write over a closed receipt": (
+        _change_sql("_WRITE", "AND receipt.attempt < excluded.attempt", ""),
+        partial(_AFTER_END, end="failure"),
+    ),
+    "write over a result": (
+        _change_sql("_WRITE", "WHERE receipt.result IS NULL AND receipt.attempt < excluded.attempt", ""),
+        test_a_frozen_worker_cant_commit_after_its_successor,
+    ),
+    "commit by the function": (
+        _change_sql("_FORBID_COMMIT", "WITH HOLD", ""),
+        partial(test_a_step_that_ends_or_aborts_its_transaction_commits_nothing, driver="asyncpg pool"),
+    ),
+    "attempt that is never given up": (
+        patch_function("next_turn", lambda _: 0, transactions.Receipt),
+        test_a_hung_thread_cant_commit_after_a_cancel,
+    ),
+    "rerun without doubt": (
+        _start_with(lambda payload: {"digest": payload["digest"]}),
+        test_a_rerun_finds_what_a_terminated_run_has_committed,
+    ),
+    "receipt for any arguments": (_start_with(lambda _: {"digest": ""}), test_a_receipt_is_only_for_its_own_call),
+    "no closing at the end": (
+        _give_up_only(lambda options: not options),
+        test_a_step_in_a_pause_is_closed_when_the_workflow_ends,
+    ),
+    "doubt that isn't recorded": (
+        patch_function("add_doubt", lambda event: event, event_factory),
+        test_a_step_in_a_pause_is_closed_when_the_workflow_ends,
+    ),
+    "no closing before the workflow goes on": (_give_up_only(bool), partial(_AFTER_END, end="cleanup")),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+async def test_each_guard_is_needed(bank, name):
+    patch, test = MUTANTS[name]
+
+    with patch(), pytest.raises(AssertionError):
+        await test(bank)
