@@ -66,7 +66,7 @@ pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
 LONG := test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions chart agents laws conformance \
-        access boot-storm failover frozen limits asks killpoints receipts neighbours upgrade fuzz soak storm
+        access boot-storm failover frozen limits asks again killpoints receipts neighbours upgrade fuzz soak storm
 
 # How long `make laws` runs the simulation.
 MINUTES       ?= 15
@@ -77,10 +77,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks killpoints receipts neighbours invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks again killpoints receipts neighbours invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+again bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -296,6 +296,9 @@ frozen: $(STAMP) ## Freeze workers in the middle of 100 answers, and check that 
 
 asks: $(STAMP) ## Kill workers and servers among 1,000 requests, and race deciders against 100 timeouts
 	@$(BIN)/python -m tools.drills.asks $(ARGS)
+
+again: $(STAMP) ## Kill workers and servers among 10,000 messages that start 100 ids again and again
+	@$(BIN)/python -m tools.drills.again $(ARGS)
 
 killpoints: $(STAMP) ## Kill a worker before and after each write of a workflow, and list the repeated effects
 	@$(BIN)/python -m tools.drills.killpoints

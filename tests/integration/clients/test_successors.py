@@ -47,6 +47,17 @@ async def test_the_location_of_a_start_leads_to_its_own_run(http):
     assert repeated.json()["result"] == ["first", 1]
 
 
+async def test_the_location_of_a_debounced_start_leads_to_the_result_of_the_last(http):
+    """Without an id, no later start could find the run."""
+    first = await http.post("/workflows/gate", params={"id": "a", "debounce": "1h"}, json=["first"])
+    await http.post("/workflows/gate", params={"id": "a", "debounce": "1h", "debounce_max": "0s"}, json=["last"])
+    await http.post("/executions/a/send/go", json=1)
+
+    assert (await follow(http, first))["result"] == ["last", 1]
+    nameless = await http.post("/workflows/gate", params={"debounce": "1h"}, json=["first"])
+    assert (nameless.status_code, "needs an id" in nameless.text) == (400, True)
+
+
 async def test_a_wait_for_a_replacement_outlasts_the_cleanup(http):
     params = {"id": "a", "if_exists": "replace"}
     first = await http.post("/workflows/gate", params=params, json=["first"])

@@ -200,6 +200,27 @@ async def test_only_a_committed_start_runs(shop, through, is_async):
         assert await shop.client.result(ids[1], type=tuple[str, Decimal]) == (text, Decimal("1.10"))
 
 
+async def test_debounced_starts_keep_their_order_and_a_second_delivery_changes_nothing(shop):
+    """Options that can't work are refused in the caller's transaction."""
+
+    async def write(connection):
+        for number in (1, 2, 3):
+            await shop.strict.start(connection, ship.options(id="s", debounce=0), number)
+        with pytest.raises(Invalid, match="needs an id"):
+            await shop.strict.start(connection, ship.options(debounce=0), 4)
+
+    await through_asyncpg(shop, write)
+    await shop.pool.execute("CREATE TABLE copy AS SELECT * FROM loom_outbox ORDER BY id LIMIT 2")
+    await shop.drain()
+    await shop.pool.execute("INSERT INTO loom_outbox OVERRIDING SYSTEM VALUE SELECT * FROM copy")
+    await shop.drain()
+
+    await shop.client.send("s", "paid", 5)
+    async with run_worker(shop.client, [ship]):
+        assert await shop.client.result("s") == [3, 5]
+    assert (await shop.ids(), await shop.rows()) == (["s"], [])
+
+
 async def test_an_id_is_used_again_and_a_second_delivery_changes_nothing(shop):
     """As after a relay that died before it deleted its rows."""
 

@@ -36,6 +36,7 @@ def test_the_blocks_run(tmp_path: Path) -> None:
         printed = run([sys.executable, "-c", RUN], "\0".join(blocks))
         shown = run(["bash", "-e"], "".join(read_blocks("shell")))
 
-    assert printed.splitlines()[:3] == ["True 1", "True 2", "2"]
+    assert printed.splitlines()[:5] == ["True 1", "True 2", "2", "4", "3"]
     assert shown.startswith("1\n")
+    assert '{"id":"reindex-5","status":"completed","result":2}' in shown
     assert '{"id":"reindex-9","status":"completed","result":1}{"id":"pages-9","message_id":' in shown.replace("\n", "")

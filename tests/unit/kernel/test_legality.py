@@ -45,6 +45,7 @@ APPROVAL_CLOSED             r      -       -         pr             -        prk
 RERUN                       -      -       -         -              -        pr     -
 CHILD_RERUN                 -      -       -         -              -        pr     -
 KEPT                        -      -       -         -              -        pr     -
+DEBOUNCED                   -      -       -         -              -        p      -
 PATCHED                     r      -       -         pr             -        -      -
 STEP_DELAYED                r      -       -         pr             -        -      -
 (any-other)                 r      k       -         prk            -        -      -

@@ -25,20 +25,21 @@ TALLIES, CALLERS = 5, 10
 KILLS_EVERY = 125  # asks
 TIMEOUT_S, SPREAD_S = 2.0, 0.1  # of a race; its deciders come within this time before or after the timeout
 RACES_AT_ONCE = 5
+NEEDED = ("workers killed", "late appends refused", "races won by a decider", "races won by the timeout")
 
 
 @dataclass(slots=True)
 class Findings:
     """The number of times that each thing happened, and a line for everything that must not have."""
 
+    needed: tuple[str, ...]
     counts: Counter[str] = field(default_factory=Counter)
     violations: list[str] = field(default_factory=list)
 
     @property
     def missing(self) -> list[str]:
         """The things that never happened, without which the drill proves nothing."""
-        needed = ("workers killed", "late appends refused", "races won by a decider", "races won by the timeout")
-        return [name for name in needed if not self.counts[name]]
+        return [name for name in self.needed if not self.counts[name]]
 
     def __str__(self) -> str:
         counts = " · ".join(f"{name} {count}" for name, count in sorted(self.counts.items()))
@@ -48,7 +49,7 @@ class Findings:
 
 async def run_course(stack: Stack, asks: int, races: int) -> Findings:
     """Run both parts on a stack with two event stores."""
-    findings = Findings()
+    findings = Findings(NEEDED)
     with closing(Faults(stack)) as faults:
         thawing = asyncio.create_task(faults.thaw_forever())
         async with loom.Client(stack.url) as client:

@@ -10,6 +10,7 @@ import sys
 from collections import Counter
 from contextlib import suppress
 from itertools import cycle
+from types import ModuleType
 
 from tests.fixtures.cli.processes import environ
 from tests.fixtures.paths import ROOT
@@ -20,17 +21,18 @@ FROZEN_S = 2 * worker.LEASE_MS / 1000
 
 
 class Faults:
-    """Two workers, which run until `close`. `counts` has the number of each kind of fault so far."""
+    """Two workers of this `program`, which run until `close`. `counts` has the number of each kind of fault so far."""
 
-    def __init__(self, stack: Stack) -> None:
+    def __init__(self, stack: Stack, program: ModuleType = worker) -> None:
         self.counts: Counter[str] = Counter()
         self._stack = stack
+        self._program = program
         self._workers = [self._start_worker(), self._start_worker()]
         self._turns = cycle((0, 1))
 
     def _start_worker(self) -> subprocess.Popen[bytes]:
         with (self._stack.folder / "workers.log").open("ab") as log:
-            words = [sys.executable, "-m", worker.__name__, self._stack.url]
+            words = [sys.executable, "-m", self._program.__name__, self._stack.url]
             return subprocess.Popen(words, cwd=ROOT, env=environ(), stderr=log)
 
     async def kill(self) -> None:

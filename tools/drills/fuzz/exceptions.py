@@ -27,9 +27,14 @@ INEXPRESSIBLE_RULES = (
         r"should be a number of 63 bits, written as a decimal string",
     ),
     InexpressibleRule(
-        "a `delay` or `timeout` of more than 100 years",
+        "a `delay`, `debounce` or `timeout` of more than 100 years",
         "a pattern can't add up the parts of a duration",
-        r"/workflows/\S+: (delay|timeout)_ms: must be 0 to",
+        r"/workflows/\S+: (delay|timeout|debounce|debounce_max)_ms: must be 0 to",
+    ),
+    InexpressibleRule(
+        "a debounced start with options that contradict it",
+        "OpenAPI can't relate the parameters of a query",
+        r": (a debounced start (needs|can't have)|debounce_max only limits)",
     ),
     InexpressibleRule(
         "waits of a park with the same id",

@@ -5,6 +5,7 @@ from __future__ import annotations
 import secrets
 from contextlib import suppress
 from dataclasses import replace
+from typing import Any
 
 from starlette.responses import Response
 
@@ -13,6 +14,7 @@ from loom.errors import Contended
 from loom.ids import Chain, ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
+from loom.kernel.rules.debounce import check_debounce
 from loom.kernel.store import validation
 from loom.kernel.store.validation import NEW_ID, TextForm, text_form
 from loom.stores.event_store import is_enough
@@ -35,13 +37,15 @@ ID = text("id", "The execution's id. By default it derives from the Idempotency-
 QUEUE = text("queue", "The queue of the workers, by default `default`.", text_form(c.Start, "queue"))
 DELAY = duration("delay", "How long to wait before the workflow begins, such as `10m`.")
 TIMEOUT = duration("timeout", "The time after which the execution is cancelled, such as `1h`.")
+DEBOUNCE = duration("debounce", "With `id`: begin so long after the last start, with its arguments, such as `30s`.")
+DEBOUNCE_MAX = duration("debounce_max", "With `debounce`: begin at most so long after the first start, such as `5m`.")
 SUBJECT = text("subject", "Whose data the execution holds, such as a customer.", text_form(c.Start, "subject"))
 GROUP = text("group", "The group whose turns and limits it shares, such as a tenant.", validation.GROUP)
 PRIORITY = number("priority", "Workers get a higher priority first. The default is 0.", validation.PRIORITY)
 IF_EXISTS = choice(
     "if_exists",
     "What to do if the id is taken: `raise` an error, `return` that execution, start `again` if it has ended, or "
-    "`replace` it after its cleanup. The default is `raise`.",
+    "`replace` it after its cleanup. The default is `raise`, or `again` with `debounce`.",
     *("raise", "return", "again", "replace"),
 )
 TAG = tag("A tag by which you can list the execution, such as `customer:7`. Repeat it for several.")
@@ -68,11 +72,16 @@ async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
 
 def _choose_chain(request: ClientRequest, started: c.Started) -> Chain | None:
     """Return the chain for the Location, if the id alone may soon lead to the result of a later run."""
-    return started.chain if request.get(IF_EXISTS) in ("again", "replace") else None
+    return started.chain if _read_if_exists(request) in ("again", "replace") else None
+
+
+def _read_if_exists(request: ClientRequest) -> Any:
+    return request.get(IF_EXISTS) or ("raise" if request.get(DEBOUNCE) is None else "again")
 
 
 async def _start(backend: Backend, request: ClientRequest) -> tuple[c.Started, str | None]:
     call = _read_start(request)
+    check_debounce(call, has_id=request.get(ID) is not None)
     warning = None if request.get(CHECK) is False else await check_start(backend, call)
     return await backend.ask(replace(call, input=await write_value(backend, request, call.input))), warning
 
@@ -88,13 +97,15 @@ def _read_start(request: ClientRequest) -> c.Start:
         code_version=version or None,
         queue=request.get(QUEUE) or "default",
         input=request.read_body(),
-        if_exists=request.get(IF_EXISTS) or "raise",
+        if_exists=_read_if_exists(request),
         delay_ms=request.get(DELAY),
         timeout_ms=request.get(TIMEOUT),
         subject=request.get(SUBJECT),
         group=request.get(GROUP),
         priority=request.get(PRIORITY),
         tags=read_tags(request),
+        debounce_ms=request.get(DEBOUNCE),
+        debounce_max_ms=request.get(DEBOUNCE_MAX),
     )
 
 
@@ -131,7 +142,23 @@ START = Operation(
     act=start_workflow,
     summary="Start a workflow",
     description="Start an execution of the workflow. With `wait`, which also needs the scope `read`, get its result.",
-    parameters=(NAME, WAIT, ID, IF_EXISTS, QUEUE, DELAY, TIMEOUT, SUBJECT, GROUP, PRIORITY, TAG, CHECK, KEY),
+    parameters=(
+        NAME,
+        WAIT,
+        ID,
+        IF_EXISTS,
+        QUEUE,
+        DELAY,
+        DEBOUNCE,
+        DEBOUNCE_MAX,
+        TIMEOUT,
+        SUBJECT,
+        GROUP,
+        PRIORITY,
+        TAG,
+        CHECK,
+        KEY,
+    ),
     body={"description": "The arguments: a list, or an object that has them by name. Any other value is the only one."},
     responses=results.RESPONSES,
 )

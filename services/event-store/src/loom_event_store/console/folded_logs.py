@@ -37,6 +37,7 @@ TRIES = 3  # while the id passes from one run to the next
 
 _OF_OTHER_TRACES = AUDIT_KINDS | {
     K.EXECUTION_CANCEL_REQUESTED,
+    K.EXECUTION_DEBOUNCED,
     K.EXECUTION_RESUMED,
     K.CHILD_OUTCOME,
     K.MESSAGE_CONSUMED,
@@ -51,6 +52,7 @@ class FoldedLog:
     timeline: Timeline = field(default_factory=Timeline)
     latest: deque[tuple[Event, str]] = field(default_factory=lambda: deque(maxlen=LATEST_MAX))  # with their texts
     start: dict[str, RawJson] = field(default_factory=dict)  # the members of the first event
+    input_seq: int = 1  # of the start whose input counts, and is in `start`
     rerun: Event | None = None  # the newest
     end: Event | None = None
     writes: dict[Token, tuple[int, int]] = field(default_factory=dict)  # the first and last event of each token
@@ -70,8 +72,10 @@ class FoldedLog:
     def _add(self, event: Event) -> None:
         self.timeline.add(event)
         self.writes[event.fence] = self.writes.get(event.fence, (event.seq,))[0], event.seq
-        if event.kind == K.EXECUTION_STARTED:
-            self.start = {name: RawJson(text[: VALUE_CHARS + 1]) for name, text in split_members(event.payload).items()}
+        if event.kind in (K.EXECUTION_STARTED, K.EXECUTION_DEBOUNCED):
+            members = split_members(event.payload)
+            self.start |= {name: RawJson(text[: VALUE_CHARS + 1]) for name, text in members.items()}
+            self.input_seq = event.seq
         elif event.kind == K.EXECUTION_RERUN:
             members = split_members(event.payload)
             self.rerun = _keep(event, RawJson(f'{{"of":{members["of"]},"fork":{members["fork"]}}}'))

@@ -138,6 +138,8 @@ def prepare_start(
     call: c.Start, code_version: str, limits: Limits, incarnations: Incarnations
 ) -> FunctionCall[c.Started] | None:
     """Return the function that starts this version, or None if there is none that covers the call."""
+    if call.debounce_ms is not None or call.debounce_max_ms is not None:
+        return None
     if call.recreate or call.if_exists not in ("raise", "return"):
         return None
     if call.tags or not _is_inline(call.input, call.types, limits):

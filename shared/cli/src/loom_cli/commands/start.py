@@ -13,6 +13,7 @@ from loom.client.workflow_ref import workflow_ref
 from loom.errors import LoomError
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
+from loom.kernel.rules.debounce import check_debounce
 from loom_cli.commands.result import report_end
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import (
@@ -38,11 +39,16 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--if-exists",
         choices=("raise", "return", "again", "replace"),
-        default="raise",
-        help="what to do if the ID is taken (default: raise)",
+        help="what to do if the ID is taken (default: raise, or again with --debounce)",
     )
     parser.add_argument("--recreate", action="store_true", help="use the ID of a deleted execution again")
     parser.add_argument("--delay", type=duration, metavar="DURATION", help="wait this long before the first run")
+    parser.add_argument(
+        "--debounce", type=duration, metavar="DURATION", help="begin this long after the last start with this ID"
+    )
+    parser.add_argument(
+        "--debounce-max", type=duration, metavar="DURATION", help="begin at most this long after the first such start"
+    )
     parser.add_argument("--timeout", type=duration, metavar="DURATION", help="request cancellation after this time")
     parser.add_argument("--subject", type=filled_text, help="whose data it holds, such as a customer")
     parser.add_argument("--group", type=filled_text, help="group in flow control, such as a tenant")
@@ -69,7 +75,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
             queue=args.queue,
             input=input.json,
             types=input.types,
-            if_exists=args.if_exists,
+            if_exists=args.if_exists or ("raise" if args.debounce is None else "again"),
             recreate=args.recreate,
             delay_ms=args.delay,
             timeout_ms=args.timeout,
@@ -77,22 +83,26 @@ async def _start(args: Namespace, session: Session) -> Exit:
             group=args.group,
             priority=args.priority,
             tags=tuple(args.tag or ()),
+            debounce_ms=args.debounce,
+            debounce_max_ms=args.debounce_max,
         )
+        check_debounce(call, has_id=args.id is not None)
         started = await ask_with_notes(server.store, call)
         with suppress(LoomError):  # the server is older, or the key can't read
             if doubt := await locate_doubt(server.store.ask, replace(call, input=given.json), is_typed=True):
                 output.warn(doubt.text)
         if args.wait:
             return await report_end(server.store, output, call.namespace, call.execution_id, None, codec, started.chain)
-    report_started(output, started, args.codec)
+    report_started(output, started, args.codec, is_debounced=args.debounce is not None)
     return Exit.COMPLETED
 
 
-def report_started(output: Output, started: c.Started, codec: str | None) -> None:
+def report_started(output: Output, started: c.Started, codec: str | None, *, is_debounced: bool = False) -> None:
     """Print the execution's id, and the commands that follow it."""
     execution = started.execution.execution_id
     output.value(started, execution)
-    done = f"started {execution}" if started.created else f"{execution} already exists"
+    taken = f"gave {execution} these arguments" if is_debounced else f"{execution} already exists"
+    done = f"started {execution}" if started.created else taken
     output.note(f"{done} ({started.status})")
     result = output.commands.format("result", execution, codec=codec)
     output.hint(result, "waits for the execution to end and prints its result")

@@ -14,6 +14,7 @@ from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import ms_left
 from loom.ids import ANY, ExecutionId, Namespace, SeenChain
 from loom.kernel import calls as c
+from loom.kernel.rules.debounce import check_debounce
 from loom.kernel.store.validation import NEW_ID
 
 DEFAULT_QUEUE = "default"
@@ -38,12 +39,13 @@ class Outgoing:
     async def build_start(self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any) -> c.Start:
         """Return the call for `Client.start`. Large arguments are stored first."""
         options = workflow.read_options(
-            "id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority", "tags"
+            *("id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"),
+            *("tags", "debounce", "debounce_max"),
         )
         key = options.get("key") or secrets.token_hex(16)
         packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter)
         input = await self._values.for_subject(options.get("subject")).write_packed(packed, is_compared=True)
-        return c.Start(
+        call = c.Start(
             namespace=self._namespace,
             execution_id=ExecutionId(options.get("id") or derive_id(workflow.name, key)),
             batch_id=key,
@@ -52,7 +54,7 @@ class Outgoing:
             queue=options.get("queue", DEFAULT_QUEUE),
             input=input.json,
             types=input.types,
-            if_exists=options.get("if_exists", "raise"),
+            if_exists=options.get("if_exists", "raise" if options.get("debounce") is None else "again"),
             recreate=options.get("recreate", False),
             delay_ms=ms_left(options.get("delay")),
             timeout_ms=ms_left(options.get("timeout")),
@@ -60,7 +62,11 @@ class Outgoing:
             group=options.get("group"),
             priority=options.get("priority"),
             tags=tuple(options.get("tags", ())),
+            debounce_ms=ms_left(options.get("debounce")),
+            debounce_max_ms=ms_left(options.get("debounce_max")),
         )
+        check_debounce(call, has_id=bool(options.get("id")))
+        return call
 
     async def build_scheduled_start(
         self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any

@@ -35,6 +35,7 @@ JsonPath = tuple[str, ...]
 
 _VALUES: dict[str, tuple[JsonPath, ...]] = {
     EventKind.EXECUTION_STARTED: (("input",),),
+    EventKind.EXECUTION_DEBOUNCED: (("input",),),
     EventKind.STEP_COMPLETED: (("result",), ("arguments",)),
     EventKind.MESSAGE_CONSUMED: (("payload",),),
     EventKind.EXECUTION_MESSAGE_REPLIED: (("payload",),),
@@ -52,7 +53,7 @@ _DETAILS: dict[str, JsonPath] = {
 }
 """The places of other data of the user's, which `code_event` codes. In an emitted event, it is the whole payload."""
 
-_FROM_OUTSIDE = (EventKind.EXECUTION_STARTED, EventKind.MESSAGE_CONSUMED)
+_FROM_OUTSIDE = (EventKind.EXECUTION_STARTED, EventKind.EXECUTION_DEBOUNCED, EventKind.MESSAGE_CONSUMED)
 
 A = TypeVar("A")
 

@@ -30,6 +30,8 @@ class StartOptions(TypedDict, total=False):
     delay: Duration
     timeout: Duration
     if_exists: Literal["raise", "return", "again", "replace"]
+    debounce: Duration
+    debounce_max: Duration
     recreate: bool
     subject: str
     group: str | None
@@ -79,6 +81,8 @@ class WorkflowRef(Generic[P, R]):
         - `if_exists`: with `return` you get the execution that already has the id, if it has the same workflow.
           `again` starts a new run if the last has ended, and otherwise returns the open one. `replace` cancels the open
           one, and starts after its cleanup. The `start` of a message may have `again`
+        - `debounce`: with an `id`, begin so long after the last start, and with its arguments. Starts during the run
+          lead to one more. `debounce_max`: begin at most so long after the first start
         - `recreate`: start it although the execution with this id was deleted. The `start` of a message has it, too
         - `subject`: whose data it holds, such as a customer. Children inherit it, and a `KeyedCodec` gets it
 

@@ -12,6 +12,7 @@ from loom.client.values import INLINE_BYTES, Codec, Values
 from loom.errors import Invalid, NonDeterminism
 from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
+from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
 from loom.text_files import decode_text
@@ -44,7 +45,7 @@ def replay(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec: 
     workflow = register(workflows).get(history.head.workflow_key)
     if workflow is None:
         raise ValueError(f"{path} is an event log of {history.head.workflow_key}: pass this workflow and version")
-    events = tuple(_read_values(event, history.head, codec) for event in history.events)
+    events = tuple(_read_values(event, history.head, codec) for event in merge_starts(history.events))
     with replay_events(workflow, history.head, events) as instance:
         bug = locate_bug(instance.outcome) if instance.done and not history.head.ended else None
     if bug is not None:
@@ -65,7 +66,7 @@ def replay_events(
     try:
         for event in filter(defaults.may_hold, events):
             instance.preview(event)
-        for event in events:
+        for event in merge_starts(events):
             instance.apply(event)
         yield instance
     except NonDeterminism as difference:

@@ -148,7 +148,9 @@ def _timeline(reading: Reading) -> Element:
 
 def _values(reading: Reading) -> Element:
     head, end, input = reading.head, reading.log.end, reading.log.start.get("input")
-    cards: list[tuple[int, str, Node]] = [(1, "Input", input and show_value(input, head, VALUE_CHARS))]
+    cards: list[tuple[int, str, Node]] = [
+        (reading.log.input_seq, "Input", input and show_value(input, head, VALUE_CHARS))
+    ]
     if end is not None and end.kind == K.EXECUTION_COMPLETED:
         cards.append((end.seq, "Result", show_value(end.payload, head, VALUE_CHARS)))
     elif end is not None and end.kind == K.EXECUTION_FAILED:

@@ -35,6 +35,7 @@ _TOKEN = re.compile(
 _OF_LOOM = re.compile(r'^  File "[^"\n]*[/\\]loom[/\\](?:worker[/\\]|hooks\.py)[^"\n]*".*\n(?:    .*\n)*', re.MULTILINE)
 _PLACES: dict[str, str] = {
     K.EXECUTION_STARTED: "input",
+    K.EXECUTION_DEBOUNCED: "input",
     K.STEP_COMPLETED: "result",
     K.STEP_FAILED: "failure",
     K.STEP_RETRIED: "failure",

@@ -8,6 +8,7 @@ from enum import StrEnum
 from typing import Any
 
 from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
+from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.worker.driving import defaults
@@ -79,7 +80,7 @@ def _replay(instance: WorkflowInstance, job: ReplayJob) -> BaseException | None:
         instance.context.preview(job.events)
         for event in filter(defaults.may_hold, job.events):
             instance.preview(event)
-        for event in job.events[: job.until]:
+        for event in merge_starts(job.events)[: job.until]:
             instance.apply(event)
     except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
         return error

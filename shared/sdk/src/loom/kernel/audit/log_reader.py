@@ -96,6 +96,8 @@ def _read_needed_replay(event: Event) -> int:
     """Return the replay number of a log that has this event, or 0 if any will do."""
     if event.kernel and event.kind in (EventKind.EXECUTION_KEPT, EventKind.EXECUTION_CHILD_RERUN):
         return 7
+    if event.kernel and event.kind == EventKind.EXECUTION_DEBOUNCED:
+        return 7
     if event.kernel and event.kind == EventKind.EXECUTION_STEP_DELAYED:
         return 6
     if event.kernel and event.kind == EventKind.EXECUTION_RERUN and '"outdated":[' in event.payload:

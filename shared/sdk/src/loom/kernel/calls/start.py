@@ -39,6 +39,10 @@ class Start(Call[Started]):
     Without a `code_version`, the execution gets the newest version: the one that appeared last among the workers of
     this queue. A version for which no worker has polled for ten minutes only counts if there is no other.
 
+    `debounce_ms`: with `again`, the run begins so long after the last of these starts, and at most `debounce_max_ms`
+    after the first. Each later one adds an EXECUTION_DEBOUNCED, and the last input counts. Starts that come after a
+    worker has claimed the run share the next one.
+
     `types`: notes on the types of the values in `input`. The store only keeps them, with the first event.
 
     `subject`: whose data the execution holds, such as a customer. Its children and its next links inherit it.
@@ -60,6 +64,8 @@ class Start(Call[Started]):
     group: str | None = None
     priority: int | None = None
     tags: tuple[str, ...] = ()
+    debounce_ms: int | None = None
+    debounce_max_ms: int | None = None
 
 
 @strict_dataclass

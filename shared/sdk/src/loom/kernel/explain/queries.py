@@ -23,6 +23,7 @@ from loom.kernel.reruns.text import format_names
 from loom.kernel.rules.awaited import read_all_awaited
 from loom.kernel.rules.cancel_deadlines import cancel_ends_at
 from loom.kernel.rules.deadlocks import locate_way
+from loom.kernel.rules.debounce import locate_window
 from loom.kernel.rules.earlier_runs import locate_replacement
 from loom.kernel.rules.fence import require_found
 from loom.kernel.rules.flow_control import why_limited
@@ -111,6 +112,7 @@ def _cause(
         after_failure=after_failure,
         limited=why_limited(view, head, now),
         replacement=locate_replacement(view, head),
+        is_debounced=locate_window(view, head) is not None,
         pins=view.pins(head.row_id),
         approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
         limits=limits,

@@ -107,6 +107,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"{since}{report}, and {polls} {queue}"
         case "runnable":
             return f"can run, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
+        case "debounced":
+            return f"is debounced, and begins in {left}"
         case "not-before" if reason.until == LAST:
             return "waits until its schedule's own execution has ended"
         case "not-before":
@@ -256,6 +258,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return f"A worker tries it alone in {show_duration(reason.until - now)}."
         case "quarantined":
             return "The next free worker tries it alone."
+        case "debounced":
+            return "A further start may move the beginning. The run gets the arguments of the last one."
         case "runnable" | "not-before":
             return "The next free worker takes it."
         case "owned":
@@ -276,7 +280,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
-    beside += [(way[-1], each) for each in way[-1].reasons if each.code == "rate" and each is not reason]
+    beside += [(way[-1], each) for each in way[-1].reasons if each.code in ("rate", "debounced") and each is not reason]
     beside += [(way[-1], each) for each in way[-1].reasons if each.code == "worker-failed"]
     more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
     return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"

@@ -51,6 +51,7 @@ BY_URGENCY = (
     "open-limit",
     "satisfied",
     "replacement",
+    "debounced",
     "not-before",
     "runnable",
     "owned",
@@ -104,6 +105,7 @@ class Diagnostics:
     after_failure: str | None = None  # the names of the steps that it began afterwards
     limited: Reason | None = None  # the pause or the limit that holds it
     replacement: Head | None = None  # the run that waits for its end
+    is_debounced: bool = False
 
 
 def why(head: Head, diagnostics: Diagnostics) -> tuple[Reason, ...]:
@@ -208,8 +210,8 @@ def _why_unclaimed(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         yield _why_quarantined(head, diagnostics)
         return
     if head.not_before is not None and head.not_before > diagnostics.now:
-        yield Reason(code="not-before", until=head.not_before)
-    since = claimable_since(head)
+        yield Reason(code="debounced" if diagnostics.is_debounced else "not-before", until=head.not_before)
+    since = min(claimable_since(head), diagnostics.now)
     is_late = diagnostics.now - since > TAKEN_MS
     if diagnostics.busy and (is_late or not diagnostics.pollers):
         yield Reason(code="workers-full", since=since, count=diagnostics.busy)

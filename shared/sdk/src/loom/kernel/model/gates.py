@@ -56,6 +56,7 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
    Past times and other data with an obvious meaning raise no error (`loom.misuse`). Children get an `input_digest`.
    A rerun takes outcomes from its EXECUTION_KEPT events, and asks before it repeats one.
    A cancel request and `ctx.timeout` cancel the awaited children, and wait for their end.
+   The workflow gets the input of the last EXECUTION_DEBOUNCED, if there is one.
    A run only ends after the cleanups of its cancelled tasks.
    `ctx.scheduled_at` has the zone of the first event, and a start after its `expires_at` is dropped.
    `ctx.receive_many` parks on a number of unread messages, and a STEP_COMPLETED ends its batch.

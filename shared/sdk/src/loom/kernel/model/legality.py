@@ -36,6 +36,7 @@ _CONSUMING = {**_OWN, Writer.STORE: _PARKED}
 LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     None: _WORK,  # application events, and unknown kinds without a stamp
     EventKind.EXECUTION_STARTED: {},  # sequence 1 of start only
+    EventKind.EXECUTION_DEBOUNCED: {Writer.STORE: frozenset({Status.PENDING})},
     EventKind.EXECUTION_RERUN: {Writer.STORE: _STARTED},  # after the copied events
     EventKind.EXECUTION_KEPT: {Writer.STORE: _STARTED},  # right before that
     EventKind.EXECUTION_SUSPENDED: {**_OWN, Writer.STORE: _STARTED},
@@ -72,6 +73,7 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
 
 CALL_OF: dict[EventKind, str] = {
     EventKind.EXECUTION_STARTED: "start",
+    EventKind.EXECUTION_DEBOUNCED: "start",
     EventKind.EXECUTION_SUSPENDED: "park",
     EventKind.EXECUTION_RESUMED: "resume",
     EventKind.EXECUTION_CONTINUED: "continue_as_new",

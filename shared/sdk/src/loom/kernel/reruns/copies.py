@@ -24,6 +24,8 @@ from loom.kernel.store.digests import chain_id
 LOG_BYTES_MAX = 64 << 20
 """The size of the largest log that can be rerun, because one transaction copies it."""
 
+_NEVER_COPIED = (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_KEPT, K.EXECUTION_DEBOUNCED)
+
 
 @dataclass(frozen=True, slots=True)
 class Selection:
@@ -45,7 +47,7 @@ def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping
 
     Raises Invalid if `keep` has an event that can't be kept.
     """
-    chosen = [entry for entry in log[: cut - 1] if entry.kind not in (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_KEPT)]
+    chosen = [entry for entry in log[: cut - 1] if entry.kind not in _NEVER_COPIED]
     chosen += (entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_PATCHED)  # kept events may need them
     closings = {entry.form["key"]: entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
     kept = set(keep)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from loom.errors import IllegalTransition
+from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
@@ -94,7 +95,7 @@ class Entry:
 def read_entries(events: Iterable[Event]) -> list[Entry]:
     """Return an entry for each event. Raises IllegalTransition if another engine than the SDK has written them."""
     entries, steps = [], set()
-    for event in events:
+    for event in merge_starts(list(events)):
         entry = Entry(event, _parse(event))
         form = entry.form
         if event.kind in _OF_STEPS:

@@ -8,12 +8,14 @@ from functools import partial
 from loom.errors import FleetBehind
 from loom.ids import Incarnation
 from loom.kernel import calls as c
+from loom.kernel.model.debounce import Window
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.gates import REPLAY_7, replay_of
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.times import LAST
 from loom.kernel.rules import start as first_runs
 from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.debounce import can_move, check_debounce, locate_window, move, plan_window, set_beginning
 from loom.kernel.rules.earlier_runs import locate_replacement, recall_start, remember_start
 from loom.kernel.rules.end import cancelled_payload, check_known_tail, end, is_unbegun, request_cancel
 from loom.kernel.rules.idempotency import first_event
@@ -32,6 +34,7 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
 
     Raises FleetBehind for these two during an upgrade, AlreadyExists if the open run is of another workflow.
     """
+    check_debounce(call)
     if call.if_exists in ("raise", "return"):
         return first_runs.start(view, call, tx)
     check_payload_size(call.input, "an input", tx.limits, call.types)
@@ -40,9 +43,11 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
         return Change((), repeat)
     check_gate(call.if_exists, tx)
     if named is None or named.status not in LIVE:
-        change = _start_now(view, call, tx, named and ChangeBuilder(view, tx, named))
+        change = _start_now(view, call, tx, named and ChangeBuilder(view, tx, named), plan_window(call, tx.now))
     elif named.workflow != call.workflow:
         raise refuse_taken(named)
+    elif call.debounce_ms is not None:
+        change = _debounce(ChangeBuilder(view, tx, named), call)
     elif call.if_exists == "again":
         change = Change((), _describe(locate_replacement(view, named) or named, call, created=False))
     else:
@@ -69,31 +74,49 @@ def _find_repeat(view: View, named: Head | None, call: c.Start) -> c.Started | N
     return started
 
 
-def _start_now(view: View, call: c.Start, tx: TxContext, ended: ChangeBuilder | None) -> Change:
+def _start_now(view: View, call: c.Start, tx: TxContext, ended: ChangeBuilder | None, window: Window | None) -> Change:
     changes = open_run(view, tx, call, call).with_idempotency_key(call.batch_id, digest_of(call))
     if ended is not None:
         hand_over(ended, changes)
-    record_start(changes, call)
+    if window is not None:
+        set_beginning(changes, window)
+    record_start(changes, call, window=window)
     return (ended or changes).change(_describe(changes.head, call, created=True))
 
 
-def _replace(old: ChangeBuilder, call: c.Start) -> Change:
+def _debounce(old: ChangeBuilder, call: c.Start) -> Change:
+    """Move the debounced run that waits, or replace it if it can't take the start. Any other run gets a successor."""
+    view, tx = old.view, old.tx
+    waiting = lock_replacement(view, old.head) or old.head
+    before = locate_window(view, waiting)
+    window = plan_window(call, tx.now, before)
+    assert window is not None
+    if before is not None and can_move(waiting, call, tx.limits):
+        changes = ChangeBuilder(view, tx, waiting)
+        move(changes, call, window)
+        return changes.change(_describe(changes.head, call, created=False))
+    if before is not None and waiting is old.head:
+        return _replace(old, call, window)
+    return old.change(_describe(add_replacement(old, call, window), call, created=True))
+
+
+def _replace(old: ChangeBuilder, call: c.Start, window: Window | None = None) -> Change:
     """Cancel the open run. One that has a cancel request already keeps it, and its time to clean up."""
     check_known_tail(old.head)
     is_over = is_unbegun(old.head)
     if old.head.cancel_seq is None:
         request_cancel(old, "request", REPLACED, None)
     if is_over:
-        return _start_now(old.view, call, old.tx, old)
+        return _start_now(old.view, call, old.tx, old, window)
     return old.change(_describe(add_replacement(old, call), call, created=True))
 
 
-def add_replacement(old: ChangeBuilder, call: c.Start) -> Head:
+def add_replacement(old: ChangeBuilder, call: c.Start, window: Window | None = None) -> Head:
     """Create the run that gets the id when `old` ends, and return its head. Cancel the one that has waited so far."""
     view, tx = old.view, old.tx
     changes = open_run(view, tx, call, call).with_idempotency_key(call.batch_id, digest_of(call))
     changes.update_head(execution_id=ended_link_id(changes.head.ref), not_before=LAST, delay_ms=None)
-    record_start(changes, call, follows={"execution": old.head.ref, "delay_ms": call.delay_ms})
+    record_start(changes, call, follows={"execution": old.head.ref, "delay_ms": call.delay_ms}, window=window)
     if earlier := lock_replacement(view, old.head):
         loser = ChangeBuilder(view, tx, earlier)
         end(loser, EventKind.EXECUTION_CANCELLED, cancelled_payload("request", REPLACED))

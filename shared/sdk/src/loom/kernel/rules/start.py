@@ -9,6 +9,7 @@ from typing import Any
 from loom.errors import AlreadyExists, Deleted, FleetBehind
 from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.model import debounce
 from loom.kernel.model.events import Event, EventKind, TraceLength
 from loom.kernel.model.gates import REPLAY_5, replay_of
 from loom.kernel.model.heads import Head, Status
@@ -201,12 +202,13 @@ def record_start(
     schedule: dict[str, Any] | None = None,
     follows: dict[str, Any] | None = None,
     tags: tuple[str, ...] = (),
+    window: debounce.Window | None = None,
 ) -> None:
     """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
 
     `schedule`: the `name` of the schedule that has started the chain, the `time`, and its zone's `offset_s`. Under
     replay rules 7 it may also have the `zone` with its `rules`, and `expires_at`, the last moment to get a worker.
-    `follows`: the `execution` that a replacement waits for, and its own `delay_ms`.
+    `follows`: the `execution` that a replacement waits for, and its own `delay_ms`. `window`: of a debounced start.
     `tags`: for a next link, those of the chain's start. It gets its meta from the link before.
     """
     head = changes.head
@@ -221,6 +223,7 @@ def record_start(
         "cancel": cancel or False,
         **({"schedule": schedule} if schedule else {}),
         **({"follows": follows} if follows else {}),
+        **({debounce.MEMBER: window} if window else {}),
         **encode_trace_length(changes.tx.trace_length),
         **({"tags": tags} if tags else {}),
     }

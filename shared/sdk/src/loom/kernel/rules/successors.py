@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.debounce import locate_window, set_beginning
 from loom.kernel.rules.earlier_runs import locate_replacement, lock_run
 from loom.kernel.rules.start import open_head, record_start
 from loom.kernel.store.change import MoveMessages, RememberMessages, TxContext, WriteSeenKey
@@ -90,7 +91,9 @@ def _admit(ended: ChangeBuilder, waiting: Head) -> ChangeBuilder:
     left_ms = min(delay_ms, waiting.created_at + delay_ms - now)
     changes = ChangeBuilder(ended.view, ended.tx, waiting)
     changes.update_head(not_before=None, status_at=now)
-    if left_ms > 0:
+    if window := locate_window(ended.view, waiting):
+        set_beginning(changes, window)
+    elif left_ms > 0:
         changes.update_head(not_before=Instant(now + left_ms), delay_ms=left_ms)
     _rename(changes, chain_id(waiting.ref))
     changes.hint_runnable("continued")

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from loom.ids import Token, WorkflowKey
+from loom.kernel.model import debounce
 from loom.kernel.model import parks as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import Event
@@ -79,6 +80,10 @@ def _format_started(form: Mapping[str, Any]) -> str:
     workflow = WorkflowKey(form["workflow"], form["code_version"])
     text = f"{workflow} on {form['queue'] or 'no queue'}, input {format_value(form['input'])}"
     return text + (f", child {parent['key']} of {parent['execution_id']}" if parent else "")
+
+
+def _format_debounced(form: Mapping[str, Any]) -> str:
+    return f"input {format_value(form['input'])}, to begin at {show_instant(form[debounce.MEMBER]['until'])}"
 
 
 def _format_suspended(form: Mapping[str, Any]) -> str:
@@ -200,6 +205,7 @@ def _show_json(text: RawJson) -> str:
 
 _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.EXECUTION_STARTED: _format_started,
+    K.EXECUTION_DEBOUNCED: _format_debounced,
     K.EXECUTION_SUSPENDED: _format_suspended,
     K.EXECUTION_RESUMED: _format_resumed,
     K.EXECUTION_RERUN: _format_rerun,

@@ -8,6 +8,7 @@ import secrets
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from contextlib import suppress
 from functools import partial
+from operator import attrgetter
 from random import Random
 from typing import TypeVar
 
@@ -31,6 +32,7 @@ from loom.ids import Instant
 from loom.ids import Sequence as Seq
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
 from loom.kernel.model.parks import Wait
 from loom.kernel.model.raw_json import RawJson
@@ -187,6 +189,8 @@ class OwnedLog:
             events = []
         if (last_seq := Seq(self.last_seq + len(events))) < self._claimed_seq:
             events += [event async for page in self._read_pages(last_seq) for event in page]
+        if EventKind.EXECUTION_DEBOUNCED in map(attrgetter("kind"), events):
+            events = merge_starts(events)
         self._instance.context.preview(events)
         self.last_event_at = events[-1].recorded_at if events else self.last_event_at
         for event in filter(defaults.may_hold, events):

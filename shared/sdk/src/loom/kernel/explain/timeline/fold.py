@@ -60,6 +60,8 @@ class Timeline:
         self._tokens: dict[Key, Token] = {}  # under which the running attempts began
         self._labels: dict[str, str] = {}  # of the children that are about to start, by key
         self._resumed_at = 0  # 0 while it is parked
+        self._starts = 1
+        self._debounced = 0  # the place of the one row for all later starts
 
     @property
     def rows(self) -> dict[int, Row]:
@@ -271,6 +273,14 @@ class Timeline:
         if not form.get("rerun"):
             self.runnable_at[event.fence] = event.recorded_at
 
+    def _debounce(self, event: Event, form: Form) -> None:
+        text, self._starts = _cut(f"input {format_value(form['input'])}"), self._starts + 1
+        note = f"the last of {self._starts} starts"
+        self._rows.pop(self._debounced, None)
+        self._debounced = self._add(
+            _make_row(event, "event", "debounced", ended_at=event.recorded_at, text=text, note=note)
+        )
+
     def _rerun(self, event: Event, form: Form) -> None:
         self.runnable_at[event.fence] = event.recorded_at
         self._drop_waits(event, self._waits & {_BLOCK})
@@ -316,6 +326,7 @@ class Timeline:
 
 _APPLY: dict[str, Callable[[Timeline, Event, Form], None]] = {
     K.EXECUTION_STARTED: Timeline._start,
+    K.EXECUTION_DEBOUNCED: Timeline._debounce,
     K.STEP_STARTED: Timeline._begin_step,
     K.STEP_RETRIED: Timeline._retry_step,
     K.EXECUTION_STEP_DELAYED: Timeline._delay_step,

@@ -1,0 +1,46 @@
+"""The log of a debounced run: each start before its beginning adds an EXECUTION_DEBOUNCED, and the last one counts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from loom.ids import Instant
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.raw_json import NULL, encode, split_members
+
+MEMBER = "debounce"
+"""The member of EXECUTION_STARTED and EXECUTION_DEBOUNCED that has the `Window`."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Window:
+    """The wait of a debounced run. `since`: its first start. `at`: its last start so far. `until`: its beginning."""
+
+    since: Instant
+    at: Instant
+    until: Instant
+
+
+def read_window(start: Event) -> Window | None:
+    """Return the window as this start has left it. None if it wasn't debounced."""
+    form = split_members(start.payload)[MEMBER].parse()
+    return form and Window(since=form["since"], at=form["at"], until=form["until"])
+
+
+def merge_starts(events: Sequence[Event]) -> list[Event]:
+    """Return a whole log as a workflow function needs it: the first event has the input and time of the last start.
+
+    The later starts keep their places, but lose their payloads. So nobody reads an input that didn't count.
+    """
+    later = [event for event in events if event.kind == EventKind.EXECUTION_DEBOUNCED and event.payload != NULL]
+    if not later:
+        return list(events)
+    first, last = events[0], later[-1]
+    members = {**split_members(first.payload), **split_members(last.payload)}
+    merged = replace(first, payload=encode(members), types=last.types, recorded_at=last.recorded_at)
+    return [merged, *(_blank(event) if event.kind == last.kind else event for event in events[1:])]
+
+
+def _blank(event: Event) -> Event:
+    return replace(event, payload=NULL, types=None)

@@ -1,0 +1,77 @@
+"""Debounced starts. Until a worker claims their run, each further one moves its beginning and gives it its input."""
+
+from __future__ import annotations
+
+from loom.errors import Invalid
+from loom.ids import Instant, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.debounce import MEMBER, Window, read_window
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.store.digests import digest_of
+from loom.kernel.store.view import View
+
+LOG_SHARE = 5  # starts may fill a fifth of the events of a log; the workflow needs the rest
+LOG_BYTES_MAX = 16 << 20  # and so many bytes, because each replay reads them
+
+
+def check_debounce(call: c.Start, *, has_id: bool = True) -> None:
+    """Raise Invalid if the start's other options contradict its debounce. `has_id`: its caller has chosen the id."""
+    if call.debounce_ms is None:
+        if call.debounce_max_ms is not None:
+            raise Invalid("debounce_max only limits a debounce: set debounce, too")
+    elif not has_id:
+        raise Invalid("a debounced start needs an id, by which later starts find its run: set one")
+    elif call.if_exists != "again":
+        raise Invalid(f"a debounced start can't have if_exists {call.if_exists}: use again")
+    elif call.delay_ms is not None:
+        raise Invalid("a debounced start can't have a delay, because the debounce sets its beginning: leave it out")
+    elif call.queue is None:
+        raise Invalid("a debounced start needs a queue, because only a worker's claim ends its wait: set one")
+
+
+def locate_window(view: View, head: Head) -> Window | None:
+    """Return the window of a debounced run that no worker has claimed yet. None for any other."""
+    for seq in range(head.last_seq, 0, -1) if head.status is Status.PENDING and head.is_serial else ():
+        event = view.event(head.row_id, Sequence(seq))
+        if event is not None and event.kind in (EventKind.EXECUTION_STARTED, EventKind.EXECUTION_DEBOUNCED):
+            return read_window(event)
+    return None
+
+
+def plan_window(call: c.Start, now: Instant, before: Window | None = None) -> Window | None:
+    """Return the window after this start, or None if it isn't debounced. The longest wait counts from the first."""
+    if call.debounce_ms is None:
+        return None
+    since, until = now if before is None else min(before.since, now), now + call.debounce_ms
+    if call.debounce_max_ms is not None:
+        until = min(until, since + call.debounce_max_ms)
+    return Window(since=since, at=now, until=Instant(until))
+
+
+def can_move(waiting: Head, call: c.Start, limits: Limits) -> bool:
+    """Return whether the run can take this start's input. Another version or subject may not be able to read it."""
+    has_room = waiting.last_seq < limits.log_events // LOG_SHARE and waiting.log_bytes < LOG_BYTES_MAX
+    is_alike = (waiting.queue, waiting.subject) == (call.queue, call.subject)
+    return has_room and is_alike and call.code_version in (None, waiting.code_version)
+
+
+def move(changes: ChangeBuilder, call: c.Start, window: Window) -> None:
+    """Add the start to the log of the waiting run. Its timeout begins anew, or it could pass before the beginning."""
+    now, before = changes.tx.now, changes.head
+    changes.with_idempotency_key(call.batch_id, digest_of(call))
+    changes.add(EventKind.EXECUTION_DEBOUNCED, encode({"input": call.input, MEMBER: window}), types=call.types)
+    changes.update_head(deadline_at=None if call.timeout_ms is None else Instant(now + call.timeout_ms))
+    if before.is_replacement:  # it gets its beginning with its id
+        return
+    set_beginning(changes, window)
+    if window.until < (before.not_before or 0):  # polls may wait for the later time
+        changes.hint_runnable("started")
+
+
+def set_beginning(changes: ChangeBuilder, window: Window) -> None:
+    """Keep workers away until the end of the window. If the clock goes back, they wait for its length at most."""
+    changes.update_head(not_before=window.until, delay_ms=max(0, window.until - window.at))
