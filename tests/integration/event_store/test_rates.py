@@ -35,6 +35,8 @@ async def play(store, clock, monkeypatch=None):
         clock.advance(rng.choice((0, 0, 0, 30, 900, 4_000)))
         asked = {"key": rng.choice("aaab"), "interval_us": rng.choice((333_334, 3_000_000, 9_000_000, 9_000_000))}
         asked["cleanup"] = number % 11 == 0
+        if number % 7 == 0:
+            asked |= rng.choice(({"extra_us": 2_000_000}, {"extra_us": 8_000_000}, {"hold_ms": 7_000}))
         if monkeypatch:
             monkeypatch.setitem(calls._BUILDERS, c.RequestPermit, calls._permit if number % 2 else None)
         permit = await owner.request_permit(rate="r", overdue_ms=rng.choice((None, None, 0, 20_000)), **asked)

@@ -71,7 +71,7 @@ CALLS = (
     c.PutTranscript(**AT, credential=HELD, ref="a/b", data=b"data"),
     c.DeleteTranscript(**AT, credential=HELD, ref="a/b"),
     c.AddReport(**AT, credential=HELD, step="answer", start=0, values=RawJson("[1]")),
-    c.RequestPermit(**AT, credential=HELD, rate="r", key="k", interval_us=1, overdue_ms=1),
+    c.RequestPermit(**AT, credential=HELD, rate="r", key="k", interval_us=1, overdue_ms=1, extra_us=1, hold_ms=1),
     c.PutValue(namespace=SHOP, digest="0" * 64, data=b"data"),
     c.SetPin(**SEEN, owner="ada", reason="why", ttl_ms=1),
     c.MarkArchived(**SEEN, seq=Sequence(1)),

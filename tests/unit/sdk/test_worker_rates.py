@@ -14,11 +14,11 @@ import pytest
 import loom
 from loom.errors import NotFound
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_6
+from loom.kernel.model.gates import FEATURES, REPLAY_6, REPLAY_7
 from loom.reruns import DryReplay
 from loom.testing import explore
 from loom.testing.histories import replay_events
-from loom.worker.rates import digest_key, interval_us_of
+from loom.worker.rates import count_extra_us, digest_key, interval_us_of
 from loom.worker.running.owned_log import in_callback
 from tests.fixtures.sdk.virtually import virtually
 
@@ -479,6 +479,93 @@ def test_keys_of_ordinary_types_differ_by_value():
 
     assert len(set(map(digest, keys))) == len(keys)
     assert (digest(17), digest(Plan.FREE)) == (digest("17"), digest("free"))
+
+
+# --- costs ------------------------------------------------------------------------------------------------------------
+
+TOKENS = loom.Rate("llm", 6_000, per=60, cost=lambda item: int(item))
+
+
+@virtually
+async def test_large_and_small_costs_go_in_their_order_and_use_the_whole_rate(env):
+    """I69."""
+    job, costs = make_job(TOKENS, times := []), [6_000, 100, 3_000, 1, 200, 6_000, 100, 100]
+    env.work(job), env.work(job)
+
+    executions = []
+    for cost in costs:
+        executions.append(await env.client.start(job, str(cost)))
+        await asyncio.sleep(0.1)
+    for execution in executions:
+        await execution.result()
+
+    assert gaps(times) == pytest.approx([cost / 100 for cost in costs[:-1]], abs=0.02)
+
+
+@virtually
+async def test_a_stream_of_small_costs_does_not_starve_a_large_one(env):
+    job = make_job(TOKENS, [])
+    env.work(job)
+    began = now()
+
+    for number in range(40):
+        await env.client.start(job.options(id=f"w{number}"), "6000" if number == 10 else "200")
+        await asyncio.sleep(1)
+
+    assert (await env.client.get("w10")).status == "completed"
+    await env.until("w39", "completed")
+    assert now() - began == pytest.approx(38 * 2 + 60, abs=1)
+
+
+@pytest.mark.parametrize(
+    ("cost", "error"),
+    [
+        (lambda item: 6_001, "a cost of 6001 is more than the rate llm allows in a whole period, which is 6000"),
+        (lambda item: float("nan"), "must be 0 or more, not nan"),
+        (lambda item: None, "must be a number"),
+        (lambda a, b: 1, "the cost of the rate llm failed: the step has no parameter a"),
+    ],
+)
+@virtually
+async def test_an_impossible_cost_blocks_its_execution_and_holds_up_no_other(env, cost, error):
+    job = make_job(loom.Rate("llm", 6_000, per=60, cost=cost), times := [])
+    worker = env.work(job)
+    execution = await env.client.start(job, "1")
+    await env.until(execution.id, "blocked")
+    assert error in (await env.client.why(execution.id)).sentence
+    assert not times
+    assert not env.memory.rows.rate_rows
+    await env.stop(worker)
+
+    env.work(make_job(TOKENS, []))
+    await env.client.resume(execution.id)
+
+    assert await execution.result()
+
+
+def test_a_cost_is_exact_although_the_interval_is_rounded():
+    def count_us(cost):
+        rate = loom.Rate("llm", 40_000_000, per=60, cost=cost)
+        return interval_us_of(rate) + count_extra_us(rate, charge, (1,), {})
+
+    assert [count_us(cost) for cost in (0, 0.5, 1_000, lambda cents: cents * 1.5)] == [2, 2, 1_500, 225]
+    with pytest.raises(ValueError, match="a whole period"):
+        count_us(40_000_001)
+    with pytest.raises(TypeError, match="must be a number"):
+        count_us("5")
+
+
+@virtually
+async def test_without_its_gate_no_step_with_a_cost_runs(env):
+    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_7})
+    job = make_job(TOKENS, times := [])
+    env.work(job)
+    execution = await env.client.start(job, "5")
+
+    await env.until(execution.id, "blocked")
+
+    assert "loom features on replay-7" in (await env.client.why(execution.id)).sentence
+    assert not times
 
 
 # --- errors -----------------------------------------------------------------------------------------------------------

@@ -424,6 +424,9 @@ def request_permit(scenario: Scenario) -> Iterator[Any]:
         yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000)
     for driver in _owners(scenario):
         yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000, overdue_ms=0, cleanup=True)
+    for driver in _owners(scenario):
+        yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000, extra_us=60_000_000)
+        yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000, hold_ms=600_000)
 
 
 @_offer

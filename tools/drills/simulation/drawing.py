@@ -61,6 +61,8 @@ class _Author:
         self._disturbances += [s.DestroyKey] if self._codec and self._chance(0.3) else []
         self._parts = 0
         self._batch_rng = Random(f"batches {seed}")
+        self._pace_rng = Random(f"paced {seed}")
+        self._paces = ("", "costly", "refused", "hung") if self._pace_rng.random() < 0.15 else ("",)
 
     def write(self) -> s.Story:
         actions = [self._draw_action(s.SetLimit)] if self._has_group else []
@@ -201,6 +203,7 @@ class _Author:
             trouble=self._rng.choice(self._troubles) if self._chance(troubled) else "",
             rated=self._has_rate and self._chance(0.5),
             undo=self._one_of(None, None, "", "", "", "down", "lost") if self._has_undo else None,
+            pace=self._pace_rng.choice(self._paces),
         )
 
     def _draw_block(self, kind: type[p.Part], depth: int) -> p.Part:

@@ -144,6 +144,7 @@ class Attempt(Entry):
     key: str
     cleans: str | None = None
     rated: bool = False
+    pace: str = ""
     undo: str | None = None
     undoes: str | None = None
     is_stale: bool = False

@@ -13,13 +13,18 @@ Trouble = Literal["", "flaky", "down", "lost", "bug", "declined"]
 
 @dataclass(frozen=True)
 class Step:
-    """An effect. `rated`: it needs a permit of the one rate. `undo`: the trouble of its undo, if it has one."""
+    """An effect. `rated`: it needs a permit of the one rate. `undo`: the trouble of its undo, if it has one.
+
+    `pace`: a `costly` one needs two permits. Before its effect, the first attempt of a `refused` one raises RetryAfter,
+    and that of a `hung` one misses its heartbeat.
+    """
 
     name: str = "charge"
     takes: int = 0
     trouble: Trouble = ""
     rated: bool = False
     undo: Trouble | None = None
+    pace: Literal["", "costly", "refused", "hung"] = ""
 
 
 @dataclass(frozen=True)

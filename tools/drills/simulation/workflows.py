@@ -9,6 +9,7 @@ from datetime import timedelta
 from typing import Any, ClassVar
 
 import loom
+from loom.errors import RetryAfter
 from loom.kernel.model.heads import Head
 from loom.worker.registry import Workflow
 from loom.worker.this_step import ThisStep
@@ -20,6 +21,8 @@ from tools.drills.simulation.store import draw
 BATCH_S = 7
 RATE_S = 20
 RATE = loom.Rate("bank", 1, per=RATE_S)
+COSTLY_RATE = loom.Rate("bank", 2, per=2 * RATE_S, cost=2)
+HEARTBEAT_S = 10  # longer than any step takes
 RETRY = loom.Retry(2, initial=1, jitter=False)
 FAILURES = (loom.StepFailed, loom.ChildFailed, TimeoutError)
 """The errors that a program expects."""
@@ -82,6 +85,10 @@ class Shop:
         job["is_stale"] = head.ended or head.token > step.fence
         attempt = Attempt(execution_id=step.execution_id, name=step.name, key=step.idempotency_key, **job)
         self.ledger.add(attempt)
+        if attempt.pace == "hung" and step.attempt == 1:
+            await asyncio.Event().wait()
+        if attempt.pace == "refused" and step.attempt == 1:
+            raise RetryAfter(str(RATE_S + 10))
         await asyncio.sleep(takes + 0.05 + draw(attempt.what) / 1000)  # timers of one moment may fire in any order
         is_troubled = family_of(attempt.execution_id) not in self.mended
         if trouble == "declined":
@@ -167,15 +174,17 @@ class _Interpreter:
 
     def _step(self, step: p.Step, place: str, what: str = "", cleans: str | None = None) -> Awaitable[str]:
         what = what or place
-        rate = RATE if step.rated else None
-        function = self._shop.make_step(self._shop.serve, name=step.name, label=what, rate=rate)
-        undo = self._shop.make_step(self._shop.undo, label=f"{what}/undo", rate=rate)
+        pace = "" if step.pace == "costly" and self._ctx.replay < 7 else step.pace
+        rate = (COSTLY_RATE if pace == "costly" else RATE) if step.rated else None
+        options: dict[str, Any] = {"rate": rate, "heartbeat": HEARTBEAT_S if pace else None}
+        function = self._shop.make_step(self._shop.serve, name=step.name, label=what, **options)
+        undo = self._shop.make_step(self._shop.undo, label=f"{what}/undo", **options)
         if step.name in ROUTED and self._shop.routed in ("always", ("even", "odd")[self._deploys % 2]):
-            function = ROUTED[step.name].options(label=what, rate=rate)
-            undo = ROUTED["undo"].options(label=f"{what}/undo", rate=rate)
+            function = ROUTED[step.name].options(label=what, **options)
+            undo = ROUTED["undo"].options(label=f"{what}/undo", **options)
         if step.undo is not None:
             function = function.options(undo=undo)
-        job = {name: getattr(step, name) for name in ("takes", "trouble", "rated", "undo")}
+        job = {name: getattr(step, name) for name in ("takes", "trouble", "rated", "undo")} | {"pace": pace}
         future = asyncio.ensure_future(function(job | {"what": what, "place": place, "cleans": cleans}))
         future.add_done_callback(lambda _: self._note_result(future, what, step.name))
         return future

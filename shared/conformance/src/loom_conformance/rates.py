@@ -209,6 +209,74 @@ async def a_line_ends_with_its_last_permit(harness: Harness) -> None:
     check((await line.ask(overdue_ms=0, interval_us=3_000_000)).granted, "no higher step waits any more")
 
 
+def _cost(times: int, interval_ms: int = HOUR_MS) -> dict[str, Any]:
+    """Return the members for a step that costs so many permits."""
+    return {"extra_us": (times - 1) * interval_ms * 1000}
+
+
+@SUITE.case
+async def a_cost_lengthens_a_permit_and_a_turn(harness: Harness) -> None:
+    """I69: large and small steps wait in one line. A small one doesn't shorten the time after a large one."""
+    line = await _open_line(harness)
+
+    permits = [await line.ask(**_cost(3)), await line.ask(), await line.ask(**_cost(5)), await line.ask()]
+    await harness.turn_clock(3 * HOUR_MS - 60_000)
+    await harness.send_heartbeat("conformance.rates")
+
+    check_equal(_describe(permits, permits[0]), [(True, 0), (False, 3), (False, 4), (False, 9)])
+    check(not (await line.ask(overdue_ms=0)).granted, "the store remembers the cost of the last permit")
+
+
+@SUITE.case
+async def a_small_step_stays_next_if_a_large_one_asks_first(harness: Harness) -> None:
+    """Their turns are so close that their timers fire together. A large step whose turn was taken books anew."""
+    line = await _open_line(harness, 100)
+    large = _cost(HOUR_MS // 100, 100)
+    first, *_ = [await line.ask(**cost) for cost in (large, large, large, large)]
+    await harness.turn_clock(HOUR_MS - 3_000)
+    await line.ask(overdue_ms=0, **large)
+    await harness.turn_clock(3_000)
+    overdue_ms = await harness.now() - (first.at + HOUR_MS - 100)
+
+    permits = [await line.ask(overdue_ms=overdue_ms), await line.ask(overdue_ms=overdue_ms, **large)]
+
+    check_equal([round(hours) for _, hours in _describe(permits, first)], [2, 4])
+
+
+@SUITE.case
+async def a_large_lower_step_yields_at_a_high_rate_too(harness: Harness) -> None:
+    """The higher step would have to wait for its whole cost."""
+    line, (high,) = await _open_line(harness, 1_000), await _start_ranked(harness, 1)
+    for _ in range(30):
+        await line.ask(high)
+
+    check(not (await line.ask(overdue_ms=0, **_cost(60, 1_000))).granted, "the higher step goes first")
+
+
+@SUITE.case
+async def a_hold_stops_all_steps_of_its_key(harness: Harness) -> None:
+    """I69: also those whose turn has come, which each get a new one. A shorter hold doesn't end it."""
+    line, other = await _open_line(harness), await harness.start_owned()
+
+    held = await line.ask(hold_ms=3 * HOUR_MS)
+    permits = [await line.ask(hold_ms=1), await line.ask(other, overdue_ms=0), await line.ask(other, overdue_ms=0)]
+
+    check_equal((held.granted, held.wait_ms), (False, 3 * HOUR_MS))
+    check_equal(_describe(permits, held), [(False, 0), (False, 0), (False, 1)])
+    check((await line.ask(key="other")).granted, "other keys go on")
+    await harness.turn_clock(3 * HOUR_MS)
+    check((await line.ask(overdue_ms=0)).granted, "the hold ends")
+
+
+@SUITE.case
+async def a_cost_and_a_hold_need_their_feature_gate(harness: Harness) -> None:
+    """I56: an older event store would forget the cost."""
+    async with harness.gate_off(REPLAY_7):
+        line = await _open_line(harness)
+        await check_refused(FleetBehind, line.ask(**_cost(2)))
+        await check_refused(FleetBehind, line.ask(hold_ms=1))
+
+
 @SUITE.case
 async def a_higher_rate_applies_at_once(harness: Harness) -> None:
     """Between two permits, the shorter of their intervals counts."""
@@ -257,6 +325,7 @@ async def an_interval_must_be_positive_and_finite(harness: Harness) -> None:
 
     for interval_us in (0, 2**62):
         await check_refused(Invalid, line.ask(interval_us=interval_us))
+    await check_refused(Invalid, line.ask(extra_us=2**62))
 
 
 @SUITE.case

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from loom.errors import IllegalTransition, Invalid, NotFound, Stale, TooLarge, UnchangedMismatch
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, NewMeta, NewTranscript
+from loom.kernel.store import hung_steps
 from loom.kernel.store.digests import digest_of_text
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
@@ -281,6 +283,52 @@ async def reports_end_with_the_result_of_their_step(harness: Harness) -> None:
     await execution.terminate()
     await execution.delete()
     check_equal(await execution.read_reports(), ())
+
+
+async def _read_reasons(execution: Execution, code: str) -> list[c.Reason]:
+    why = await execution.store.ask(c.ReadWhy(**execution.at))
+    return [reason for reason in why.reasons if reason.code == code]
+
+
+@SUITE.case
+async def why_has_the_last_report_of_each_running_step(harness: Harness) -> None:
+    """With its time. The reports of an earlier owner belong to attempts that are over."""
+    execution, before = await harness.start_owned(), await harness.now()
+    await execution.report("answer", 0, "The")
+    await execution.report("train", 0, 0.5)
+    await execution.report("answer", 1, "cat", "sat")
+
+    reasons, after = await _read_reasons(execution, "report"), await harness.now()
+    await execution.release()
+    await execution.claim()
+
+    check_equal([(each.key, each.detail) for each in reasons], [("train", "0.5"), ("answer", '"sat"')])
+    check(all(before <= (each.since or 0) <= after for each in reasons), f"reports have their times: {reasons}")
+    check_equal(await _read_reasons(execution, "report"), [])
+
+
+@SUITE.case
+async def a_hung_step_is_a_need_until_the_next_claim(harness: Harness) -> None:
+    """Its worker's note also counts after a park and a resume, because the thread stays."""
+    execution = await harness.start_owned(namespace=mint("hung"))
+    found = []
+
+    async def look() -> None:
+        needs = await harness.store.ask(c.ListNamespaceNeeds(namespace=execution.ref.namespace))
+        hung = [need.oldest for need in needs.items if need.code == "hung"]
+        found.append((hung, [(each.key, each.owner) for each in await _read_reasons(execution, "hung")]))
+
+    async def note() -> None:
+        data = hung_steps.write_note(execution.held_credential.token, "gpu-1", [("0/train/0", await harness.now())])
+        await execution.put_transcript(hung_steps.REF, data)
+
+    park, claim = partial(execution.park, timer()), execution.claim
+    for change in (note, park, execution.resume, claim, note, execution.release, claim, park, execution.terminate):
+        await change()
+        await look()
+
+    hung = [(execution.ref,)], [("0/train/0", "gpu-1")]
+    check_equal(found, [hung if is_hung else ([], []) for is_hung in (1, 1, 1, 0, 1, 1, 0, 0, 0)])
 
 
 @SUITE.case

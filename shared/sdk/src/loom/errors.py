@@ -13,13 +13,14 @@
        |- LeaseHeld, NotYet, RequestTimeout, RateLimited, ResumeContended, Busy, StoreUnavailable
 
 Errors inside workflows are a tree of their own: WorkflowError (StepFailed, ChildFailed, ExecutionFailed,
-MessageTimeout, Fatal, NotReplaySafe, NonDeterminism). Detached is a signal, not an error. UnsupportedValue is raised
-wherever a value is sent or received, and so is Shredded.
+MessageTimeout, Fatal, RetryAfter, NotReplaySafe, NonDeterminism). Detached is a signal, not an error. UnsupportedValue
+is raised wherever a value is sent or received, and so is Shredded.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import datetime, timedelta
 from typing import Any, ClassVar
 
 NO_ROUTE = "there is no such resource: see /docs"
@@ -235,6 +236,23 @@ class WorkflowError(Exception):
 
 class Fatal(WorkflowError):
     """Raise this in a step to fail it without further attempts."""
+
+
+class RetryAfter(WorkflowError):
+    """Raise this in a step to set the time of its next attempt: `raise RetryAfter(headers.get("Retry-After"))`.
+
+    `when` is seconds, a timedelta, a datetime, or the text of the header. If it is missing, unreadable or past, the
+    retry policy chooses the pause. The attempt counts as failed. If the step has a rate, the other steps of its key
+    wait, too.
+    """
+
+    def __init__(self, when: float | timedelta | datetime | str | bytes | None, message: str = "") -> None:
+        super().__init__(when, message)
+        self.when = when
+        self.message = message
+
+    def __str__(self) -> str:
+        return self.message or ("try again later" if self.when is None else f"try again after {self.when!s:.100}")
 
 
 class MessageTimeout(WorkflowError):

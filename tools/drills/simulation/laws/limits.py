@@ -37,9 +37,9 @@ def limits_hold(trial: Trial) -> Iterator[str]:
 
 
 def the_rate_holds(trial: Trial) -> Iterator[str]:
-    """Attempts under the rate begin no closer than its interval."""
+    """Attempts under the rate begin no closer than its interval, or two after a costly one."""
     for earlier, later in pairwise(each for each in trial.ledger.select(Attempt) if each.rated):
-        if later.at - earlier.at < RATE_S - LATE_S:
+        if later.at - earlier.at < RATE_S * (2 if earlier.pace == "costly" else 1) - LATE_S:
             yield f"{later.what} began {later.at - earlier.at:.1f} s after {earlier.what}"
 
 

@@ -398,7 +398,9 @@ def _release(call: c.Release, limits: Limits, incarnations: Incarnations) -> Fun
     return _make("make_releases", call, lambda row: c.Released(token=Token(row["token"])), **given)
 
 
-def _permit(call: c.RequestPermit, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Permit]:
+def _permit(call: c.RequestPermit, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Permit] | None:
+    if call.extra_us is not None or call.hold_ms is not None:
+        return None
     return _make(
         "make_permits",
         call,

@@ -284,6 +284,8 @@ CREATE TABLE event_store.blobs (
     PRIMARY KEY (head, ref)
 );
 
+CREATE INDEX blobs_hung ON event_store.blobs (head) WHERE ref = 'loom/hung';
+
 -- Values that are too large for an event. They are kept as long as an execution uses them.
 CREATE TABLE event_store.large_values (
     namespace    text COLLATE "C" NOT NULL,
@@ -368,6 +370,7 @@ CREATE TABLE event_store.reports (
     start  bigint NOT NULL, -- the place of the first value among those of the step
     values text   NOT NULL, -- a JSON array
     fence  bigint NOT NULL, -- the token of the writer
+    reported_at bigint, -- null if an older service has written the row
     PRIMARY KEY (head, number)
 );
 
@@ -654,6 +657,7 @@ CREATE TABLE event_store.rates (
     written_at  bigint NOT NULL,
     expires_at  bigint NOT NULL,
     ends_us     text, -- a JSON object with the end of each rank's line; null if an older service has written the row
+    extra_us    bigint, -- by which the cost of the last permit lengthens its interval; null counts as 0
     PRIMARY KEY (namespace, rate, key)
 );
 

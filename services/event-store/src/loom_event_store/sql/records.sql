@@ -9,6 +9,19 @@ SELECT bytes FROM own.blobs WHERE head = :head AND ref = :ref;
 -- name: reports
 SELECT * FROM own.reports WHERE head = :head AND number > :after ORDER BY number LIMIT :limit;
 
+-- name: last_reports
+SELECT * FROM own.reports WHERE head = :head AND number IN (
+    SELECT max(number) FROM own.reports WHERE head = :head AND fence = :fence GROUP BY step
+) ORDER BY number LIMIT :limit;
+
+-- name: hung_notes
+-- `is_current` in `kernel/store/hung_steps.py` has the same rule. CROSS JOIN makes SQLite begin with the notes
+SELECT heads.*, blobs.bytes AS hung_note FROM own.blobs CROSS JOIN own.heads
+ WHERE blobs.ref = 'loom/hung' AND heads.head = blobs.head AND heads.namespace BETWEEN :first AND :last
+   AND heads.status IN ('pending', 'running', 'parked')
+   AND (heads.token = blobs.fence OR (heads.token = blobs.fence + 1 AND heads.status = 'running' AND heads.owner IS NULL))
+ ORDER BY blobs.head LIMIT :limit;
+
 -- name: count_reports
 SELECT count(*) FROM own.reports WHERE head = :head;
 
@@ -61,7 +74,8 @@ ON CONFLICT (head) DO UPDATE SET
 DELETE FROM reports WHERE head = :head AND step = :step AND start >= :start;
 
 -- name: write_report (sqlite)
-INSERT INTO reports (head, step, start, "values", fence) VALUES (:head, :step, :start, :values, :fence);
+INSERT INTO reports (head, step, start, "values", fence, reported_at)
+VALUES (:head, :step, :start, :values, :fence, :reported_at);
 
 -- name: use_value (sqlite)
 INSERT INTO value_uses (head, namespace, digest) VALUES (:head, :namespace, :digest) ON CONFLICT DO NOTHING;

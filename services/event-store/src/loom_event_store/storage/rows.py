@@ -254,7 +254,7 @@ def refusal_from(row: Row) -> RefusalRow:
 def rate_from(row: Row) -> RateRow:
     """Read a row of `rates`. One that an older service has written has a single line."""
     ends = {"0": row["booked_us"]} if row["ends_us"] is None else json.loads(row["ends_us"])
-    values = {name: row[name] for name in _columns(RateRow)}
+    values = {name: row[name] for name in _columns(RateRow)} | {"extra_us": row["extra_us"] or 0}
     return RateRow(**{**values, "ends_us": {int(rank): end_us for rank, end_us in ends.items()}})
 
 

@@ -286,6 +286,13 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
     def reports(self, head: int, after: int, limit: int) -> tuple[StepReport, ...]:
         return tuple(fit(self._all("reports", rows.report_from, head=head, after=after, limit=limit), size_of_report))
 
+    def last_reports(self, head: int, fence: Token, limit: int) -> tuple[StepReport, ...]:
+        return self._all("last_reports", rows.report_from, head=head, fence=int(fence), limit=limit)
+
+    def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        wanted = {**range_of(namespace), "limit": limit}
+        return self._all("hung_notes", lambda row: (rows.head_from(row), bytes(row["hung_note"])), **wanted)
+
     def count_reports(self, head: int) -> int:
         return self._number("count_reports", head=head)
 

@@ -33,6 +33,7 @@ from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.polls import claim_runnable, free, list_still_held, place_in_queue
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
+from loom.kernel.store import hung_steps
 from loom.kernel.store.change import (
     ROWS_KEPT,
     Change,
@@ -264,6 +265,16 @@ class Rows(RateRows, SeenKeyRows, ScheduleRows, FailureRows):
     def reports(self, head: int, after: int, limit: int) -> tuple[StepReport, ...]:
         found = (report for report in self.report_rows[head] if report.number > after)
         return tuple(islice(fit(found, size_of_report), limit))
+
+    def last_reports(self, head: int, fence: Token, limit: int) -> tuple[StepReport, ...]:
+        last = {report.step: report for report in self.report_rows[head] if report.fence == fence}
+        return tuple(sorted(last.values(), key=lambda report: report.number)[:limit])
+
+    def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        heads = (head for head in self.heads.values() if namespace in (None, head.namespace))
+        notes = ((head, self.transcript_rows[head.row_id].get(hung_steps.REF)) for head in heads)
+        current = ((head, note.data) for head, note in notes if note and hung_steps.is_current(note.fence, head))
+        return tuple(islice(current, limit))
 
     def count_reports(self, head: int) -> int:
         return len(self.report_rows[head])
@@ -580,7 +591,12 @@ class Rows(RateRows, SeenKeyRows, ScheduleRows, FailureRows):
         self.last_report += 1
         kept = [row for row in self.report_rows[write.head] if row.step != write.step or row.start < write.start]
         report = StepReport(
-            number=self.last_report, step=write.step, start=write.start, values=write.values, fence=write.fence
+            number=self.last_report,
+            step=write.step,
+            start=write.start,
+            values=write.values,
+            fence=write.fence,
+            reported_at=write.reported_at,
         )
         self.report_rows[write.head] = [*kept, report]
 

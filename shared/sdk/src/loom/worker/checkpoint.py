@@ -6,6 +6,9 @@ import asyncio
 from collections.abc import Coroutine
 from typing import Any, Protocol, TypeVar
 
+from loom.errors import OwnershipLost
+from loom.worker.step_calls.pulse import Pulse
+
 T = TypeVar("T")
 
 
@@ -35,9 +38,11 @@ class Checkpoint:
     recorded. Outside Loom it is kept in memory.
     """
 
-    def __init__(self, ref: str = "", store: CheckpointStore | None = None) -> None:
+    def __init__(self, ref: str = "", store: CheckpointStore | None = None, pulse: Pulse | None = None) -> None:
         self.ref = ref
         self.used = False
+        self._pulse = pulse
+        self._is_closed = False
         self._store = store or _Memory()
         self._loop = None if store is None else asyncio.get_running_loop()
 
@@ -48,10 +53,23 @@ class Checkpoint:
     async def put(self, data: bytes) -> None:
         """Save up to 16 MiB, and replace what was saved before.
 
-        Raises OwnershipLost if another worker has taken over. It continues from an earlier checkpoint, so stop then.
+        Raises OwnershipLost if another worker or a later attempt has taken over. That continues from an earlier
+        checkpoint, so stop then.
         """
+        if self._is_closed:
+            raise OwnershipLost("a later attempt at this step has begun, so this one can't save checkpoints any more")
         self.used = True
+        self._beat()
         await self._on_own_loop(self._store.save_checkpoint(self.ref, data))
+        self._beat()
+
+    def close(self) -> None:
+        """Refuse all further saves, for the worker."""
+        self._is_closed = True
+
+    def _beat(self) -> None:
+        if self._pulse is not None:
+            self._pulse.beat()
 
     async def _on_own_loop(self, call: Coroutine[Any, Any, T]) -> T:
         if self._loop is None or self._loop is asyncio.get_running_loop():

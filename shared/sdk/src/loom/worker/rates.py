@@ -1,4 +1,4 @@
-"""Rates of steps, and their keys."""
+"""Rates of steps, with their keys and costs."""
 
 from __future__ import annotations
 
@@ -11,7 +11,9 @@ from dataclasses import KW_ONLY, dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum
+from fractions import Fraction
 from inspect import iscoroutinefunction, ismethod
+from numbers import Real
 from typing import Any
 from uuid import UUID
 
@@ -35,9 +37,11 @@ class Rate:
     - `per`: the period, in seconds or as a timedelta
     - `key`: a function that returns the key of a call. Each key has the whole rate for itself. The function gets those
       arguments of the step that it names, or else all of them. Only a digest of the key leaves the worker
+    - `cost`: how much of `count` an attempt uses, such as its tokens. It is a number, or a function that gets arguments
+      as `key` does. A cost below 1 counts as 1. One above `count` fails the attempt as a bug, before it begins
 
-    Raises ValueError for an unprintable `name`, a `count` below 1 or a `per` that isn't positive, and TypeError if
-    `key` isn't a plain function.
+    Raises ValueError for an unprintable `name`, a `count` below 1, a `per` that isn't positive or a `cost` outside 0 to
+    `count`, and TypeError if `key` or `cost` is no plain function or number.
     """
 
     name: str
@@ -45,9 +49,12 @@ class Rate:
     per: Duration = 1
     _: KW_ONLY
     key: Callable[..., object] | None = None
+    cost: float | Callable[..., float] = 1
 
     def __post_init__(self) -> None:
         _check_options(self.name, self.count, self.per, self.key)
+        if not callable(self.cost) or iscoroutinefunction(self.cost):
+            _check_cost(self, self.cost)
 
 
 def _check_options(name: object, count: object, per: object, key: object) -> None:
@@ -70,6 +77,22 @@ def _check_options(name: object, count: object, per: object, key: object) -> Non
         )
 
 
+def _check_cost(rate: Rate, cost: object) -> float:
+    if not isinstance(cost, Real | Decimal):
+        raise TypeError(
+            f"the cost of the rate {rate.name} must be a number, or a function that isn't async and returns one, "
+            f"not {type(cost).__name__}: write, for example, cost=lambda prompt: len(prompt) / 4"
+        )
+    if not (number := float(cost)) >= 0:
+        raise misuse(f"the cost of the rate {rate.name} must be 0 or more, not {cost}")
+    if number > rate.count:
+        raise misuse(
+            f"a cost of {cost} is more than the rate {rate.name} allows in a whole period, which is {rate.count}: "
+            "split the work into smaller steps, or raise the count"
+        )
+    return number
+
+
 def _us_of(per: Duration) -> float:
     return 1e6 * (per.total_seconds() if isinstance(per, timedelta) else per)
 
@@ -84,6 +107,19 @@ def read_rate(option: object) -> Rate | None:
 def interval_us_of(rate: Rate) -> int:
     """Return the time between two permits. It is rounded up, so that no period has one too many."""
     return math.ceil(round(_us_of(rate.per)) / rate.count)
+
+
+def count_extra_us(rate: Rate, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> int:
+    """Return by how much the cost of this call lengthens the interval after its permit.
+
+    Raises the exception of the cost function, and TypeError or ValueError if its result is no cost within the limit.
+    """
+    try:
+        cost = call_as_step(rate.cost, function, args, kwargs) if callable(rate.cost) else rate.cost
+    except TypeError as error:
+        raise TypeError(f"the cost of the rate {rate.name} failed: {error}") from error
+    span_us = math.ceil(Fraction(_check_cost(rate, cost)) * round(_us_of(rate.per)) / rate.count)
+    return max(0, span_us - interval_us_of(rate))
 
 
 def digest_key(rate: Rate, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> str | None:

@@ -24,6 +24,7 @@ class Retry:
     """A retry policy for a step, or for all steps of a workflow or worker: `@loom.step(retry=loom.Retry(8, cap=60))`.
 
     The default of five attempts ends within three seconds. To outlast an outage, write `loom.Retry(duration=3600)`.
+    A step can choose a delay itself, with `loom.errors.RetryAfter`.
 
     - `max_attempts`: how often the step may run in total, including the first attempt
     - `duration`: how long to go on after the first failure, in seconds or as a timedelta. Time without a worker counts.
@@ -99,6 +100,12 @@ class Retry:
         """Return the delay after attempt number `attempt` (from 1), in milliseconds. It ends with the `duration`."""
         ceiling_s = self._ceiling_s(attempt)
         return round(min(1000 * (rng.uniform(0, ceiling_s) if self.jitter else ceiling_s), self._left_ms(failing_ms)))
+
+    def fit_pause_ms(self, asked_ms: int, failing_ms: int) -> int:
+        """Return the delay that a step has asked for. It ends with the `duration`, and can't fill the event log."""
+        may_fill_log = self.duration is not None and self._attempts_max > _EXPECTED_MAX
+        least_ms = self._left_ms(0) / _EXPECTED_MAX if may_fill_log else 0
+        return round(min(max(asked_ms, least_ms), self._left_ms(failing_ms)))
 
     def _ceiling_s(self, attempt: int) -> float:
         try:

@@ -119,7 +119,7 @@ class Worker:
         self._namespace = choose_namespace(store, namespace)
         self._ttl_ms = ttl_ms
         self._concurrency = concurrency
-        self._places = Places(concurrency)
+        self._places = Places(concurrency, self._release_runs)
         self._drain_ms = drain_ms
         self._poll_wait_ms = poll_wait_ms
         self._idle_ms = idle_ms
@@ -393,6 +393,12 @@ class Worker:
             seat.keep(False)
             if self._name:
                 self._name.forget(claimed.credential)
+
+    def _release_runs(self) -> None:
+        """Leave all executions to other workers, because none of their steps could get a place here."""
+        logger.error("hung threads take all places of worker %s, so it releases its executions: restart it", self.owner)
+        for run in self._runs.values():
+            run.stop()
 
     def _forget(self, task: asyncio.Task[None]) -> None:
         del self._runs[task]

@@ -21,6 +21,7 @@ from loom.worker.rates import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read_retry
 from loom.worker.routing import check_queue
 from loom.worker.step_calls.functions import call_function, submit_alone
+from loom.worker.step_calls.pulse import read_heartbeat
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
 from loom.worker.transactions import in_transaction
 from loom.worker.undos import why_unfit
@@ -58,6 +59,7 @@ class Step(Generic[P, R, T]):
         retry: Retry | None = DEFAULT_RETRY,
         timeout: Duration | None = None,
         *,
+        heartbeat: Duration | None = None,
         rate: Rate | None = None,
         label: Label | None = None,
         queue: str | None = None,
@@ -70,6 +72,7 @@ class Step(Generic[P, R, T]):
         self.label = check_label(label)
         self.retry = read_retry(retry)
         self.timeout_ms = ms_of(timeout)
+        self.heartbeat_ms = read_heartbeat(heartbeat)
         self.rate = read_rate(rate)
         self.undo: Step[..., Any, Any] | None = None
         self.queue = None if queue is None else self._check_queue(queue)
@@ -96,6 +99,7 @@ class Step(Generic[P, R, T]):
         *,
         retry: Retry | None = _UNCHANGED,
         timeout: Duration | None = _UNCHANGED,
+        heartbeat: Duration | None = _UNCHANGED,
         rate: Rate | None = _UNCHANGED,
         label: Label | None = None,
         undo: Step[..., Any, Any] | None = _UNCHANGED,
@@ -116,6 +120,8 @@ class Step(Generic[P, R, T]):
             step.retry = read_retry(retry)
         if timeout is not _UNCHANGED:
             step.timeout_ms = ms_left(timeout)
+        if heartbeat is not _UNCHANGED:
+            step.heartbeat_ms = read_heartbeat(heartbeat)
         if rate is not _UNCHANGED:
             step.rate = read_rate(rate)
         if undo is not _UNCHANGED:
@@ -199,6 +205,7 @@ def step(
     name: str | None = None,
     retry: Retry | None = DEFAULT_RETRY,
     timeout: Duration | None = None,
+    heartbeat: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
     queue: str | None = None,
@@ -210,6 +217,7 @@ def step(
     name: str | None = None,
     retry: Retry | None = DEFAULT_RETRY,
     timeout: Duration | None = None,
+    heartbeat: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
 ) -> TransactionDecorator: ...
@@ -220,6 +228,7 @@ def step(
     name: str | None = None,
     retry: Retry | None = DEFAULT_RETRY,
     timeout: Duration | None = None,
+    heartbeat: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
     queue: str | None = None,
@@ -234,6 +243,7 @@ def step(
     - `retry`: how often a failed step is tried, and when. None means once. Without it, the policy of the workflow or
       the worker applies. If they have none, the step fails after five attempts, which end within three seconds
     - `timeout`: how long each attempt may take, in seconds or as a timedelta. Without any time, the step fails at once
+    - `heartbeat`: how long an attempt may go on without a report or a checkpoint. Then it fails, as after a timeout
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
     - `label`: a text beside the step's name in the timeline, or a function that makes it from some of the arguments:
       `lambda order: order.id`. You may change it at any time. A worker with a codec doesn't call the function
@@ -249,7 +259,17 @@ def step(
 
     def decorate(function: Callable[..., Any]) -> Step[..., Any, Any]:
         own_name = name or function.__name__
-        return Step(function, own_name, retry, timeout, rate=rate, label=label, queue=queue, transaction=source)
+        return Step(
+            function,
+            own_name,
+            retry,
+            timeout,
+            heartbeat=heartbeat,
+            rate=rate,
+            label=label,
+            queue=queue,
+            transaction=source,
+        )
 
     return decorate if function is None else decorate(function)
 

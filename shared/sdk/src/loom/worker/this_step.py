@@ -14,6 +14,7 @@ from typing import Any, Literal
 
 from loom.ids import Token
 from loom.worker.checkpoint import Checkpoint
+from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
 
 Ending = Literal["cancel", "detached", "timeout"]
@@ -42,6 +43,7 @@ class ThisStep:
     deadline: datetime | None = None
     checkpoint: Checkpoint = field(default_factory=Checkpoint, repr=False)
     _reporter: Reporter = field(default_factory=Reporter, repr=False)
+    _pulse: Pulse | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _endings: list[Ending] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
     _calls: Counter[str] = field(default_factory=Counter, repr=False)  # by name: the steps that this one has called
 
@@ -54,8 +56,8 @@ class ThisStep:
                     break
 
         It is `cancel` (the workflow no longer needs the result), `detached` (the worker is stopping, or no longer owns
-        the execution) or `timeout`. Check it regularly in long sync steps: Loom can't interrupt a thread. Async steps
-        get a CancelledError as well.
+        the execution) or `timeout`, also after a missed heartbeat. Check it regularly in long sync steps: Loom can't
+        interrupt a thread. Async steps get a CancelledError as well.
         """
         return self._endings[0] if self._endings else None
 
@@ -66,8 +68,10 @@ class ThisStep:
                 loom.this_step().report(word)
 
         Readers get all values so far, until the step's result is recorded. `replace` drops the earlier ones. Readers of
-        a new attempt begin anew. The call returns at once, and works in threads, too.
+        a new attempt begin anew. The call returns at once, and works in threads, too. It counts as a `heartbeat`.
         """
+        if self._pulse is not None:
+            self._pulse.beat()
         self._reporter.add(value, replace=replace)
 
     @property
@@ -114,8 +118,9 @@ def enter_call(name: str) -> ThisStep:
     index = caller._calls[name]
     caller._calls[name] += 1
     key = f"{caller.idempotency_key}/{name}/{index}"
+    checkpoint = Checkpoint(pulse=caller._pulse)
     return dataclasses.replace(
-        caller, name=name, idempotency_key=key, checkpoint=Checkpoint(), _reporter=Reporter(), _calls=Counter()
+        caller, name=name, idempotency_key=key, checkpoint=checkpoint, _reporter=Reporter(), _calls=Counter()
     )
 
 

@@ -121,8 +121,8 @@ BEGIN
         WHEN 'report' THEN
             DELETE FROM reports
              WHERE head = (new_row->>'head')::bigint AND step = new_row->>'step' AND start >= (new_row->>'start')::bigint;
-            INSERT INTO reports (head, step, start, values, fence)
-            SELECT head, step, start, values, fence FROM jsonb_populate_record(NULL::reports, new_row);
+            INSERT INTO reports (head, step, start, values, fence, reported_at)
+            SELECT head, step, start, values, fence, reported_at FROM jsonb_populate_record(NULL::reports, new_row);
         WHEN 'remove_reports' THEN
             DELETE FROM reports WHERE head = (new_row->>'head')::bigint AND step = new_row->>'step';
         WHEN 'remove_transcript' THEN

@@ -1,5 +1,6 @@
 -- Grant permits of rates to the owners of different executions, or book their turns. `kernel/rules/rates.py` has the
--- same rule, and explains it. Returns a row for each call that was made, with its number from 1.
+-- same rule, and explains it. It alone decides calls with a cost or a hold.
+-- Returns a row for each call that was made, with its number from 1.
 -- Locking: leaves out the calls whose head is locked. Then waits for the keys of the rates, in the order of their locks.
 
 DO $$ BEGIN
@@ -20,9 +21,10 @@ CREATE OR REPLACE FUNCTION event_store.write_rate(given event_store.rates) RETUR
 LANGUAGE plpgsql VOLATILE AS $$
 BEGIN
     INSERT INTO event_store.rates SELECT (given).*
-    ON CONFLICT (namespace, rate, key) DO UPDATE SET (last_us, interval_us, booked_us, ends_us, written_at, expires_at) = (
-        excluded.last_us, excluded.interval_us, excluded.booked_us, excluded.ends_us, excluded.written_at,
-        excluded.expires_at
+    ON CONFLICT (namespace, rate, key) DO UPDATE
+    SET (last_us, interval_us, extra_us, booked_us, ends_us, written_at, expires_at) = (
+        excluded.last_us, excluded.interval_us, excluded.extra_us, excluded.booked_us, excluded.ends_us,
+        excluded.written_at, excluded.expires_at
     );
 END
 $$;
@@ -57,6 +59,7 @@ DECLARE
     next_us bigint;
     end_us bigint;
     higher_us bigint;
+    slack_us bigint;
     must_yield boolean;
     created integer := 0;
 BEGIN
@@ -81,9 +84,10 @@ BEGIN
         back_us := greatest(0, line.written_at - now) * 1000;
         line.last_us := line.last_us - back_us;
         ends := coalesce(line.ends_us::jsonb, jsonb_build_object('0', line.booked_us));
-        free_us := line.last_us + least(line.interval_us, asked.interval_us);
+        line.extra_us := coalesce(line.extra_us, 0);
+        free_us := line.last_us + least(line.interval_us, asked.interval_us) + line.extra_us;
         IF free_us IS NULL OR now_us > free_us + 5000000 THEN -- abandoned
-            line := ROW(asked.namespace, asked.rate, asked.key, 0, 0, 0, now, now, NULL);
+            line := ROW(asked.namespace, asked.rate, asked.key, 0, 0, 0, now, now, NULL, 0);
             ends := '{}';
         ELSIF back_us > 0 AND ends <> '{}' THEN
             ends := (SELECT jsonb_object_agg(key, value::bigint - back_us) FROM jsonb_each(ends));
@@ -101,12 +105,14 @@ BEGIN
         IF granted THEN
             line.last_us := next_us;
             line.interval_us := asked.interval_us;
+            line.extra_us := 0;
             SELECT coalesce(jsonb_object_agg(key, value), '{}'), max(value::bigint) INTO ends, line.booked_us
               FROM jsonb_each(ends) WHERE value::bigint > next_us + asked.interval_us;
         ELSIF must_yield AND free_us <= now_us THEN -- unused
             at := (free_us + 5001000) / 1000;
         ELSE
-            IF NOT must_yield AND line.last_us < now_us - asked.overdue_ms * 1000 THEN -- it is next
+            slack_us := CASE WHEN line.extra_us > 5000000 AND asked.interval_us <= 5000000 THEN 1000000 ELSE 0 END;
+            IF NOT must_yield AND line.last_us < now_us - asked.overdue_ms * 1000 + slack_us THEN -- it is next
                 end_us := next_us;
             END IF;
             ends := ends || jsonb_build_object(
@@ -118,7 +124,7 @@ BEGIN
         line.booked_us := coalesce(line.booked_us, 0);
         line.ends_us := ends::text;
         line.written_at := now;
-        line.expires_at := ((line.last_us + line.interval_us + 5000000) / 60000000 + 1) * 60000;
+        line.expires_at := ((line.last_us + line.interval_us + line.extra_us + 5000000) / 60000000 + 1) * 60000;
         PERFORM write_rate(line);
         item := asked.ordinality;
         wait_ms := at - now;

@@ -56,8 +56,8 @@ class Needs:
 class ListNeeds(Query[Needs]):
     """List executions that need action, in all namespaces.
 
-    They have a finding of the audit, are blocked, have failed, have no worker, are overdue or wait for an approval.
-    Paused queues and schedules in trouble are listed, too, perhaps without executions.
+    They have a finding of the audit, are blocked, have failed, have a hung step or no worker, are overdue or wait for
+    an approval. Paused queues and schedules in trouble are listed, too, perhaps without executions.
     The call reads a limited number of rows, however many executions there are.
     """
 

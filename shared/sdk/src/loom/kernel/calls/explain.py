@@ -69,6 +69,7 @@ class Reason:
     With `blocked`, `key` is the name that a rerun asks about.
     `after`: the steps that a failed or cancelled run began after its failure or its cancel request.
     With `message`, `total` is the size of a batch that has begun to fill.
+    With `report`, `retry` and `hung`, `key` is a step. `since` is its last report, or sign of life.
     With `failed-children`, `count` is their number, and `total` is null if there are more.
     """
 

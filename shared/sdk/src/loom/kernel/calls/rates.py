@@ -32,6 +32,9 @@ class RequestPermit(Call[Permit]):
     `rate`: its name, which all executions of the namespace share. `key`: each key has the whole rate for itself. Send a
     digest instead of personal data. `interval_us`: the time between two permits, in microseconds. `overdue_ms`: how
     long ago your turn came, if you have booked one. `cleanup`: use the line of cleanups, also without a cancel request.
+
+    These need the gate `replay-7`. `extra_us`: by how much the cost of this attempt lengthens the interval after its
+    permit. `hold_ms`: ask for nothing, but let nobody get a permit for so long. The response has the end of the hold.
     """
 
     namespace: Namespace
@@ -42,3 +45,5 @@ class RequestPermit(Call[Permit]):
     interval_us: int
     overdue_ms: int | None = None
     cleanup: bool | None = None
+    extra_us: int | None = None
+    hold_ms: int | None = None

@@ -11,6 +11,7 @@ from loom.kernel.explain.failed_children import list_failed_children
 from loom.kernel.explain.missed_messages import list_left, list_missed
 from loom.kernel.explain.origins import OriginView, trace_origins
 from loom.kernel.explain.ownership import list_token_records
+from loom.kernel.explain.steps import list_last_reports, locate_retry
 from loom.kernel.explain.text import format_next, format_origin, format_why
 from loom.kernel.explain.why import CHILDREN_SHOWN, Diagnostics, locate_culprit, why
 from loom.kernel.model import open_waits
@@ -28,7 +29,7 @@ from loom.kernel.rules.earlier_runs import locate_replacement
 from loom.kernel.rules.fence import require_found
 from loom.kernel.rules.flow_control import why_limited
 from loom.kernel.rules.reads import read_ownership
-from loom.kernel.store import blocked_steps, map_progress
+from loom.kernel.store import blocked_steps, hung_steps, map_progress
 from loom.kernel.text.events import format_event, list_running_steps, shorten
 
 POLL_SEEN_MS = 60_000  # a worker that polled this recently counts as polling
@@ -38,6 +39,7 @@ CHILDREN_MAX = 100
 ERROR_CHARS = 300
 AFTERMATH_BYTES = 1 << 20
 EVENTS_READ = 200  # to find the running steps of a cancelled execution
+RETRY_EVENTS_READ = 3  # of a parked child
 
 
 def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
@@ -98,6 +100,7 @@ def _cause(
         noted=noted,
         edges=read_all_awaited(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
         blocked_steps=blocked,
+        steps=tuple(_explain_steps(view, head, events, now)) if head.status in LIVE else (),
         circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
         outbox=view.hints(head.row_id),
         pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),
@@ -119,6 +122,17 @@ def _cause(
         now=now,
     )
     return c.Cause(depth=depth, head=head, reasons=why(head, diagnostics))
+
+
+def _explain_steps(view: OriginView, head: Head, events: tuple[Event, ...], now: Instant) -> Iterator[c.Reason]:
+    hung = hung_steps.read_reasons(view.transcript_bytes(head.row_id, hung_steps.REF), head)
+    yield from hung
+    if not events and head.wake_at is not None:
+        events = view.last_events(head.row_id, RETRY_EVENTS_READ)
+    if not hung and (retry := locate_retry(events, head, now)):
+        yield retry
+    if head.holds_lease(now):
+        yield from list_last_reports(view, head)
 
 
 def _read_error(view: OriginView, head: Head) -> str | None:

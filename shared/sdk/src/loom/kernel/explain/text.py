@@ -79,6 +79,14 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"will block when nothing else is left to run, because {steps} {failed}: {reason.detail}"
         case "blocked-step":
             return f"has no attempt left for the step {reason.key}: {reason.detail}"
+        case "hung":
+            silence = f"which has neither reported nor saved a checkpoint for {past}"
+            return f"has a hung step, {reason.key}, {silence}: its thread keeps a place in the worker {reason.owner}"
+        case "retry":
+            return f"waits to retry its step {reason.key}, after attempt {reason.count}: {reason.detail}"
+        case "report":
+            age = "" if reason.since is None else f" {show_duration(max(0, now - reason.since))} ago"
+            return f"got the last report of its step {reason.key}{age}: {reason.detail}"
         case "unknown-tail":
             return "has an event from a newer server that this one doesn't know"
         case "circle":
@@ -223,6 +231,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return f"A later run has the id {chain_id(head.ref)}. You can fork this one under a new id."
         case "replacement":
             return f"It begins when {chain_id(head.ref)} has ended."
+        case "hung":
+            return f"Its next attempt needs another place. If the thread doesn't return, restart {reason.owner}."
         case "unknown-tail":
             return "Upgrade this server."
         case "circle":
@@ -281,7 +291,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
     beside += [(way[-1], each) for each in way[-1].reasons if each.code in ("rate", "debounced") and each is not reason]
-    beside += [(way[-1], each) for each in way[-1].reasons if each.code == "worker-failed"]
+    beside += [(way[-1], each) for each in way[-1].reasons if each.code in ("worker-failed", "retry", "report")]
     more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
     return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"
 

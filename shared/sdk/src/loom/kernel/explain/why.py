@@ -40,6 +40,7 @@ BY_URGENCY = (
     "blocked",
     "unknown-tail",
     "circle",
+    "hung",
     "quarantined",
     "paused",
     "no-worker",
@@ -101,6 +102,7 @@ class Diagnostics:
     approvals: tuple[Approval, ...] = ()
     noted: tuple[Wait, ...] = ()
     blocked_steps: tuple[Reason, ...] = ()
+    steps: tuple[Reason, ...] = ()  # hung threads, a failed attempt and last reports
     error: str | None = None  # with which it has failed, or the cause of its cancellation
     after_failure: str | None = None  # the names of the steps that it began afterwards
     limited: Reason | None = None  # the pause or the limit that holds it
@@ -261,6 +263,7 @@ def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         if approval.problem:
             yield Reason(code="refused-decision", key=approval.key, detail=approval.problem)
     yield from diagnostics.blocked_steps
+    yield from diagnostics.steps
     if head.status in LIVE and (percent := filling_of(head.last_seq, diagnostics.limits)):
         total = diagnostics.limits.log_events
         filled = f"{head.last_seq} of {total} events, over {percent} percent"

@@ -28,6 +28,7 @@ from loom.kernel.model.parks import TimerWait
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.schedules.queries import list_schedule_needs
 from loom.kernel.schedules.rows import ScheduleView
+from loom.kernel.store import hung_steps
 from loom.kernel.store.flow_control import QueueRef, Waiter
 from loom.kernel.store.rates import list_holds
 
@@ -92,7 +93,7 @@ def list_needs(
 
 def _group_all(view: AttentionView, namespace: Namespace | None, now: Instant) -> tuple[list[list[c.Need]], set[int]]:
     """Return the needs of each kind, and the row ids of their executions."""
-    finders = (_find_audited, _find_without_worker, _find_overdue, _find_without_decision)
+    finders = (_find_audited, _find_hung, _find_without_worker, _find_overdue, _find_without_decision)
     kinds = [view.once(_find, finder, namespace, now) for finder in finders]
     seen: set[int] = set()
     return [list(_group(kind, seen)) for kind in kinds], seen
@@ -181,6 +182,8 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
             return head.namespace, head.workflow, reason.detail or ""
         case "finding":
             return head.namespace, reason.detail or ""
+        case "hung":
+            return head.namespace, reason.owner or ""
         case "no-worker" | "quarantined":
             return head.namespace, head.queue or "", head.workflow, head.code_version
     return (head.namespace,)
@@ -208,6 +211,12 @@ def _find_audited(view: AttentionView, namespace: Namespace | None, now: Instant
         if subject.head is not None and (findings := read_row(subject).findings):
             reason = c.Reason(code="finding", since=findings[0].found_at, detail=findings[0].code)
             yield NeedyExecution.of(subject.head, reason)
+
+
+def _find_hung(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
+    for head, note in view.hung_notes(namespace, LOOKED_MAX):
+        if reasons := hung_steps.read_reasons(note, head):
+            yield NeedyExecution.of(head, reasons[0])
 
 
 def _find_without_decision(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:

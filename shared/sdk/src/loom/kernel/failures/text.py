@@ -71,6 +71,9 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "approval":
             by = f" by {reason.detail}" if reason.detail else ""
             return f"{number} of {head.workflow} wait{'s' if one else ''} for an approval{by}"
+        case "hung":
+            place = f"whose thread keeps a place in the worker {reason.owner}"
+            return f"{number} {'has' if one else 'have'} a hung step, {place}: restart that worker"
         case "no-worker" if reason.count:
             return f"{number} {'needs' if one else 'need'} an upgraded worker: {format_outdated(head, reason.count)}"
         case "no-worker":

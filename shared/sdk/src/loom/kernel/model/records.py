@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from loom.ids import Token, lenient_dataclass, strict_dataclass
+from dataclasses import field
+
+from loom.ids import Instant, Token, lenient_dataclass, strict_dataclass
 from loom.kernel.model.raw_json import RawJson
 
 
@@ -60,6 +62,7 @@ class StepReport:
     start: int
     values: RawJson
     fence: Token
+    reported_at: Instant | None = field(default=None, compare=False, metadata={"hidden": True})
 
 
 @lenient_dataclass

@@ -1,10 +1,12 @@
-"""Decisions about rates. `request_permits_v2.sql` has the same rule.
+"""Decisions about rates. `request_permits_v2.sql` has the same rule, for calls without a cost or a hold.
 
 The last permit alone enforces the rate. The lines only give each waiting step its own time to ask again, so that they
 don't all ask at once. A booking promises nothing, and so nobody has to cancel one.
 
 Each *rank* has a line: the priorities, and cleanups above them. A step books behind its own and all higher lines, so it
 may get the same turn as a lower step. That one then yields and books again. No other turn moves, and none stays empty.
+
+A cost makes a step's permit or turn longer, and changes nothing else. So large and small steps share one line.
 """
 
 from __future__ import annotations
@@ -15,7 +17,7 @@ from loom.errors import FleetBehind
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind, NewEvent
-from loom.kernel.model.gates import REPLAY_6
+from loom.kernel.model.gates import REPLAY_6, REPLAY_7
 from loom.kernel.model.heads import Head
 from loom.kernel.model.legality import check_legal
 from loom.kernel.rules.change_builder import ChangeBuilder
@@ -28,6 +30,7 @@ from loom.kernel.store.view import View
 AHEAD_US = 100_000  # how far ahead a permit may be for a step that hasn't waited
 DUE_AHEAD_US = 5_000_000  # and for one whose turn has come; with less, late timers would cost steps their turns
 OUTRANKED_AHEAD_US = 2_500_000  # by then the permit after that of a step must be free, if higher steps wait
+RACE_US = 1_000_000  # steps whose turns are this close may ask in any order
 IDLE_US = 5_000_000  # if a free permit isn't taken for so long, the steps in the line were cancelled or have no worker
 EXPIRY_MS = 60_000  # rows expire at multiples of this, so that most writes change no index
 FORGOTTEN = 2  # expired rows that each new row deletes; with 1 they would never become fewer
@@ -42,9 +45,14 @@ def request_permit(view: View, call: c.RequestPermit, tx: TxContext) -> Change:
     assert head is not None
     check_legal(EventKind.EXECUTION_STEP_DELAYED, writer, head)
     check_gate(head, tx)
+    check_members(head, call, tx)
     stored = view.rate(call.namespace, call.rate, call.key or "")
-    row, granted, at_us = decide_turn(bring_up_to_date(stored, call, tx.now), call, rank_of(head, call), tx.now * 1000)
-    idle_at = (row.last_us + row.interval_us + IDLE_US) // 1000
+    row = bring_up_to_date(stored, call, tx.now)
+    if call.hold_ms is None:
+        row, granted, at_us = decide_turn(row, call, rank_of(head, call), tx.now * 1000)
+    else:
+        row, granted, at_us = hold(row, (tx.now + call.hold_ms) * 1000)
+    idle_at = (locate_spent(row) + IDLE_US) // 1000
     write = WriteRate(replace(row, expires_at=Instant((idle_at // EXPIRY_MS + 1) * EXPIRY_MS)))
     permit = c.Permit(granted=granted, at=Instant(at_us // 1000), wait_ms=at_us // 1000 - tx.now)
     return Change((write,) if stored else (write, ForgetRates(tx.now, FORGOTTEN)), permit)
@@ -85,7 +93,27 @@ def is_abandoned(row: RateRow, call: c.RequestPermit, now_us: int) -> bool:
 
 def locate_free(row: RateRow, call: c.RequestPermit) -> int:
     """Return the earliest time of the next permit. The shorter interval counts, so a higher rate applies at once."""
-    return row.last_us + min(row.interval_us, call.interval_us)
+    return row.last_us + min(row.interval_us, call.interval_us) + row.extra_us
+
+
+def locate_spent(row: RateRow) -> int:
+    """Return the time from which the last permit holds back no step, whatever its rate."""
+    return row.last_us + row.interval_us + row.extra_us
+
+
+def count_span_us(call: c.RequestPermit) -> int:
+    """Return how long the caller's permit or turn lasts."""
+    return call.interval_us + (call.extra_us or 0)
+
+
+def hold(row: RateRow, until_us: int) -> tuple[RateRow, bool, int]:
+    """Return the row without a permit before this time. A step whose turn comes meanwhile goes to the end of its line.
+
+    That spreads the steps again, which would otherwise all ask at the end of the hold.
+    """
+    if until_us > locate_spent(row):
+        row = replace(row, last_us=until_us, interval_us=0, extra_us=0)
+    return row, False, locate_spent(row)
 
 
 def locate_end(row: RateRow, rank: int) -> int:
@@ -108,7 +136,7 @@ def decide_turn(row: RateRow, call: c.RequestPermit, rank: int, now_us: int) -> 
         return take_permit(row, call, next_us), True, next_us
     elif is_next(row, call, now_us):
         end_us = next_us
-    return book_turn(row, rank, end_us + call.interval_us), False, end_us
+    return book_turn(row, rank, end_us + count_span_us(call)), False, end_us
 
 
 def book_turn(row: RateRow, rank: int, until_us: int) -> RateRow:
@@ -118,14 +146,14 @@ def book_turn(row: RateRow, rank: int, until_us: int) -> RateRow:
 
 def take_permit(row: RateRow, call: c.RequestPermit, at_us: int) -> RateRow:
     """Return the row with this permit as its last, and without the lines that have no later turn."""
-    ends_us = {rank: end_us for rank, end_us in row.ends_us.items() if end_us > at_us + call.interval_us}
-    return replace(row, last_us=at_us, interval_us=call.interval_us, ends_us=ends_us)
+    ends_us = {rank: end_us for rank, end_us in row.ends_us.items() if end_us > at_us + count_span_us(call)}
+    return replace(row, last_us=at_us, interval_us=call.interval_us, extra_us=call.extra_us or 0, ends_us=ends_us)
 
 
 def must_yield(row: RateRow, call: c.RequestPermit, rank: int, now_us: int) -> bool:
     """Return whether a higher step has booked the next permit, and would wait long for the one after it."""
     next_us = max(locate_free(row, call), now_us)
-    return locate_end(row, rank + 1) > next_us and next_us + call.interval_us > now_us + OUTRANKED_AHEAD_US
+    return locate_end(row, rank + 1) > next_us and next_us + count_span_us(call) > now_us + OUTRANKED_AHEAD_US
 
 
 def is_unused(free_us: int, now_us: int) -> bool:
@@ -134,8 +162,13 @@ def is_unused(free_us: int, now_us: int) -> bool:
 
 
 def is_next(row: RateRow, call: c.RequestPermit, now_us: int) -> bool:
-    """Return whether nobody has got a permit since the caller's turn came. Only the one before it was late then."""
-    return call.overdue_ms is not None and row.last_us < now_us - call.overdue_ms * 1000
+    """Return whether nobody has got a permit since the caller's turn came. Only the one before it was late then.
+
+    A small step also stays next if the large one right behind it has asked first.
+    """
+    may_have_lost_race = row.extra_us > DUE_AHEAD_US >= count_span_us(call)
+    slack_us = RACE_US if may_have_lost_race else 0
+    return call.overdue_ms is not None and row.last_us < now_us - call.overdue_ms * 1000 + slack_us
 
 
 def record_delay(changes: ChangeBuilder, event: NewEvent) -> None:
@@ -149,3 +182,11 @@ def check_gate(head: Head, tx: TxContext) -> None:
     """Raise FleetBehind while older servers may still run, unless the log needs a newer one anyway."""
     if REPLAY_6 not in tx.features and head.replay < 6:
         raise FleetBehind(f"a rate needs the feature gate {REPLAY_6}: finish the upgrade, then turn the gate on")
+
+
+def check_members(head: Head, call: c.RequestPermit, tx: TxContext) -> None:
+    """Raise FleetBehind for a cost or a hold while older servers may still run. They would forget the cost."""
+    if (call.extra_us is not None or call.hold_ms is not None) and REPLAY_7 not in tx.features and head.replay < 7:
+        raise FleetBehind(
+            f"a cost or a hold of a rate needs the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on"
+        )

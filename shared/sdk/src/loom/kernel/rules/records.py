@@ -146,7 +146,7 @@ def report(view: View, call: c.AddReport, tx: TxContext) -> Change:
             f"{head.execution_id} has {tx.limits.reports} reports: send several values together",
             execution_id=head.execution_id,
         )
-    write = WriteReport(head.row_id, call.step, call.start, call.values, head.token)
+    write = WriteReport(head.row_id, call.step, call.start, call.values, head.token, tx.now)
     return Change((write, *_pass_on_report(view, head, write, tx)), c.ReportAdded(fence=head.token))
 
 
@@ -158,7 +158,7 @@ def _pass_on_report(view: View, head: Head, report: WriteReport, tx: TxContext) 
     if route is None or caller is None or caller.incarnation != head.parent_incarnation or caller.status not in LIVE:
         return
     if not report.start or view.count_reports(caller.row_id) < tx.limits.reports:
-        yield WriteReport(caller.row_id, route.command, report.start, report.values, report.fence)
+        yield WriteReport(caller.row_id, route.command, report.start, report.values, report.fence, tx.now)
 
 
 def put_value(view: View, call: c.PutValue, tx: TxContext) -> Change:

@@ -201,6 +201,7 @@ class WriteReport(Write):
     start: int
     values: RawJson
     fence: Token
+    reported_at: Instant
 
 
 @dataclass(frozen=True, slots=True)

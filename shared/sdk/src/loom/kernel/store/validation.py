@@ -168,6 +168,8 @@ def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:
         return PRIORITY
     if member == "interval_us":
         return NumberForm(rule=f"must be 1 to {INTERVAL_MAX_US} microseconds", least=1, greatest=INTERVAL_MAX_US)
+    if member == "extra_us":
+        return NumberForm(rule=f"must be 0 to {INTERVAL_MAX_US} microseconds", greatest=INTERVAL_MAX_US)
     if cls in (c.SetLimit, c.DeclaredLimit):
         return WEIGHT if member == "weight" else SLOTS
     if member == "replay":

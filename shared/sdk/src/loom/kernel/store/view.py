@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Protocol, Self, TypeVar, TypeVarTuple
 
-from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
+from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
@@ -195,6 +195,9 @@ class View(FlowControlView, Protocol):
     def reports(self, head: int, after: int, limit: int) -> tuple[StepReport, ...]:
         """Return reports with a number above `after`, oldest first."""
 
+    def last_reports(self, head: int, fence: Token, limit: int) -> tuple[StepReport, ...]:
+        """Return the last report of each step that has one under this token, oldest first."""
+
     def count_reports(self, head: int) -> int: ...
 
     def grants(self, head: int) -> tuple[GrantRow, ...]: ...
@@ -279,6 +282,9 @@ class View(FlowControlView, Protocol):
 
     def oldest_approvals(self, namespace: Namespace | None, limit: int, now: Instant) -> tuple[Approval, ...]:
         """Return approvals that are open at `now`, with None of all. Their `show` and `schema` may be left out."""
+
+    def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        """Return any `limit` heads whose note about hung steps is current, each with that note."""
 
     def held_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return heads parked for a turn at a rate, in descending order of namespace and `wake_at`."""

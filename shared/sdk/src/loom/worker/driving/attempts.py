@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections import deque
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable
 from concurrent.futures import Executor, Future
-from contextlib import suppress
+from contextlib import asynccontextmanager, suppress
 from contextvars import Context
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
@@ -18,13 +18,16 @@ from loom import metrics, tracing
 from loom.hooks import HOOKS
 from loom.ids import Credential, Instant
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.times import show_duration
 from loom.worker.checkpoint import Checkpoint, CheckpointStore
 from loom.worker.driving.rates import Delayed, Permits
+from loom.worker.driving.retry_after import read_pause_ms
 from loom.worker.effects.bugs import outline_error
 from loom.worker.effects.commands import Command, RunStep
 from loom.worker.retry import Retry
 from loom.worker.step_calls.functions import Submit, call_function, describe_exit
 from loom.worker.step_calls.places import Seat
+from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
 from loom.worker.step_calls.stragglers import guard_shutdown
 from loom.worker.step_calls.variables import make_step_variables
@@ -61,6 +64,14 @@ class RunningAttempt:
     timers: list[asyncio.TimerHandle] = field(default_factory=list)  # cancelled when the attempt ends
     has_left: bool = False  # the function has returned, also in its thread
     call: Future[Any] | None = None  # the call in its thread, if the function is sync
+    pulse: Pulse | None = None  # if the step has a heartbeat
+    is_silent: bool = False  # it was interrupted because it has missed its heartbeat
+    asked_pause_ms: int | None = None  # with RetryAfter
+
+    @property
+    def is_hung(self) -> bool:
+        """True while its thread still runs after a missed heartbeat."""
+        return self.is_silent and self.call is not None and not self.has_left
 
     def count_ms(self) -> int:
         """Return the time since the attempt began."""
@@ -78,7 +89,10 @@ class RunningAttempt:
 
     def plan_next(self, error: BaseException, now: Instant, rng: Random) -> Instant:
         """Return the time of the next attempt. Log this failure, which a patient policy would hide for hours."""
-        pause_ms = self.retry.pause_ms(self.view.attempt, rng, self._failing_ms(now))
+        if self.asked_pause_ms is None:
+            pause_ms = self.retry.pause_ms(self.view.attempt, rng, self._failing_ms(now))
+        else:
+            pause_ms = self.retry.fit_pause_ms(self.asked_pause_ms, self._failing_ms(now))
         with as_this_step(self.view):  # for the attributes of the record
             logger.warning(
                 "%s: attempt %d at step %s raised %s; the next one follows in %.1f s",
@@ -101,6 +115,8 @@ class Attempts:
 
     When one has ended, it is added to `ended` and `wake` is set. `retry` is for steps without a policy of their own.
 
+    `outlived` has the attempts that have ended while their function still ran.
+
     While `is_unwinding`, a cancel spares the attempts at steps with an undo, because the undo needs their result.
     """
 
@@ -116,6 +132,7 @@ class Attempts:
         is_unwinding: Callable[[], bool],
     ) -> None:
         self.ended: deque[RunningAttempt] = deque()
+        self.outlived: list[RunningAttempt] = []
         self._running: dict[str, RunningAttempt] = {}
         self._unwanted: list[RunningAttempt] = []
         self._leaving: set[RunningAttempt] = set()  # steps that a cleanup waits for, until their function returns
@@ -147,19 +164,21 @@ class Attempts:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
         assert isinstance(command.request, RunStep)
         own, request = self._credential, command.request
+        pulse = None if request.step.heartbeat_ms is None else Pulse()
         view = ThisStep(
             name=request.step.name,
             execution_id=request.caller or own.execution_id,
             attempt=command.attempts + 1,
             idempotency_key=command.make_key(own.execution_id, own.incarnation),
             fence=own.token,
-            checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side),
+            checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side, pulse),
             _reporter=Reporter(command.id, self._side.report),
+            _pulse=pulse,
         )
         retry, variables = retry_of(request.step, self._retry), make_step_variables(request.variables)
         if turn is not None:
             variables.run(TURN.set, turn)
-        running = RunningAttempt(command, request, view, retry, variables)
+        running = RunningAttempt(command, request, view, retry, variables, pulse=pulse)
         running.task = asyncio.create_task(self._run(running), name=command.id, context=variables)
         self._running[command.id] = running
         running.task.add_done_callback(lambda _: self._on_done(running))
@@ -200,9 +219,11 @@ class Attempts:
 
     async def _run(self, running: RunningAttempt) -> object:
         step = running.request.step
-        await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
+        permit = await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
         running.has_begun = running.has_place = True
         running.began_at = asyncio.get_running_loop().time()
+        if self.outlived:
+            self._supersede(running.command)
 
         def submit(call: Callable[[], Any]) -> Future[Any]:
             running.call = self._threads.submit(call)
@@ -213,9 +234,49 @@ class Attempts:
                 args, kwargs = running.request.copy_arguments()
                 if step.timeout_ms is not None:
                     _set_timer(running, step.timeout_ms / 1000, self._expect_end, "timeout")
-                return await run_attempt(step, args, kwargs, running.view, submit)
+                if running.pulse is None:
+                    return await run_attempt(step, args, kwargs, running.view, submit)
+                async with self._watch_pulse(running, running.pulse):
+                    return await run_attempt(step, args, kwargs, running.view, submit)
+        except Exception as error:
+            running.asked_pause_ms = read_pause_ms(error, datetime.now(UTC), f"{self._credential}: step {step.name}")
+            if permit and running.asked_pause_ms:  # before another step gets the place, and asks for a permit
+                await self._permits.hold(permit, running.asked_pause_ms)
+            raise
         finally:
             self._free_place(running)
+
+    def _supersede(self, command: Command) -> None:
+        """Keep earlier attempts that still run from replacing the checkpoint. They have this worker's credential."""
+        for earlier in self.outlived:
+            if earlier.command is command:
+                earlier.view.checkpoint.close()
+
+    @asynccontextmanager
+    async def _watch_pulse(self, running: RunningAttempt, pulse: Pulse) -> AsyncIterator[None]:
+        """Interrupt the block and raise TimeoutError if the attempt misses its heartbeat. It counts from now."""
+        loop, limit_ms = asyncio.get_running_loop(), running.request.step.heartbeat_ms or 0
+
+        def check() -> None:
+            nonlocal timer
+            if (left_ms := limit_ms - pulse.count_silent_ms()) > 0:
+                timer = loop.call_later(left_ms / 1000, check)
+            elif not running.cancels:
+                running.is_silent = True
+                deadline.reschedule(loop.time())
+                self._expect_end(running, "timeout")
+
+        pulse.beat()
+        timer = loop.call_later(limit_ms / 1000, check)
+        try:
+            async with asyncio.timeout(None) as deadline:
+                yield
+        except TimeoutError as error:
+            if deadline.expired():
+                raise _describe_silence(running) from error
+            raise
+        finally:
+            timer.cancel()
 
     def _end(self, running: RunningAttempt, reason: Ending) -> None:
         if reason == "cancel" and self._spares(running):
@@ -263,7 +324,8 @@ class Attempts:
         running.task.add_done_callback(_outcome_of)
         running.task = asyncio.get_running_loop().create_future()
         if running.view.ending == "timeout":
-            running.task.set_exception(_describe_timeout(running.request.step))
+            step = running.request.step
+            running.task.set_exception(_describe_silence(running) if running.is_silent else _describe_timeout(step))
         else:
             running.task.cancel()
         self._on_done(running)
@@ -285,6 +347,8 @@ class Attempts:
             name,
             running.view.ending,
         )
+        if running.is_silent:
+            self._seat.places.add_hung(running)
         running.call.add_done_callback(return_late)
 
     def _leave(self, running: RunningAttempt) -> None:
@@ -292,7 +356,9 @@ class Attempts:
         running.has_left = True
         self._leaving.discard(running)
         self._put_back(running)
-        if was_awaited:
+        if running.is_silent:
+            self._seat.places.remove_hung(running)
+        if was_awaited or running.is_silent:
             self._wake.set()
 
     def _put_back(self, running: RunningAttempt) -> None:
@@ -310,6 +376,8 @@ class Attempts:
         del self._running[running.command.id]
         while running.timers:
             running.timers.pop().cancel()
+        if running.has_begun and not running.has_left:
+            self.outlived = [*(each for each in self.outlived if not each.has_left), running]
         metrics.WORKER_STEPS.add(outcome=_outcome_of(running.task))
         self.ended.append(running)
         self._wake.set()
@@ -334,6 +402,15 @@ async def run_attempt(step: Step[..., Any, Any], args: Any, kwargs: Any, view: T
 
 def _describe_timeout(step: Step[..., Any, Any]) -> TimeoutError:
     return TimeoutError(f"step {step.name} took more than {step.timeout_ms} ms")
+
+
+def _describe_silence(running: RunningAttempt) -> TimeoutError:
+    step = running.request.step
+    silence = (
+        f"step {step.name} has neither reported nor saved a checkpoint for {show_duration(step.heartbeat_ms or 0)}"
+    )
+    thread = "; its hung thread keeps a place in the worker until it returns"
+    return TimeoutError(silence + (thread if running.call is not None and not running.call.done() else ""))
 
 
 async def _call(step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisStep, submit: Submit) -> Any:

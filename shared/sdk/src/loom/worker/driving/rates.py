@@ -3,22 +3,26 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 
 from loom.errors import FleetBehind, Invalid, LoomError, NotFound, StepFailed
 from loom.ids import Credential, Instant
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_6
+from loom.kernel.model.gates import REPLAY_6, REPLAY_7
 from loom.worker.effects.commands import Command, RunStep
-from loom.worker.rates import Rate, digest_key, interval_us_of
+from loom.worker.rates import Rate, count_extra_us, digest_key, interval_us_of
 from loom.worker.step_calls.places import Seat
 
 SEATED_S = 0.1  # a step whose permit is further away leaves its place to others meanwhile
 LATE_S = 0.25  # a step that can't begin this soon after the time of its permit asks for another one
 REQUESTS_MAX = 3  # then it begins anyway, or a worker that is always late would never run it
+HOLD_MAX_MS = 86_400_000  # a daily quota; nothing ends a hold early, and one wrong response must not stop all for weeks
 
 Ask = Callable[[c.RequestPermit], Awaitable[c.Permit]]
+
+logger = logging.getLogger("loom.worker.attempts")
 
 
 class Delayed(Exception):
@@ -48,11 +52,11 @@ class Permits:
         self._now = now
         self._asking = asyncio.Lock()  # or a fan-out would take all places, only to wait at its head in the store
 
-    async def take(self, command: Command, rate: Rate) -> None:
-        """Take a place and a permit for the step, and return when its attempt may begin.
+    async def take(self, command: Command, rate: Rate) -> c.RequestPermit:
+        """Take a place and a permit for the step. Return the request when its attempt may begin.
 
         The place comes first, so that a full worker wastes no permits. Raises Delayed, Unanswered and the errors of
-        `digest_key`. The step then has no place.
+        its key and cost. The step then has no place.
         """
         assert isinstance(command.request, RunStep)
         step, call = command.request.step.name, self._make_call(command, command.request, rate)
@@ -73,8 +77,20 @@ class Permits:
             if is_seated:
                 self._leave_place(step)
             raise
+        return call
+
+    async def hold(self, call: c.RequestPermit, pause_ms: int) -> None:
+        """Let no step get a permit of this request's rate and key during the pause. A refusal is only logged."""
+        try:
+            await self._ask(replace(call, extra_us=None, hold_ms=min(pause_ms, HOLD_MAX_MS)))
+        except LoomError as error:
+            remedy = f"it needs the gate {REPLAY_7}" if isinstance(error, FleetBehind | Invalid) else error
+            logger.warning(
+                "%s: RetryAfter doesn't hold the other steps of the rate %s: %s", self._own, call.rate, remedy
+            )
 
     def _make_call(self, command: Command, request: RunStep, rate: Rate) -> c.RequestPermit:
+        extra_us = 0 if rate.cost == 1 else count_extra_us(rate, request.step.plain, *request.copy_arguments())
         return c.RequestPermit(
             namespace=self._own.namespace,
             execution_id=self._own.execution_id,
@@ -83,6 +99,7 @@ class Permits:
             key=rate.key and digest_key(rate, request.step.plain, *request.copy_arguments()),
             interval_us=interval_us_of(rate),
             cleanup=command.is_cleanup or None,
+            extra_us=extra_us or None,
         )
 
     def _count_overdue_ms(self, command: Command, rate: Rate) -> int | None:
@@ -96,7 +113,7 @@ class Permits:
         try:
             permit = await self._ask(call)
         except (FleetBehind, NotFound, Invalid) as error:
-            raise Unanswered(_explain(error, call.rate)) from error
+            raise Unanswered(_explain(error, call)) from error
         except LoomError as error:
             raise Unanswered(error) from error
         if not permit.granted:
@@ -116,10 +133,12 @@ class Permits:
         self._seat.put_back(step)
 
 
-def _explain(error: LoomError, rate: str) -> Exception:
+def _explain(error: LoomError, call: c.RequestPermit) -> Exception:
     """Return the error that blocks the execution, because the gate is off or the server doesn't know the call."""
-    remedy = f"upgrade the services, run `loom features on {REPLAY_6}`, and resume the execution"
-    message = f"the rate {rate} needs the gate {REPLAY_6}: {remedy}"
+    is_for_cost = call.extra_us is not None and REPLAY_6 not in error.detail
+    subject, gate = ("the cost of the rate", REPLAY_7) if is_for_cost else ("the rate", REPLAY_6)
+    remedy = f"upgrade the services, run `loom features on {gate}`, and resume the execution"
+    message = f"{subject} {call.rate} needs the gate {gate}: {remedy}"
     return StepFailed("the store", "FeatureOff", message if isinstance(error, FleetBehind) else f"{message} ({error})")
 
 

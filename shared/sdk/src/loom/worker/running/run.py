@@ -70,6 +70,7 @@ from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.cancelled_steps import WAIT_MAX_MS, CancelledSteps
 from loom.worker.running.ended_children import EndedChildren
+from loom.worker.running.hung_note import HungNote
 from loom.worker.running.inbox import Inbox
 from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.log_room import locate_crowded_undos, locate_overfull_map
@@ -169,6 +170,7 @@ class Run:
         self._open_waits = OpenWaits(self._log)
         self._blocked = self._instance.blocked_steps
         self._blocked_note = BlockedNote(self._log, self._blocked)
+        self._hung_note = HungNote(self._log, claimed.head.owner or "", self._now)
         self._announcer = Announcer(self._log, runtime.gates, claimed.head.replay)
         self._children = self._instance.child_waits
         self._ended_children = EndedChildren(self._log, self._children)
@@ -311,6 +313,8 @@ class Run:
         while True:
             self._log.wake.clear()
             self._log.check_owned()
+            if self._attempts.outlived:
+                await self._hung_note.write(self._attempts.outlived)
             now = self._now()
             self._trace.rotate_if_full(now)
             self._forget_closed()

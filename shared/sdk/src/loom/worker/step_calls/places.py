@@ -9,15 +9,22 @@ from itertools import chain
 
 from loom import metrics
 
+STUCK_S = 5.0  # for hung threads to notice that their attempt has ended, before a worker counts as stuck
+
 
 class Places:
-    """The places of one worker. Steps and claims that find none free get one in the order in which they asked."""
+    """The places of one worker. Steps and claims that find none free get one in the order in which they asked.
 
-    def __init__(self, most: int) -> None:
+    `on_stuck` is called if hung threads have had all places for a while.
+    """
+
+    def __init__(self, most: int, on_stuck: Callable[[], None] = lambda: None) -> None:
         self.most = most
         self.free = most  # 0 while the queue isn't empty
         self._queue: deque[asyncio.Future[None]] = deque()
         self._urgent: deque[asyncio.Future[None]] = deque()  # the front of the queue
+        self._hung: set[object] = set()
+        self._on_stuck = on_stuck
         self._count()
 
     @property
@@ -48,6 +55,19 @@ class Places:
         self.free += 1
         self._count()
 
+    def add_hung(self, attempt: object) -> None:
+        """Note that the thread of this attempt keeps its place, perhaps for ever."""
+        self._hung.add(attempt)
+        asyncio.get_running_loop().call_later(STUCK_S, self._check_stuck, attempt)
+
+    def remove_hung(self, attempt: object) -> None:
+        """Note that the thread has returned."""
+        self._hung.discard(attempt)
+
+    def _check_stuck(self, attempt: object) -> None:
+        if attempt in self._hung and len(self._hung) >= self.most:
+            self._on_stuck()
+
     def _count(self) -> None:
         metrics.WORKER_PLACES.set(self.most - self.free, state="used")
         metrics.WORKER_PLACES.set(self.free, state="free")
@@ -64,7 +84,7 @@ class Seat:
 
     def __init__(self, places: Places, on_steps: Callable[[tuple[str, ...]], None] | None = None) -> None:
         """`on_steps` is called with the names of all steps that have a place, whenever these change."""
-        self._places = places
+        self.places = places
         self._on_steps = on_steps
         self._steps: list[str] = []
         self._waiting = 0  # steps in the queue for a place
@@ -77,7 +97,7 @@ class Seat:
         self._is_kept = wanted
         if self._is_free and not wanted:
             self._is_free = False
-            self._places.put_back()
+            self.places.put_back()
 
     async def take(self, step: str) -> None:
         """Take a place for a step: the one that the execution has kept, or else wait for one."""
@@ -91,7 +111,7 @@ class Seat:
     async def _wait_for_place(self) -> None:
         self._waiting += 1
         try:
-            await self._places.take(is_urgent=self.is_urgent)
+            await self.places.take(is_urgent=self.is_urgent)
         finally:
             self._waiting -= 1
 
@@ -105,7 +125,7 @@ class Seat:
         if self._is_kept and not self._is_free and not self._waiting:
             self._is_free = True
         else:
-            self._places.put_back()
+            self.places.put_back()
 
     def _report_steps(self) -> None:
         if self._on_steps:

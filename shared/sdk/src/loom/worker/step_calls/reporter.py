@@ -32,6 +32,7 @@ class Reporter:
         self._waiting: list[RawJson] = []
         self._sent = 0  # values that the store has, or gets with the request under way
         self._sending: asyncio.Task[None] | None = None
+        self._is_finished = False
 
     def add(self, value: Any, *, replace: bool) -> None:
         """Report a value after the others, or in place of them."""
@@ -40,6 +41,8 @@ class Reporter:
             self._loop.call_soon_threadsafe(self._add, text, replace)
 
     def _add(self, text: RawJson, replace: bool) -> None:
+        if self._is_finished:  # a thread has outlived its attempt
+            return
         self.used = True
         if replace:
             self._sent, self._waiting = 0, []
@@ -62,6 +65,6 @@ class Reporter:
 
     async def finish(self) -> None:
         """Drop what is not sent yet, and wait for the request under way. Afterwards no late report can arrive."""
-        self._waiting = []
+        self._waiting, self._is_finished = [], True
         if self._sending is not None:
             await self._sending

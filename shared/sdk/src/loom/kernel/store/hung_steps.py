@@ -1,0 +1,36 @@
+"""Steps whose thread still runs after a missed heartbeat. Only their worker can know that, so it notes them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from loom.ids import Instant, Token
+from loom.kernel.calls import Reason
+from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.model.raw_json import RawJson, encode
+
+REF = "loom/hung"
+"""The name of the transcript with the note, which decides nothing. The indexes `blobs_hung` contain it, too."""
+
+STEPS_SHOWN = 20
+
+
+def write_note(token: Token, owner: str, steps: Iterable[tuple[str, int]]) -> bytes:
+    """Return the note of this owner. `steps`: the id of each, and the time of its last sign of life."""
+    return encode({"token": token, "owner": owner, "steps": list(steps)}).encode()
+
+
+def read_reasons(data: bytes | None, head: Head) -> tuple[Reason, ...]:
+    """Return a reason for each of the first steps, or none if the note is missing, unreadable or outdated."""
+    try:
+        form = RawJson((data or b"").decode()).parse()
+        owner, steps = str(form["owner"]), form["steps"][:STEPS_SHOWN] if is_current(int(form["token"]), head) else ()
+        return tuple(Reason(code="hung", key=str(id), owner=owner, since=Instant(int(at) % 2**53)) for id, at in steps)
+    except (KeyError, TypeError, ValueError, OverflowError, RecursionError):
+        return ()
+
+
+def is_current(token: int, head: Head) -> bool:
+    """Return whether nobody has claimed the execution since this token. A resume also increments it."""
+    is_runnable = head.status is Status.RUNNING and head.owner is None
+    return (head.status in LIVE and token == head.token) or (is_runnable and token + 1 == head.token)

@@ -1,0 +1,59 @@
+"""The pause that a step asks for with RetryAfter. Its value comes from outside, so it may be anything."""
+
+from __future__ import annotations
+
+import logging
+import math
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from email.utils import parsedate_to_datetime
+from typing import Any
+
+from loom.errors import RetryAfter
+
+PLAUSIBLE_S = 31 * 86_400  # a monthly quota; more is a mistake, such as a timestamp in place of seconds
+INSTEAD_S = 3_600  # of such a pause
+
+logger = logging.getLogger("loom.worker.attempts")
+
+
+def read_pause_ms(error: BaseException, now: datetime, step: str) -> int | None:
+    """Return the pause that the error asks for, or the longest in its group. None if the policy has to choose."""
+    if isinstance(error, BaseExceptionGroup):
+        return max(filter(None, (read_pause_ms(each, now, step) for each in error.exceptions)), default=None)
+    if not isinstance(error, RetryAfter) or (when := getattr(error, "when", None)) is None:
+        return None
+    seconds = _read_seconds(when, now)
+    if math.isnan(seconds):
+        logger.warning("%s: RetryAfter has neither seconds nor a time, so the retry policy chooses the pause", step)
+    elif seconds > PLAUSIBLE_S:
+        logger.warning("%s: RetryAfter asks for more than 31 days, which counts as an hour; is it a timestamp?", step)
+        seconds = INSTEAD_S
+    return math.ceil(seconds * 1000) if seconds > 0 else None
+
+
+def _read_seconds(when: Any, now: datetime) -> float:
+    """Return how long it is until then, or NaN if the value is unreadable."""
+    try:
+        match when:
+            case timedelta():
+                return when.total_seconds()
+            case datetime():
+                return (when.astimezone(UTC) - now).total_seconds()
+            case bytes():
+                return _read_header(when.decode(), now)
+            case str():
+                return _read_header(when, now)
+        return float(when)
+    except OverflowError:
+        return math.inf
+    except (TypeError, ValueError, OSError):
+        return math.nan
+
+
+def _read_header(text: str, now: datetime) -> float:
+    """Read seconds, or an HTTP date in any of its three forms. Raises ValueError for other texts."""
+    with suppress(ValueError):
+        return max(map(float, text.split(",")))  # clients join a header that a proxy has repeated
+    date = parsedate_to_datetime(text)
+    return (date.replace(tzinfo=date.tzinfo or UTC) - now).total_seconds()

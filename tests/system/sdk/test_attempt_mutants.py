@@ -1,0 +1,70 @@
+"""Heartbeats and RetryAfter, broken on purpose. Each fault must fail a test."""
+
+import pytest
+
+import loom
+from loom.errors import ExecutionFailed
+from loom.worker.checkpoint import Checkpoint
+from loom.worker.driving import rates, retry_after
+from loom.worker.driving.attempts import Attempts
+from loom.worker.driving.rates import Permits
+from loom.worker.runner import Worker
+from loom.worker.running.hung_note import HungNote
+from loom.worker.step_calls.pulse import Pulse
+from loom.worker.step_calls.reporter import Reporter
+from tests.fixtures.mutant import no_op
+from tests.unit.sdk import test_worker_heartbeats as beats
+from tests.unit.sdk import test_worker_retry_after as pauses
+
+
+async def skip(*_):
+    """Do nothing."""
+
+
+def keep_asked_pause(retry, asked_ms, failing_ms):
+    """Wait as long as the step has asked, whatever the policy."""
+    return asked_ms
+
+
+SILENT = beats.test_a_silent_attempt_fails_and_the_next_one_has_its_checkpoint
+WAKES = beats.test_a_thread_that_wakes_up_changes_nothing_of_the_next_attempt
+HOLDS = pauses.test_a_rate_holds_the_other_steps_of_its_key_even_after_the_last_attempt
+
+MUTANTS = {
+    "never silent": (Pulse, "count_silent_ms", lambda pulse: 0, SILENT),
+    "checkpoint is no sign": (Checkpoint, "_beat", no_op, SILENT),
+    "report is no sign": (Pulse, "beat", no_op, beats.test_signs_of_life_keep_an_attempt_going, "report"),
+    "late checkpoint": (Attempts, "_supersede", no_op, WAKES),
+    "late report": (Reporter, "finish", skip, WAKES),
+    "no note": (HungNote, "write", skip, beats.test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended, 3),
+    "stuck worker": (
+        Worker,
+        "_release_runs",
+        no_op,
+        beats.test_a_worker_with_only_hung_threads_leaves_the_retry_to_another_one,
+    ),
+    "no hold": (Permits, "hold", skip, HOLDS, 600, 600),
+    "hold for weeks": (rates, "HOLD_MAX_MS", 2**40, HOLDS, 7 * 86_400, 86_400),
+    "pause for decades": (retry_after, "PLAUSIBLE_S", 2**40, HOLDS, 2 * 10**9, 3600),
+    "pause beyond the duration": (
+        loom.Retry,
+        "fit_pause_ms",
+        keep_asked_pause,
+        pauses.test_the_policy_bounds_the_pause,
+        10**6,
+        10_000,
+    ),
+    "full log": (loom.Retry, "fit_pause_ms", keep_asked_pause, pauses.test_the_policy_bounds_the_pause, 0.001, 1),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+def test_each_fault_is_caught(name, monkeypatch):
+    """Negative control for the tests of heartbeats and RetryAfter."""
+    owner, attribute, wrong, check, *args = MUTANTS[name]
+    check(*args)
+
+    monkeypatch.setattr(owner, attribute, wrong)
+
+    with pytest.raises((AssertionError, ExecutionFailed)):
+        check(*args)
