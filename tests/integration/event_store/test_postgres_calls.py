@@ -276,6 +276,13 @@ async def test_frequent_calls_are_decided_by_their_sql_function(
     await ask(c.StartChild(**NAME, credential=first, batch_id="c1", child_key="c1", **child))
     children = tuple(c.NewChild(batch_id=key, child_key=key, **child) for key in ("c2", "c3"))
     await ask(c.StartChildren(**NAME, credential=first, children=children))
+    await ask(replace(START, execution_id=ExecutionId("tagged"), tags=("t",)))
+    mixed = tuple(
+        c.NewChild(batch_id=key, child_key=key, tags=tags, **child) for key, tags in (("c4", ()), ("c5", ("t",)))
+    )
+    await ask(c.StartChildren(**NAME, credential=first, children=mixed))
+    tagged = await store.ask(c.ListExecutions(namespace=first.namespace, tags=("t",)))
+    assert [head.parent_key for head in tagged.items] == ["c5", None]
     await ask(c.Send(**NAME, chain="*", message_id="m1", name="letter"))
     waits = (TimerWait(id="t", timer=Timer(delay_ms=0)), MessageWait(id="m", message=Message(name="mail")))
     park = await ask(c.Park(**NAME, credential=first, batch_id="p", waits=waits))

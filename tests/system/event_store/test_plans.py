@@ -49,6 +49,8 @@ CALLS = {
     "start": """start_v5('{"(n,new,999999999,w,0,q,{},,,b,d,,,,,)"}')""",
     "start child": """start_children_v5(ARRAY[(OWNED, '{"(new,999999999,new,w,0,,,,cancel,run,d,b,d,s,p,p,,,)"}',
         1000, 1000, NULL, '{}', 0)::event_store.start_children_call_v5])""",
+    "start with tags": """start_tagged_v1(ARRAY[('n', 'new', '(n,new,999999999,w,0,q,{},,,b,d,,,,,)', '{"(new,{t})"}'
+    )::event_store.tagged_start_v1])""",
     "claim": "claim_v2(ARRAY[('n', 'pending100001', NULL, TOKEN, 'mine', 'me', 1000)::event_store.claim_call_v2])",
     "claims": "claims_v1('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
     "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,5,)"}', 9, 9, 999))""",

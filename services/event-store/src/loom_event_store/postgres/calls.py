@@ -6,12 +6,12 @@ recognises a retry, or handles a case that the function doesn't cover.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass, replace
 from typing import Any, Generic, TypeVar
 
 from loom import acting
-from loom.ids import ANY, Chain, Credential, ExecutionRef, Incarnation, Instant, Sequence, Token
+from loom.ids import ANY, Chain, Credential, ExecutionId, ExecutionRef, Incarnation, Instant, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent, kind_of
 from loom.kernel.model.heads import Status
@@ -32,6 +32,7 @@ from loom.kernel.rules.children import describe_parent, encode_child_started
 from loom.kernel.rules.resume import build_claimed
 from loom.kernel.rules.sizes import size_of
 from loom.kernel.rules.start import encode_trace_length
+from loom.kernel.rules.tags import encode_tags
 from loom.kernel.store.digests import child_id, digest_of, digest_of_input, grant_hash
 from loom.tracing import current, current_length
 from loom_event_store.postgres.statements import Statements
@@ -142,11 +143,12 @@ def prepare_start(
         return None
     if call.recreate or call.if_exists not in ("raise", "return"):
         return None
-    if call.tags or not _is_inline(call.input, call.types, limits):
+    if len(call.tags) > limits.meta_tags or not _is_inline(call.input, call.types, limits):
         return None
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
-    return _make(
+    given = {"input": call.input, "parent": None, "cancel": False}
+    made = _make(
         "make_starts",
         call,
         lambda row: _build_started(call, incarnation),
@@ -155,9 +157,7 @@ def prepare_start(
         work=[(call.execution_id, call.queue)] if call.queue else (),
         incarnation=incarnation,
         **described,
-        payload=encode(
-            {**described, "input": call.input, "parent": None, "cancel": False, **encode_trace_length(current_length())}
-        ),
+        payload=encode({**described, **given, **encode_trace_length(current_length()), **encode_tags(call.tags)}),
         types=call.types,
         subject=call.subject,
         group=call.group,
@@ -168,6 +168,15 @@ def prepare_start(
         digest=digest_of(call),
         traceparent=current(),
     )
+    return _add_tags(made, {call.execution_id: call.tags}) if call.tags else made
+
+
+def _add_tags(made: FunctionCall[A], tags: Mapping[ExecutionId, tuple[str, ...]]) -> FunctionCall[A]:
+    """Return the call for the function that also writes the tags of these new executions."""
+    address = {name: made.parameters[name] for name in ("namespace", "execution_id")}
+    tagged = [(id, list(dict.fromkeys(own))) for id, own in tags.items()]
+    parameters = {**address, "call": made.parameters, "tagged": tagged}
+    return replace(made, statement=f"{made.statement}_with_tags", parameters=parameters)
 
 
 def _build_started(call: c.Start, incarnation: Incarnation) -> c.Started:
@@ -217,7 +226,7 @@ def _start_all(
         )
         return answer(c.ChildrenStarted(items=tuple(started), pending=read_pending_work(row) if events else None))
 
-    return _make(
+    made = _make(
         "make_children",
         call,
         read,
@@ -231,13 +240,17 @@ def _start_all(
         **carried,
         traceparent=current(),
     )
+    tags = {ref.execution_id: child.tags for child, ref in zip(children, refs, strict=True) if child.tags}
+    return _add_tags(made, tags) if tags else made
 
 
 def _are_startable(children: list[c.StartChild], limits: Limits) -> bool:
-    """Return True if the function can start these children: they are distinct, and their inputs are not too large."""
+    """Return True if the function can start these children: they are distinct, and not too large."""
     keys, batches = {child.child_key for child in children}, {child.batch_id for child in children}
     return len(keys) == len(batches) == len(children) in range(1, limits.append_events + 1) and all(
-        child.code_version is not None and not child.tags and _is_inline(child.input, child.types, limits)
+        child.code_version is not None
+        and len(child.tags) <= limits.meta_tags
+        and _is_inline(child.input, child.types, limits)
         for child in children
     )
 
@@ -260,7 +273,7 @@ def _describe_child(child: c.StartChild, ref: ExecutionRef, parent: ExecutionRef
         "digest": digest_of(child),
         "started": encode_child_started(child.child_key, ref, child.workflow, attached=False),
         "described": encode(described)[:-1],
-        "payload": encode({**given, **encode_trace_length(current_length())})[1:],
+        "payload": encode({**given, **encode_trace_length(current_length()), **encode_tags(child.tags)})[1:],
         "types": child.types,
         "group": child.group,
         "priority": child.priority,

@@ -10,6 +10,14 @@ SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END A
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
   FROM own.start_children_v5(:calls) WHERE (SELECT own.hurry_for(:offer));
 
+-- name: make_starts_with_tags (postgres)
+SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
+  FROM own.start_tagged_v1(:calls) WHERE (SELECT own.hurry_for(:offer));
+
+-- name: make_children_with_tags (postgres)
+SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
+  FROM own.start_tagged_children_v1(:calls) WHERE (SELECT own.hurry_for(:offer));
+
 -- name: make_claims (postgres)
 SELECT item, (claimed).* FROM own.claim_v2(:calls);
 

@@ -17,7 +17,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.idempotency import first_event, read_input
 from loom.kernel.rules.sizes import check_payload_size
-from loom.kernel.rules.tags import write_tags
+from loom.kernel.rules.tags import encode_tags, write_tags
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import digest_of, recreated_incarnation
 from loom.kernel.store.flow_control import check_gate, place_child
@@ -225,7 +225,7 @@ def record_start(
         **({"follows": follows} if follows else {}),
         **({debounce.MEMBER: window} if window else {}),
         **encode_trace_length(changes.tx.trace_length),
-        **({"tags": tags} if tags else {}),
+        **encode_tags(tags),
     }
     changes.add(EventKind.EXECUTION_STARTED, encode(payload), types=call.types)
     changes.hint_runnable(reason)

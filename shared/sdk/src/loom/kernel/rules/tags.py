@@ -12,7 +12,7 @@ from loom.kernel.store.change import WriteMeta
 
 
 def write_tags(changes: ChangeBuilder, tags: tuple[str, ...]) -> None:
-    """Give a new head its first meta, if it has tags.
+    """Give a new head its first meta, if it has tags. `add_tags` in Postgres does the same.
 
     Raises TooLarge for too many. Raises FleetBehind if older workers may claim it, whose `ctx.tag` would erase them.
     """
@@ -25,3 +25,8 @@ def write_tags(changes: ChangeBuilder, tags: tuple[str, ...]) -> None:
             f"tags at a start need the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on"
         )
     changes.write(WriteMeta(head.row_id, Meta(version=1, meta=NULL, tags=tuple(dict.fromkeys(tags)), fence=head.token)))
+
+
+def encode_tags(tags: tuple[str, ...]) -> dict[str, object]:
+    """Return the `tags` field of a STARTED. Empty for a start without tags."""
+    return {"tags": tags} if tags else {}
