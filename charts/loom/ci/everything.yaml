@@ -63,7 +63,7 @@ workers:
   orders: {}
   reports:
     queue: reports
-    keda: {enabled: true, minReplicas: 0}
+    keda: {enabled: true}
     drainSeconds: 600
     key: {existingSecret: reports-key, key: key}
     envFrom: [{secretRef: {name: reports}}]
