@@ -30,9 +30,9 @@ async def mailbox(ctx: loom.Context, has_continued: bool = False) -> None:
     await handle(numbers)
     await ctx.emit("handled", numbers)
     luck = ctx.random().random()
-    if luck < 0.1:
+    if luck < 0.04:
         raise loom.Fatal("bad luck")
-    if luck < 0.2:
+    if luck < 0.12:
         ctx.continue_as_new(True)
 
 
