@@ -42,6 +42,7 @@ from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tests.fixtures.traces import in_span
 
 SCRIPTS = 25
+WITH_SUCCESSORS = 5  # further scripts, whose starts and messages use their ids again
 STEPS = 120
 OPERATED_FROM = 100  # the step from which operators and retention work on what the script has made
 NAMESPACES = tuple(map(Namespace, ("default", "shop")))
@@ -65,11 +66,20 @@ class Script:
         self.leader_lease_term = 0
         self.number = 0
         self._steps = 0
+        self._has_successors = seed >= SCRIPTS
 
     def next_call(self) -> Any:
         """Return the next call of the port."""
         self._steps += 1
-        return self.random.choice(self._calls)() if self._steps <= OPERATED_FROM else self._operate()
+        call = self.random.choice(self._calls)() if self._steps <= OPERATED_FROM else self._operate()
+        return self._use_id_again(call) if self._has_successors else call
+
+    def _use_id_again(self, call: Any) -> Any:
+        if isinstance(call, c.Start):
+            return replace(call, if_exists=self.random.choice(("again", "replace")))
+        if isinstance(call, c.Send) and self.random.random() < 0.7:
+            return replace(call, chain="*", start=c.StartIfAbsent(workflow="w", queue="default", if_exists="again"))
+        return call
 
     def learn(self, answer: Any) -> None:
         """Remember what a caller would know from this response."""
@@ -214,7 +224,7 @@ class Script:
             workflow=self.random.choice(("w", "v")),
             queue=self.random.choice(("default", "default", None)),
             input=self.random.choice(PAYLOADS),
-            if_exists=self.random.choice(("raise", "return", "raise", "return", "again", "replace")),
+            if_exists=self.random.choice(("raise", "return")),
             recreate=self.random.random() < 0.5,
             delay_ms=self.random.choice((None, None, 500)),
             timeout_ms=self.random.choice((None, 3_000)),
@@ -363,9 +373,7 @@ class Script:
             key=self.random.choice((None, "x", "y")),
             payload=self.random.choice(PAYLOADS),
             sender=sender,
-            start=c.StartIfAbsent(workflow="w", queue="default", if_exists=self.random.choice((None, "again")))
-            if self.random.random() < 0.2
-            else None,
+            start=c.StartIfAbsent(workflow="w", queue="default") if self.random.random() < 0.2 else None,
         )
 
     def _cancel(self) -> Any:
@@ -510,7 +518,7 @@ async def why_differs(seed: int, path: Path) -> str | None:
         sqlite.close()
 
 
-@pytest.mark.parametrize("seed", range(SCRIPTS))
+@pytest.mark.parametrize("seed", range(SCRIPTS + WITH_SUCCESSORS))
 async def test_sqlite_store_behaves_like_the_memory_store(seed: int, tmp_path: Path):
     """The store in memory is the oracle for random scripts of calls."""
     assert await why_differs(seed, tmp_path / "a.db") is None

@@ -96,16 +96,17 @@ async def test_the_last_replacement_runs_after_the_cleanup(env):
 
 
 @virtually
-async def test_messages_pass_from_run_to_run_without_a_warning(env):
+async def test_messages_pass_from_run_to_run_and_only_others_get_a_warning(env):
     with watch() as (lines, _):
         for item in "abc":
             await env.client.send("c", "item", item, start=handle_one.options(if_exists="again"))
+        await env.client.send("c", "stray")
         env.work(handle_one)
 
         assert await env.client.result("c") == "a"
         await asyncio.sleep(60)
 
-    assert (DONE, lines) == (list("abc"), [])
+    assert (DONE, lines) == (list("abc"), ['with 1 message that it never read: "stray"'])
     assert await env.client.audit() == ()
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from tools.drills.simulation import programs as p
 from tools.drills.simulation import stories as s
+from tools.drills.simulation.errands import draw_errands
 
 PARTS_MAX = 7  # after so many, a program gets no further blocks
 DEPTH_MAX = 3
@@ -85,6 +86,7 @@ class _Author:
             embedded=self._chance(0.25),
             routed=Random(f"routed {self._seed}").choices(["", "always", "even", "odd"], [17, 1, 1, 1])[0],
             transactions=Random(f"transactions {self._seed}").random() < 0.12,
+            errands=draw_errands(self._seed),
             seed=self._seed,
         )
 

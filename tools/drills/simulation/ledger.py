@@ -23,6 +23,7 @@ from tools.drills.simulation.stories import Action, Send, Start
 E = TypeVar("E", bound="Entry")
 
 BY_OPERATOR = "operator"  # the type of the failure with which the operator ends a run
+ERRAND = "errand"  # the workflow of the customer, whom the operator leaves alone
 _CHILD = re.compile(r"~c[a-z2-7]{26}")
 
 
@@ -307,8 +308,8 @@ class Ledger:
         return [entry for entry in self.entries if isinstance(entry, kind)]
 
     def list_newest(self) -> list[Run]:
-        """Return the newest run of each execution, in the order of their starts."""
-        return [run for run in self.runs.values() if run.is_newest]
+        """Return the newest run of each order and child, in the order of their starts."""
+        return [run for run in self.runs.values() if run.is_newest and run.head.workflow != ERRAND]
 
     def list_runs(self, execution_id: str) -> list[Run]:
         """Return the runs of one execution, oldest first."""

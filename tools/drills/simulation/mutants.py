@@ -16,7 +16,7 @@ from loom.kernel.explain import queries
 from loom.kernel.reruns import copies, inbox, shelving, slots
 from loom.kernel.reruns import rules as reruns
 from loom.kernel.retention import rules as retention
-from loom.kernel.rules import approvals, cancel_deadlines, outcomes, rates, start
+from loom.kernel.rules import again, approvals, cancel_deadlines, messages, outcomes, rates, start
 from loom.kernel.schedules import firing_plans
 from loom.kernel.store.change import Change
 from loom.worker.approvals import Approvals
@@ -135,6 +135,13 @@ MUTANTS = {
         "equal_calls_are_repeats",
         3,
         patch_function("is_same_value", lambda _, __, first, again, *___: first == again, start),
+    ),
+    "replacement beside the cleanup": Mutant("one_run_at_a_time", 82, patch_function("LAST", None, again)),
+    "start forgotten with its run": Mutant(
+        "a_repeat_makes_no_second_run", 30, patch_function("recall_start", no_op, again)
+    ),
+    "message forgotten with its run": Mutant(
+        "messages_pass_from_run_to_run", 60, patch_function("recall_message", no_op, messages)
     ),
     "rerun that needs no slot": Mutant(
         "limits_hold", 38, _change_result(slots, "place_run", lambda head: replace(head, shares_slot=True))

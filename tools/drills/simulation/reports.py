@@ -9,6 +9,7 @@ import loom
 from loom.client.executions import LogEvent
 from loom.errors import NotFound, Shredded
 from loom.kernel import calls as c
+from tools.drills.simulation.errands import CUSTOMER
 from tools.drills.simulation.ledger import Accepted, Ledger
 from tools.drills.simulation.operator import SCHEDULE
 from tools.drills.simulation.world import World
@@ -23,6 +24,7 @@ class Reports:
     replies: dict[str, c.Reply] = field(default_factory=dict)
     firings: tuple[c.Firing, ...] = ()
     findings: tuple[c.AuditFinding, ...] = ()
+    waiting_errands: int = 0  # the messages that wait for the customer's next run
 
 
 async def read_reports(world: World, ledger: Ledger) -> Reports:
@@ -44,4 +46,7 @@ async def read_reports(world: World, ledger: Ledger) -> Reports:
         reports.firings = (
             await world.store.ask(c.ListFirings(namespace=client.namespace, name=SCHEDULE, limit=1000))
         ).items
+    with suppress(NotFound):
+        reasons = (await client.why(CUSTOMER)).reasons
+        reports.waiting_errands = sum(each.count or 0 for each in reasons if each.code == "for-next-run")
     return reports

@@ -164,6 +164,16 @@ class KillServices(Action):
 
 
 @dataclass(frozen=True)
+class Errand(Action):
+    """A call for the one id that runs use one after another. `reads` and `end`: what a run that it starts does."""
+
+    call: Literal["send", "again", "replace", "cancel", "terminate"] = "send"
+    reads: int = 1
+    end: Literal["complete", "fail", "continue"] = "complete"
+    repeat_after: int = 0
+
+
+@dataclass(frozen=True)
 class Story:
     """The actions, and the Loom that they meet.
 
@@ -173,6 +183,7 @@ class Story:
     `embedded`: each worker's process has services of its own. `routed`: after how many deploys, even or odd, the steps
     `ship` and `charge` and their undos have a queue.
     `transactions`: each step commits with a receipt, unless steps are routed.
+    `errands`: the calls of a customer, beside the actions.
     """
 
     actions: tuple[Action, ...] = ()
@@ -186,4 +197,5 @@ class Story:
     embedded: bool = False
     routed: Literal["", "always", "even", "odd"] = ""
     transactions: bool = False
+    errands: tuple[Errand, ...] = ()
     seed: int = 0

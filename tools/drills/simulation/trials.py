@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from loom.testing import run_virtually
 from tools.drills.simulation.embedded import EmbeddedWorld, isolate_processes
+from tools.drills.simulation.errands import run_errands
 from tools.drills.simulation.ledger import Ledger
 from tools.drills.simulation.operator import Operator
 from tools.drills.simulation.reports import Reports, read_reports
@@ -33,9 +34,11 @@ def play(story: Story) -> Trial:
         operator = Operator(world, ledger)
         await world.start()
         try:
+            errands = world.spawn(run_errands(story.errands, world.client, ledger))
             for action in story.actions:
                 await operator.act(action)
             await operator.finish()
+            await errands
             return await read_reports(world, ledger)
         finally:
             await world.stop()

@@ -36,6 +36,7 @@ from loom_supervisor.settings import SupervisorSettings
 from loom_timers.app import build_service as build_timers
 from loom_timers.settings import TimersSettings
 from tools.drills.simulation.database import Database
+from tools.drills.simulation.errands import errand
 from tools.drills.simulation.ledger import Crashed, Ledger, read_time
 from tools.drills.simulation.store import Link, WatchedStore, draw
 from tools.drills.simulation.stories import KillWorker, Story
@@ -130,7 +131,7 @@ class World:
     def _build_worker(self, store: EventStore) -> loom.Worker:
         return loom.Worker(
             store,
-            [self.shop.build_workflow(self._deploys), *self.shop.list_routed()],
+            [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), errand],
             ttl_ms=LEASE_MS,
             concurrency=100,
             poll_wait_ms=SWEEP_MS,

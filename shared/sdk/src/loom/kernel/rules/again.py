@@ -43,7 +43,8 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
         return Change((), repeat)
     check_gate(call.if_exists, tx)
     if named is None or named.status not in LIVE:
-        change = _start_now(view, call, tx, named and ChangeBuilder(view, tx, named), plan_window(call, tx.now))
+        ended = None if named is None else ChangeBuilder(view, tx, named)
+        change = _start_now(view, call, tx, ended, plan_window(call, tx.now))
     elif named.workflow != call.workflow:
         raise refuse_taken(named)
     elif call.debounce_ms is not None:

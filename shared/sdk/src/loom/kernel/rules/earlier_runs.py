@@ -77,7 +77,7 @@ def remember_start(call: c.Start, started: c.Started, tx: TxContext) -> Write:
 def recall_stop(view: View, named: Head | None, call: _Stop) -> Head | None:
     """Return the run that an earlier try has stopped. Otherwise a retry would stop its successor."""
     seen = _recall(view, call) if named is not None and named.is_serial and call.batch_id else None
-    return seen and view.head_of(seen.incarnation)
+    return None if seen is None else view.head_of(seen.incarnation)
 
 
 def remember_stop(call: _Stop, run: Head, tx: TxContext) -> tuple[Write, ...]:

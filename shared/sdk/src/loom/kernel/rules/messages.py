@@ -67,8 +67,8 @@ def send(view: View, call: c.Send, tx: TxContext) -> Change:
 
 def choose_chain(view: View, named: Head | None, chain: SeenChain) -> SeenChain:
     """Return `*` for the chain of a waiting replacement, whose messages wait in the inbox of the open run."""
-    is_waiting = named is not None and named.successor == chain and locate_replacement(view, named) is not None
-    return ANY if is_waiting else chain
+    waiting = None if named is None or chain in (ANY, named.chain) else locate_replacement(view, named)
+    return ANY if waiting is not None and waiting.chain == chain else chain
 
 
 def _find_repeat(view: View, named: Head | None, chain: SeenChain, call: c.Send) -> c.Sent | None:
@@ -81,7 +81,7 @@ def _find_repeat(view: View, named: Head | None, chain: SeenChain, call: c.Send)
     if seen is None or seen.response is None:
         return None
     run = view.head_of(seen.incarnation)
-    first = run and view.message(run.row_id, call.message_id)
+    first = None if run is None else view.message(run.row_id, call.message_id)
     return c.Sent(**seen.response.parse()) if first is None else _repeat_result(view, first, call)
 
 
@@ -94,7 +94,7 @@ def _deliver_to_new_run(view: View, call: c.Send, tx: TxContext, how: c.StartIfA
             f"{call.execution_id} has ended with {waiting} unread messages: rerun it, or start it again",
             execution_id=call.execution_id,
         )
-    changes, ended = open_run(view, tx, how, call), last and ChangeBuilder(view, tx, last)
+    changes, ended = open_run(view, tx, how, call), None if last is None else ChangeBuilder(view, tx, last)
     if ended is not None:
         hand_over(ended, changes)
     record_start(changes, how)

@@ -7,10 +7,11 @@ from collections.abc import AsyncIterator, Collection
 from dataclasses import replace
 
 from loom import metrics
-from loom.errors import LoomError
+from loom.errors import Gone, LoomError
 from loom.ids import Credential
 from loom.kernel import calls as c
 from loom.kernel.model.heads import InboxMessage
+from loom.kernel.store.digests import ended_link_id
 from loom.kernel.text.missed_messages import format_never_read, format_unanswered, list_names
 from loom.stores.event_store import EventStore
 
@@ -38,7 +39,14 @@ def report_unanswered(own: Credential, names: Collection[str]) -> None:
 
 async def _iterate_inbox(store: EventStore, own: Credential) -> AsyncIterator[InboxMessage]:
     call = c.ReadInbox(namespace=own.namespace, execution_id=own.execution_id, incarnation=own.incarnation)
-    while page := (await store.ask(call)).items:
+    while page := await _read_page(store, call, own):
         for message in page:
             yield message
         call = replace(call, after=page[-1].inbox_seq)
+
+
+async def _read_page(store: EventStore, call: c.ReadInbox, own: Credential) -> tuple[InboxMessage, ...]:
+    try:
+        return (await store.ask(call)).items
+    except Gone:  # a successor has the id
+        return (await store.ask(replace(call, execution_id=ended_link_id(own.execution)))).items
