@@ -3,8 +3,10 @@
 
 import asyncio
 import functools
+import io
+import re
 import zlib
-from contextlib import suppress
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -21,7 +23,9 @@ from loom.kernel.explain.timeline.present import list_rows
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.reruns import routed_steps as in_reruns
 from loom.reruns import DryReplay
+from loom.stores.timer_store import MemoryTimerStore
 from loom.testing import Deadlock, Loom, explore, run_virtually
+from loom.testing.virtual_time import LoopClock
 from loom.worker import step_workflows
 from loom.worker.driving.routed_steps import RoutedSteps
 from loom.worker.effects import routed_calls
@@ -29,6 +33,8 @@ from loom.worker.effects.routed_calls import apply_options
 from loom.worker.running import routed_steps as routing
 from loom.worker.running import run as runs
 from loom.worker.warm import Warm
+from loom_cli.__main__ import run as run_cli
+from loom_cli.frame.command import Server
 from tests.fixtures.mutant import always_false, no_op
 
 ledger: list[str] = []
@@ -123,6 +129,17 @@ async def read_rows(env):
     return [(row.kind, row.title, row.state, row.note) for row in rows if row.kind in ("step", "child")]
 
 
+async def run_command(env, *words):
+    """Return all that the command prints."""
+
+    @asynccontextmanager
+    async def connect(_):
+        yield Server(store=env.memory, timers=MemoryTimerStore(LoopClock()))
+
+    await run_cli(words, connect, output := io.StringIO(), output)
+    return output.getvalue()
+
+
 async def train_once(ctx):
     return await train("a")
 
@@ -182,10 +199,12 @@ async def test_a_step_waits_for_a_worker_of_its_queue(env):
     execution = await start(env, train_once)
     with pytest.raises(Deadlock, match=r"step 0/train/0, which .* none polls the queue gpu .* has the step train"):
         await execution.result()
+    assert re.search(r"step +train +waiting +\(on the queue gpu\)", await run_command(env, "show", "job"))
 
     env.work(train, queue="gpu")
 
     assert await execution.result() == "A"
+    assert "run again" not in await run_command(env, "show", "job")
     assert await read_rows(env) == [("step", "train", "completed", "on the queue gpu")]
     head = await env.client.get("job")
     assert (views[0].execution_id, views[0].idempotency_key) == ("job", f"job@{int(head.incarnation)}/2")
@@ -341,6 +360,33 @@ async def test_the_callers_slot_and_place_hold_up_no_step(env, limit, queue):
     executions = [await env.client.start(job.options(group="acme")) for _ in range(2)]
 
     assert [await each.result() for each in executions] == [["A", "B"]] * 2
+
+
+@virtually
+async def test_a_step_that_blocks_goes_on_after_the_resume_that_why_suggests(env):
+    async def job(ctx):
+        return await train.options(retry=loom.Retry(1, then="block"))("a")
+
+    broken.add("a down")
+    execution = await start(env, job, train)
+    await asyncio.sleep(60)
+    broken.clear()
+
+    await run_command(env, "resume", re.search(r"loom resume '?([^' \n]+)", await run_command(env, "why", "job"))[1])
+
+    assert await execution.result() == "A"
+
+
+@virtually
+async def test_a_rerun_of_all_failures_leaves_out_the_children_of_steps(env):
+    async def job(ctx):
+        with suppress(loom.StepFailed):
+            await train("a")
+
+    broken.add("a fatal")
+    await (await start(env, job, train)).result()
+
+    assert "job~c" not in await run_command(env, "rerun", "--failed", "--yes")
 
 
 @virtually

@@ -7,12 +7,13 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from loom.client.status import read_status
+from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.explain.missed_messages import has_left_its_inbox
 from loom.kernel.explain.text import LEFT_AT_END
 from loom.kernel.explain.timeline.fold import Timeline
 from loom.kernel.explain.timeline.layout import RowGroup, arrange, sort_by_task
-from loom.kernel.explain.timeline.present import list_rows
+from loom.kernel.explain.timeline.present import apply_children, list_rows
 from loom.kernel.explain.timeline.rows import Row
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
@@ -103,7 +104,14 @@ async def _read_rows(store: EventStore, head: Head, children: Iterable[Edge]) ->
     async for event in iterate_slice(store, head, 1, head.last_seq):
         timeline.add(event)
     now = head.ended_at or (await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))).now
-    return list_rows(timeline, head, now, children), now
+    rows = list_rows(timeline, head, now, children)
+    return rows if head.ended else apply_children(rows, await _read_routed(store, head, rows)), now
+
+
+async def _read_routed(store: EventStore, head: Head, rows: list[Row]) -> dict[str, Head]:
+    """Return the children of the first open routed steps. Only their heads show whether a worker runs the steps."""
+    ids = [row.child for row in rows if row.kind == "step" and row.child and row.state == "running"][:CHILDREN_SHOWN]
+    return {id: await store.ask(c.ReadHead(namespace=head.namespace, execution_id=ExecutionId(id))) for id in ids}
 
 
 def format_head(head: Head, meta: Meta | None = None, missed: Iterable[c.Reason] = ()) -> FieldsBlock:

@@ -97,6 +97,9 @@ class AddReport(Call[ReportAdded]):
 
     `values` is a JSON array. `start`: the place of its first item among the values of this `step`. It replaces those
     from this place on, so a new attempt begins with 0.
+
+    If the execution is a child with the key `~step:COMMAND#RUN.N@QUEUE`, which the SDK gives that of a step with a
+    queue, its open parent gets the values too, as those of the step `COMMAND`.
     """
 
     namespace: Namespace

@@ -14,6 +14,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.large_values import read_reference
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.routed_steps import Route, read_route
 from loom.kernel.store import blocked_steps, map_progress
 from loom.kernel.store.rates import WAIT_PREFIX, rate_of
 from loom.kernel.text.times import show_duration, show_instant
@@ -45,6 +46,8 @@ def format_events(events: Iterable[Event]) -> Iterator[str]:
             text += f" (run again: begun under token {began[step].display})"
         if step is not None and event.kind != K.STEP_STARTED:  # the next attempt may follow a park
             del began[step]
+        if route := _route_of(event):  # any owner may record the end of a step that a child runs
+            began.pop(route.command, None)
         yield f"{text} (by {event.actor})".lstrip() if event.actor else text
 
 
@@ -67,6 +70,14 @@ def _step_of(event: Event) -> str | None:
         return None
     try:
         return str(event.payload.parse()["command"])
+    except (KeyError, TypeError, ValueError, RecursionError):
+        return None
+
+
+def _route_of(event: Event) -> Route | None:
+    is_of_child = event.kernel and event.kind == K.CHILD_STARTED
+    try:
+        return read_route(event.payload.parse()["key"]) if is_of_child else None
     except (KeyError, TypeError, ValueError, RecursionError):
         return None
 
