@@ -15,7 +15,7 @@ from random import Random
 import pytest
 
 import loom
-from loom.errors import IllegalTransition
+from loom.errors import IllegalTransition, RetryAfter
 from loom.flow import Limit
 from loom.kernel import calls as c
 from loom.kernel.explain.timeline.fold import Timeline
@@ -333,6 +333,33 @@ async def test_checkpoints_reach_the_next_attempt_and_reports_the_callers_follow
 
     assert updates == [("0/count/0", (1,), False), ("0/count/0", (2,), False), ("0/count/0", (2,), True)]
     assert await execution.result() is True
+
+
+@loom.step(queue="gpu", rate=loom.Rate("tokens", 100, per=60, cost=lambda tokens: tokens))
+async def generate(tokens: int) -> int:
+    step = loom.this_step()
+    if step.attempt == 1:
+        step.report("loading")
+        await asyncio.sleep(10 * HOUR)
+    if step.attempt == 2:
+        raise RetryAfter(HOUR)
+    return step.attempt
+
+
+@virtually
+async def test_heartbeats_costs_and_a_time_for_the_retry_apply(env):
+    async def job(ctx):
+        began = ctx.now()
+        return await generate.options(heartbeat=60)(50), (ctx.now() - began).total_seconds()
+
+    execution = await start(env, job, generate)
+    await asyncio.sleep(30)
+    assert "loading" in await run_command(env, "why", "job")
+
+    attempt, seconds = await execution.result()
+
+    assert attempt == 3
+    assert HOUR + 60 <= seconds < 2 * HOUR
 
 
 @pytest.mark.parametrize("warm", [WARM, COLD])
