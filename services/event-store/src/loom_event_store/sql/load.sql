@@ -1,6 +1,6 @@
 -- The load of a queue, for autoscalers. Each count of waiting executions stops at :limit.
 
--- name: count_queued
+-- name: count_queued (postgres)
 -- `plain` walks past those that are delayed
 SELECT count(*) FILTER (WHERE lease_until > :now) AS running, count(*) FILTER (WHERE lease_until <= :now) AS lost,
        (SELECT count(*) FROM (
@@ -10,6 +10,18 @@ SELECT count(*) FILTER (WHERE lease_until > :now) AS running, count(*) FILTER (W
                AND (not_before IS NULL OR not_before <= :now) LIMIT :limit
        ) AS due) AS plain
   FROM own.heads
+ WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND grant_hash IS NOT NULL;
+
+-- name: count_queued (sqlite)
+-- with another index, `plain` would also walk past all executions of groups
+SELECT count(*) FILTER (WHERE lease_until > :now) AS running, count(*) FILTER (WHERE lease_until <= :now) AS lost,
+       (SELECT count(*) FROM (
+            SELECT 1 FROM heads INDEXED BY heads_plain
+             WHERE namespace = :namespace AND queue = :queue AND status IN ('pending', 'running') AND grant_hash IS NULL
+               AND "group" IS NULL AND priority IS NULL AND NOT unknown_tail
+               AND (not_before IS NULL OR not_before <= :now) LIMIT :limit
+       ) AS due) AS plain
+  FROM heads
  WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND grant_hash IS NOT NULL;
 
 -- name: unheld_groups

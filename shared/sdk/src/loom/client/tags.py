@@ -12,13 +12,12 @@ from loom.misuse import misuse
 _TAGS_MAX = Limits().meta_tags
 
 
-def read_tags(given: Iterable[str]) -> tuple[str, ...]:
+def read_tags(given: object) -> tuple[str, ...]:
     """Return the tags of a start, sorted so that a repeat with a set is the same call. A text is one tag.
 
     Raises TypeError or ValueError at once, since an outbox or a workflow makes its call much later.
     """
-    is_list = isinstance(given, Iterable) and not isinstance(given, str | bytes | Mapping)
-    tags = list(given) if is_list else [given]
+    tags = list(given) if isinstance(given, Iterable) and not isinstance(given, str | bytes | Mapping) else [given]
     texts = [str.__str__(tag) for tag in tags if isinstance(tag, str)]
     if len(texts) < len(tags):
         wrong = next(type(tag).__name__ for tag in tags if not isinstance(tag, str))

@@ -25,8 +25,8 @@ from loom.wire.members import fields_of
 
 FAULTS_MAX = 10
 ITEMS_MAX = 50_000  # of a list without a limit of its own, unless an event log may be longer
-TAGGED = (c.SetMeta, NewMeta, c.Start, c.StartIfAbsent, c.StartChild, c.NewChild)
 
+_TAGGED = (c.SetMeta, NewMeta, c.Start, c.StartIfAbsent, c.StartChild, c.NewChild)
 _Place = tuple[str | int, ...]
 
 
@@ -45,6 +45,8 @@ def parse_request(kind: Any, text: str, limits: Limits) -> Any:
 
 def _longest(cls: type[Any], name: str, limits: Limits) -> int:
     """Return the most items that a field may have. Stores check their own limits again, for callers without HTTP."""
+    if name == "tags" and cls in _TAGGED:
+        return limits.meta_tags
     own = {
         (CallBatch, "calls"): BATCH_CALLS,
         (c.Append, "events"): limits.append_events,
@@ -62,7 +64,6 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.Postpone, "items"): TOGETHER_MAX,
         (c.ReadNews, "items"): TOGETHER_MAX,
         (c.Audit, "incarnations"): TOGETHER_MAX,
-        **{(each, "tags"): limits.meta_tags for each in TAGGED},
     }
     return own.get((cls, name), max(ITEMS_MAX, limits.log_events))
 
