@@ -234,6 +234,15 @@ archive:
     # Existing service account for retention's pods, to which you have given a role.
     serviceAccountName: ""
 
+# Place of values over 16 MiB, from which retention deletes the unused ones. Give your workers and clients the same one.
+largeValues:
+  # Bucket and prefix, such as `s3://my-bucket/values`. Retention reaches it with the other values of `archive.s3`.
+  # @schema {pattern: "^(s3://.+)?$"}
+  url: ""
+  # Volume that retention shares with workers and clients, in place of a bucket, as in a pod's `volumes`.
+  # @schema {additionalProperties: true}
+  volume: {}
+
 ingress:
   # Expose the event store through an Ingress.
   enabled: false

@@ -10,12 +10,17 @@ from datetime import timedelta
 import httpx
 import pytest
 
+from loom.buckets import s3 as s3_buckets
+from loom.buckets.opening import open_bucket, open_large_values
+from loom.buckets.port import BucketUnavailable
+from loom.client.values import Values
 from loom.clock import ManualClock
-from loom.errors import StoreUnavailable
+from loom.errors import StoreUnavailable, UnsupportedValue
+from loom.kernel.calls import Purge
+from loom.kernel.model.raw_json import RawJson
 from loom.retention.policies import DAY_MS
 from loom.stores.memory import MemoryEventStore
-from loom_retention.archive import ArchiveUnavailable, buckets
-from loom_retention.archive.buckets import open_bucket
+from loom_retention.objects import delete_objects
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
 from tests.fixtures.archives import make_archive, read_archived, read_manifest
@@ -79,7 +84,7 @@ async def test_executions_come_back_from_the_bucket_and_orphans_go(seaweed, stor
     assert archived == [*texts, *map(str, range(200))]
     assert len({(await read_manifest(catalogue, head)).file for head in heads}) == 2
     assert repeated.location.startswith(f"{LOCATION}/{NAMESPACE}/")
-    with pytest.raises(ArchiveUnavailable, match="NoSuchKey"):
+    with pytest.raises(BucketUnavailable, match="NoSuchKey"):
         await bucket.read(repeated.file, 0, 1)
     await bucket.delete(repeated.file)
 
@@ -98,7 +103,7 @@ async def test_a_bucket_with_object_lock_accepts_checksums_beside_the_variables_
     assert bucket._stores[0].config["checksum_algorithm"] == "SHA256"
     assert await bucket.read("a", 0, 4) == b"data"
     await bucket.delete("a")
-    with pytest.raises(ArchiveUnavailable, match="NoSuchKey"):
+    with pytest.raises(BucketUnavailable, match="NoSuchKey"):
         await bucket.read("a", 0, 4)
 
 
@@ -118,7 +123,7 @@ async def test_wrong_access_archives_nothing_and_names_the_cause(
     """A key that can only write would fill an archive that returns nothing."""
     archive = make_archive(store, catalogue, open_bucket(location, seaweed.settings(key, secret=secret)))
 
-    with pytest.raises(ArchiveUnavailable, match=message):
+    with pytest.raises(BucketUnavailable, match=message):
         await archive.write([await end(store, "a")], NOW)
 
     assert await catalogue.archives.read(NAMESPACE, "a") == ()
@@ -126,7 +131,7 @@ async def test_wrong_access_archives_nothing_and_names_the_cause(
 
 async def test_a_bucket_that_stalls_fails_writes_and_reads_until_it_is_back(seaweed, store, catalogue, monkeypatch):
     """Requests have a time limit."""
-    monkeypatch.setattr(buckets, "TIMEOUT", timedelta(seconds=2))
+    monkeypatch.setattr(s3_buckets, "TIMEOUT", timedelta(seconds=2))
     first, second = await end(store, "first"), await end(store, "second")
     async with running_proxy() as proxy:
         proxy.target_port = seaweed.port
@@ -135,7 +140,7 @@ async def test_a_bucket_that_stalls_fails_writes_and_reads_until_it_is_back(seaw
         await archive.write([first], NOW)
 
         proxy.stall()
-        with pytest.raises(ArchiveUnavailable, match="respond in time"):
+        with pytest.raises(BucketUnavailable, match="respond in time"):
             await archive.write([second], NOW)
         with pytest.raises(StoreUnavailable, match=LOCATION):
             await read_archived(catalogue, bucket, first)
@@ -180,3 +185,21 @@ async def test_loom_deletes_nothing_while_its_bucket_is_down_and_reads_from_it_a
 def read_check(doctor):
     """Return the verdict of `loom doctor` on the archive."""
     return next(check["verdict"] for check in json.loads(doctor.stdout)["checks"] if check["check"] == "archive")
+
+
+async def test_a_large_value_goes_through_the_bucket_and_is_deleted(seaweed, monkeypatch):
+    """With the settings from the environment. A missing object isn't taken for an outage."""
+    for name, value in asdict(seaweed.settings()).items():
+        monkeypatch.setenv(f"LOOM_S3_{name.upper()}", value)
+    monkeypatch.setenv("LOOM_LARGE_VALUES", f"{LOCATION}/values")
+    clock, text = ManualClock(), RawJson(f'"{random.Random(0).randbytes(25_000_000).hex()}"')
+    store, bucket = MemoryEventStore(clock), open_large_values()
+    values = Values(store.ask, NAMESPACE, bucket=bucket)
+
+    reference = await values.write(text)
+    assert await values.read(reference) == text
+    clock.advance(2 * DAY_MS)
+    assert len(await delete_objects(bucket, (await store.ask(Purge())).objects)) == 1
+
+    with pytest.raises(UnsupportedValue, match="is missing"):
+        await values.read(reference)

@@ -63,6 +63,10 @@ topologySpreadConstraints:
 - name: archive
   {{- toYaml .root.Values.archive.volume | nindent 2 }}
 {{- end }}
+{{- if and (eq .role "retention") (.root.Values.largeValues).volume }}
+- name: large-values
+  {{- toYaml .root.Values.largeValues.volume | nindent 2 }}
+{{- end }}
 {{- if eq .role "test" }}
 - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
 {{- else if .worker }}
@@ -77,6 +81,9 @@ topologySpreadConstraints:
 {{- end }}
 {{- if and (eq .role "retention") .root.Values.archive.volume }}
 - {name: archive, mountPath: /var/lib/loom/archive}
+{{- end }}
+{{- if and (eq .role "retention") (.root.Values.largeValues).volume }}
+- {name: large-values, mountPath: /var/lib/loom/values}
 {{- end }}
 {{- if or (eq .role "test") .worker }}
 - {name: tmp, mountPath: /tmp}

@@ -87,6 +87,11 @@ LOOM_ARCHIVE: /var/lib/loom/archive
 {{- end }}
 {{- if and (eq $.role "retention") (.archive.s3).url }}
 LOOM_ARCHIVE: {{ .archive.s3.url | quote }}
+{{- end }}
+{{- if and (eq $.role "retention") (or (.largeValues).url (.largeValues).volume) }}
+LOOM_LARGE_VALUES: {{ .largeValues.url | default "/var/lib/loom/values" | quote }}
+{{- end }}
+{{- if and (eq $.role "retention") .archive.s3 (or (.archive.s3).url (.largeValues).url) }}
 {{- with .archive.s3.endpoint }}
 LOOM_S3_ENDPOINT: {{ . | quote }}
 {{- end }}

@@ -7,9 +7,12 @@
 {{- if and .url $.Values.archive.volume }}
 {{- fail "archive.volume and archive.s3.url are both set: copy the volume's files into the bucket, and set only the URL" }}
 {{- end }}
-{{- if and (not .url) (or .endpoint .region (.credentials).existingSecret .serviceAccountName) }}
+{{- if and (not .url) (not ($.Values.largeValues).url) (or .endpoint .region (.credentials).existingSecret .serviceAccountName) }}
 {{- fail "archive.s3.url is missing, so the bucket would get no copies: set it to s3://BUCKET/PREFIX" }}
 {{- end }}
+{{- end }}
+{{- if and (.Values.largeValues).url (.Values.largeValues).volume }}
+{{- fail "largeValues.volume and largeValues.url are both set: copy the volume's files into the bucket, and set only the URL" }}
 {{- end }}
 {{- with .Values.auth.tokens }}
 {{- if and .jwks (not (and .issuer .audience)) }}

@@ -105,9 +105,9 @@ spec:
 {{- end }}
 {{- end }}
 {{- $urls := list .tracing.endpoint .auth.tokens.jwks }}
-{{- if and (eq $.role "retention") (.archive.s3).url }}
-{{- $urls = append $urls .archive.s3.endpoint }}
-{{- if not (and .archive.s3.endpoint (.archive.s3.credentials).existingSecret) }}
+{{- if and (eq $.role "retention") (or (.archive.s3).url (.largeValues).url) }}
+{{- $urls = append $urls (.archive.s3).endpoint }}
+{{- if not (and (.archive.s3).endpoint ((.archive.s3).credentials).existingSecret) }}
 - 443  # Amazon's buckets, and its tokens for a role
 {{- end }}
 {{- end }}

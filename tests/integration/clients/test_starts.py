@@ -14,6 +14,7 @@ import loom
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
 from tests.fixtures.front_door import open_door, url_of
 from tests.fixtures.served_store import echo, write_key
@@ -223,6 +224,19 @@ async def test_values_come_back_as_they_were_sent(http, value):
 
     assert response.json().keys() == {"id", "status", "result"}
     assert response.json()["result"] == value
+
+
+async def test_a_result_in_a_bucket_is_a_reference_with_its_object(tmp_path):
+    """The server has no bucket."""
+    store = MemoryEventStore(limits=Limits(value_bytes=300_000))
+    async with open_door(echo, store=store, large_values=tmp_path) as http:
+        await http.post("/workflows/echo?id=a")
+        await http.post("/executions/a/send/count", json=400_000)
+        document = (await http.get("/executions/a/result", params=WAIT)).json()
+
+    stored = (tmp_path / document["object"]).read_bytes()
+    assert document["result"] == {"loom.value": document["object"].removeprefix("default/"), "bytes": len(stored)}
+    assert len(json.loads(stored)) == 400_000
 
 
 @pytest.mark.parametrize("length", [3, 300_000])

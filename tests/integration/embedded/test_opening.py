@@ -2,6 +2,7 @@
 
 import asyncio
 import contextvars
+import queue
 import sys
 import threading
 from dataclasses import replace
@@ -320,3 +321,19 @@ def test_gevent_is_refused(tmp_path, monkeypatch):
 
     with pytest.raises(RuntimeError, match="gevent"):
         loom.embedded(tmp_path).start()
+
+
+async def test_retention_gets_the_folder_of_large_values(data, tmp_path, monkeypatch):
+    """The argument wins against the variable."""
+    monkeypatch.setenv("LOOM_LARGE_VALUES", "elsewhere")
+    places = queue.SimpleQueue()
+
+    async def delete_nothing(bucket, names):
+        places.put(bucket.location)
+        return ()
+
+    monkeypatch.setattr("loom_retention.sweep.delete_objects", delete_nothing)
+    async with loom.embedded(data, WORKFLOWS, large_values=tmp_path / "values") as client:
+        place = await asyncio.to_thread(places.get, timeout=PATIENCE_S)
+
+    assert place == client.large_values.location == str(tmp_path / "values")

@@ -11,6 +11,9 @@ from functools import partial
 import pytest
 import zstandard
 
+from loom.buckets.folder import Folder
+from loom.buckets.opening import open_bucket
+from loom.buckets.port import BucketUnavailable
 from loom.errors import Deleted, NotFound, StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
@@ -22,8 +25,7 @@ from loom_cli.commands.doctor.checks.archive import check_archive
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value
-from loom_retention.archive import Altered, ArchiveUnavailable, batches, writing
-from loom_retention.archive.buckets import Folder, open_bucket
+from loom_retention.archive import Altered, batches, writing
 from loom_retention.archive.reading import ArchiveReader
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings
@@ -162,13 +164,13 @@ async def test_a_failed_write_makes_no_entry_and_its_object_goes_after_a_day(sto
     async def fail(*given):
         if fault == "other bytes":
             return b"other"
-        raise StoreUnavailable if fault == "catalogue" else ArchiveUnavailable
+        raise StoreUnavailable if fault == "catalogue" else BucketUnavailable
 
     stub, name = (entries, "extend_batch") if fault == "catalogue" else (bucket, "put" if fault == "put" else "read")
     stub.overrides[name] = fail
     archive = writing.Archive(store, bucket, entries)
 
-    with pytest.raises(ArchiveUnavailable):
+    with pytest.raises(BucketUnavailable):
         await archive.write([head], clock.now())
 
     assert await catalogue.archives.read(NAMESPACE, "a") == ()
@@ -211,7 +213,7 @@ async def test_a_write_that_is_overtaken_by_the_removal_of_orphans_fails(
     bucket.overrides["read"] = read_and_freeze
     archive = make_archive(store, each_catalogue, bucket)
 
-    with pytest.raises(ArchiveUnavailable, match="orphans"):
+    with pytest.raises(BucketUnavailable, match="orphans"):
         await archive.write([head], clock.now())
 
     assert await each_catalogue.archives.read(NAMESPACE, "a") == ()

@@ -10,9 +10,10 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from loom_retention.archive import buckets
-from loom_retention.archive.buckets import ArchiveUnavailable, open_bucket
-from loom_retention.archive.settings import S3Settings
+from loom.buckets import s3
+from loom.buckets.opening import open_bucket
+from loom.buckets.port import BucketUnavailable
+from loom.buckets.settings import S3Settings
 
 CHECKSUM = "x-amz-checksum-sha256"
 
@@ -89,7 +90,7 @@ async def test_a_refusal_for_another_reason_names_that(start_server, checksums):
     """The refusal of a checksum, or of its absence, must not hide it."""
     server = await start_server(checksums=checksums, is_closed=True)
 
-    with pytest.raises(ArchiveUnavailable, match=r"can't write s3://archive/loom/a: .* AccessDenied"):
+    with pytest.raises(BucketUnavailable, match=r"can't write s3://archive/loom/a: .* AccessDenied"):
         await server.open_bucket().put("a", b"1")
 
 
@@ -134,7 +135,7 @@ async def test_the_session_token_of_another_key_is_not_sent(start_server, monkey
 
 def without(option):
     """Return a change that opens clients without this option."""
-    real = buckets.S3Store
+    real = s3.S3Store
     return "S3Store", lambda name, config, **rest: real(
         name, config={k: config[k] for k in config.keys() - {option}}, **rest
     )
@@ -163,7 +164,7 @@ MUTANTS = {
 async def test_a_mutant_is_noticed(start_server, monkeypatch, name):
     """Negative control for the tests above."""
     change, test = MUTANTS[name]
-    monkeypatch.setattr(buckets, *change)
+    monkeypatch.setattr(s3, *change)
 
-    with pytest.raises((AssertionError, ArchiveUnavailable)):
+    with pytest.raises((AssertionError, BucketUnavailable)):
         await test(start_server, monkeypatch)

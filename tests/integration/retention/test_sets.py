@@ -6,13 +6,13 @@ from dataclasses import replace
 import pytest
 
 from loom import metrics
+from loom.buckets.port import BucketUnavailable
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom_retention import sweep as sweeps
-from loom_retention.archive import ArchiveUnavailable
 from loom_retention.sweep import Sweeper
 from tests.fixtures.archives import make_archive
 from tests.fixtures.executions import NAMESPACE, end_execution, read_head, start_execution
@@ -146,7 +146,7 @@ async def test_a_failing_archive_ends_the_sweep_visibly(ten, store, catalogue, s
     """I45: nothing is deleted, the backlog is counted, and the sweep is due again."""
 
     async def write(*args):
-        raise ArchiveUnavailable("the bucket is gone")
+        raise BucketUnavailable("the bucket is gone")
 
     report = await sweep(StoreStub(make_archive(store, catalogue, tmp_path), write=write))
 

@@ -39,3 +39,26 @@ def test_an_ambiguous_archive_is_refused(wrong, message):
     """Retention would otherwise delete executions without the copy that you expect."""
     with pytest.raises(NotRendered, match=message):
         template(LOOM, scenario("s3"), "--set", wrong)
+
+
+def test_retention_reaches_the_bucket_of_large_values_without_an_archive():
+    """With the endpoint and the key of `archive.s3`."""
+    objects = render(LOOM, scenario("s3"), "--set", "archive.s3.url=,largeValues.url=s3://loom/values")
+
+    (settings,) = [each["data"] for each in objects if "LOOM_LARGE_VALUES" in each.get("data", {})]
+    assert (settings["LOOM_LARGE_VALUES"], settings["LOOM_S3_REGION"]) == ("s3://loom/values", "eu-central-1")
+    assert "LOOM_ARCHIVE" not in settings
+    assert is_allowed(objects, labels_by_role(objects)["retention"], {}, 9000)
+
+
+def test_retention_mounts_the_volume_of_large_values():
+    """A bucket beside it is refused."""
+    volume = "largeValues.volume.persistentVolumeClaim.claimName=shared-values"
+    objects = render(LOOM, scenario("s3"), "--set", volume)
+
+    pod = str(pods_of(objects)["Deployment/loom-retention"])
+    assert "shared-values" in pod
+    assert "/var/lib/loom/values" in pod
+    assert "'LOOM_LARGE_VALUES': '/var/lib/loom/values'" in str(objects)
+    with pytest.raises(NotRendered, match="both set"):
+        template(LOOM, scenario("s3"), "--set", f"{volume},largeValues.url=s3://loom")

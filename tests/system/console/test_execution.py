@@ -10,6 +10,7 @@ import loom
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import Rows
 from loom.testing import Loom, run_virtually
 from loom_event_store.console.folded_logs import LOG_COST, FoldedLogs
@@ -340,6 +341,16 @@ def test_coded_values_are_shown_as_coded():
     assert ">coded</span>" in page
     assert ">coded</span>" in large
     assert "dne" not in words(large)
+
+
+def test_a_value_in_a_bucket_is_shown_by_its_size_and_object(tmp_path):
+    """The server can't read it."""
+    store = run(repeat, 200_000, limits=Limits(value_bytes=300_000), large_values=tmp_path)
+
+    _, large = look_at(store, PAGE, click("a large value of 4"))
+
+    assert any(f"default/{file.name}" in large for file in tmp_path.glob("default/*"))
+    assert "bytes, stored apart)" in asyncio.run(show(store)).out
 
 
 def test_links_lead_from_run_to_run():

@@ -10,11 +10,14 @@ from decimal import Decimal
 import pytest
 
 import loom
+from loom.buckets.folder import Folder
 from loom.client.values import INLINE_BYTES, Values
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.parks import Message, MessageWait
 from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.store_limits import Limits
+from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom_cli.frame.output import Output
 from tests.fixtures.cli.projects import project as project
@@ -242,3 +245,25 @@ def test_control_characters_in_json_are_escaped_on_a_terminal():
     assert terminal.getvalue() == '["\\u009b2J\\u007f\\u202e","ü می\u200cخواهم"]\n'
     assert json.loads(terminal.getvalue()) == result.parse()
     assert pipe.getvalue() == f"{result}\n"
+
+
+async def test_commands_write_and_read_values_in_the_folder_of_the_setting(shell, tmp_path, monkeypatch):
+    """Without it, `loom result` fails instead of printing the reference."""
+    shell.store = MemoryEventStore(shell.clock, limits=Limits(value_bytes=300_000))
+    await shell.start("o-1")
+    await shell.end(
+        "o-1",
+        "EXECUTION_COMPLETED",
+        await Values(shell.store.ask, NAMESPACE, bucket=Folder(tmp_path)).write(RawJson(LARGE)),
+    )
+
+    without = await shell("result", "o-1")
+    monkeypatch.setenv("LOOM_LARGE_VALUES", "gs://bucket")
+    invalid = await shell("result", "o-1")
+    monkeypatch.setenv("LOOM_LARGE_VALUES", str(tmp_path))
+
+    assert (without.exit, without.out, "LOOM_LARGE_VALUES" in without.err) == (1, "", True)
+    assert (invalid.exit, "not a folder or a bucket" in invalid.err) == (2, True)
+    assert (await shell("result", "o-1")).document == json.loads(LARGE)
+    assert (await shell("start", "order", LARGE)).exit == 0
+    assert any(file.read_text() == f"[{LARGE}]" for file in tmp_path.glob("default/*"))

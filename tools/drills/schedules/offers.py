@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any
@@ -10,6 +11,7 @@ from loom.ids import Credential, ExecutionId, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REDRIVES
 from loom.kernel.model.heads import ENDED, Status
+from loom.kernel.model.objects import ObjectName, Pointer
 from loom.kernel.model.parks import children_of
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.schedules.firing_plans import plan_firing
@@ -23,6 +25,7 @@ from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
 
 Offers = Callable[[Scenario], Iterator[Any]]
 _OFFERS: dict[str, Offers] = {}
+_POINTER = Pointer(size=1 << 29, sha256="a" * 64, fingerprint=None, nonce="0" * 32).encode()
 _CARRIED = (event("STEP_STARTED"), event("order.placed"))
 
 
@@ -380,6 +383,8 @@ def postpone(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def purge(scenario: Scenario) -> Iterator[Any]:
     yield c.Purge()
+    name = ObjectName(namespace=scenario.namespace, digest=hashlib.sha256(_POINTER).hexdigest())
+    yield c.Purge(deleted=(name,), archived=(name,))
 
 
 @_offer
@@ -432,6 +437,7 @@ def request_permit(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def put_value(scenario: Scenario) -> Iterator[Any]:
     yield c.PutValue(namespace=scenario.namespace, digest=digest_of_text("data"), data=b"data")
+    yield c.PutValue(namespace=scenario.namespace, digest=hashlib.sha256(_POINTER).hexdigest(), data=_POINTER)
 
 
 @_offer

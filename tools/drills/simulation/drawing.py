@@ -5,6 +5,7 @@ The operator starts orders and disturbs them while they run. Then he recovers th
 
 from __future__ import annotations
 
+from dataclasses import replace
 from random import Random
 from typing import Any
 
@@ -45,7 +46,9 @@ PARTNERS = {
 
 def draw_story(seed: int) -> s.Story:
     """Return the story of this seed."""
-    return _Author(seed).write()
+    story = _Author(seed).write()
+    may_have_bucket = bool(story.codec) and not story.old_rules
+    return replace(story, bucket=may_have_bucket and Random(f"objects {seed}").random() < 0.25)
 
 
 class _Author:

@@ -42,7 +42,7 @@ class EmbeddedWorld(World):
         self.store.holds_polls = False
         self._channel = Channel(story)
         self._caller = Process(Link(self.store, story), self._channel, owner=None)
-        self.client = loom.Client(self._caller, codec=self.codec)
+        self.client = self.make_client(self._caller)
 
     async def kill_services(self, down_s: int) -> None:
         """Lose all notifications instead, because services don't die alone."""

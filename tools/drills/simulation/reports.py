@@ -5,7 +5,6 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-import loom
 from loom.client.executions import LogEvent
 from loom.errors import NotFound, Shredded
 from loom.kernel import calls as c
@@ -29,7 +28,7 @@ class Reports:
 
 async def read_reports(world: World, ledger: Ledger) -> Reports:
     """Ask Loom about each execution and request, about the schedule, and for an audit."""
-    client = loom.Client(world.store, codec=world.codec)
+    client = world.make_client(world.store)
     reports = Reports(findings=await client.audit(full=True))
     for run in ledger.list_newest():
         if not run.is_deleted:

@@ -19,6 +19,7 @@ from loom.kernel.store.change import Change, WriteEvents, WriteHead, WriteHint, 
 from loom.stores.memory import MemoryEventStore
 from loom.testing.virtual_time import LoopClock
 from tools.drills.simulation.ledger import Accepted, Acted, Attempt, Claimed, Ledger, Recorded, Reran, Run
+from tools.drills.simulation.objects import VALUE_BYTES
 from tools.drills.simulation.stories import KillWorker, Story
 
 RETRIED_SHARE = 0.1
@@ -34,7 +35,9 @@ class WatchedStore(MemoryEventStore):
     """The store in memory. It `holds_polls` for work, as a server does, and calls `on_hint` after writing a hint."""
 
     def __init__(self, story: Story, ledger: Ledger) -> None:
-        super().__init__(LoopClock(), limits=SHORT_LOGS if story.short_logs else None, rng=Random(story.seed))
+        limits = SHORT_LOGS if story.short_logs else Limits()
+        limits = replace(limits, value_bytes=VALUE_BYTES) if story.bucket else limits
+        super().__init__(LoopClock(), limits=limits, rng=Random(story.seed))
         self.on_hint: Callable[[], None] = lambda: None
         self.holds_polls = True
         self._ledger = ledger

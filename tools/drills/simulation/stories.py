@@ -184,6 +184,7 @@ class Story:
     `ship` and `charge` and their undos have a queue.
     `transactions`: each step commits with a receipt, unless steps are routed.
     `errands`: the calls of a customer, beside the actions.
+    `bucket`: every coded value becomes an object.
     """
 
     actions: tuple[Action, ...] = ()
@@ -198,4 +199,5 @@ class Story:
     routed: Literal["", "always", "even", "odd"] = ""
     transactions: bool = False
     errands: tuple[Errand, ...] = ()
+    bucket: bool = False
     seed: int = 0

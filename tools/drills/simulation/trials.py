@@ -10,6 +10,7 @@ from loom.testing import run_virtually
 from tools.drills.simulation.embedded import EmbeddedWorld, isolate_processes
 from tools.drills.simulation.errands import run_errands
 from tools.drills.simulation.ledger import Ledger
+from tools.drills.simulation.objects import store_all_apart
 from tools.drills.simulation.operator import Operator
 from tools.drills.simulation.reports import Reports, read_reports
 from tools.drills.simulation.stories import Story
@@ -45,4 +46,5 @@ def play(story: Story) -> Trial:
 
     with isolate(ledger), isolate_processes() if story.embedded else nullcontext(), warnings.catch_warnings():
         warnings.simplefilter("ignore", RuntimeWarning)  # of coroutines that a cancelled program never awaits
-        return Trial(story, ledger, run_virtually(run))
+        with store_all_apart() if story.bucket else nullcontext():
+            return Trial(story, ledger, run_virtually(run))

@@ -35,9 +35,11 @@ from loom_supervisor.app import build_service as build_supervisor
 from loom_supervisor.settings import SupervisorSettings
 from loom_timers.app import build_service as build_timers
 from loom_timers.settings import TimersSettings
+from tests.fixtures.buckets import MemoryBucket
 from tools.drills.simulation.database import Database
 from tools.drills.simulation.errands import errand
 from tools.drills.simulation.ledger import Crashed, Ledger, read_time
+from tools.drills.simulation.objects import PADDING, FlakyBucket
 from tools.drills.simulation.store import Link, WatchedStore, draw
 from tools.drills.simulation.stories import KillWorker, Story
 from tools.drills.simulation.workflows import Shop
@@ -55,14 +57,20 @@ class World:
         self.store = WatchedStore(story, ledger)
         self.timers = MemoryTimerStore(LoopClock())
         self.codec = {"": None, "keyed": Keys(), "nonce": KeysWithNonces()}[story.codec]
-        self.client = loom.Client(Link(self.store, story), codec=self.codec)
         self.shop = Shop(ledger, story.routed, Database() if story.transactions and not story.routed else None)
+        self.bucket = MemoryBucket() if story.bucket else None
+        if self.codec is not None and story.bucket:
+            self.codec.padding = PADDING
+        self.client = self.make_client(Link(self.store, story))
         self._bus = LossyBus(story)
         self._deploys = 0
         self._processes = count()
         self._workers: list[tuple[loom.Worker, Link, asyncio.Task[None]]] = []
         self._services: tuple[Lifecycle, Link] | None = None
         self._tasks: list[asyncio.Task[None]] = []
+
+    def make_client(self, store: EventStore) -> loom.Client:
+        return loom.Client(store, codec=self.codec, large_values=self.bucket or "")
 
     async def start(self) -> None:
         await self._start_services()
@@ -136,6 +144,7 @@ class World:
             concurrency=100,
             poll_wait_ms=SWEEP_MS,
             codec=self.codec,
+            large_values=FlakyBucket(self.bucket) if self.bucket else "",
             warm=Warm(events_min=0) if self.story.warm else None,
             rng=Random(next(self._processes)),
         )
@@ -220,14 +229,15 @@ class Keys(KeyedCodec):
 
     def __init__(self) -> None:
         self.destroyed: set[str | None] = set()
+        self.padding = b""
 
     def encode_for(self, subject: str | None, data: bytes) -> bytes:
         if subject in self.destroyed:
             raise Shredded(subject)
-        return data[::-1]
+        return data[::-1] + self.padding
 
     def decode_for(self, subject: str | None, data: bytes) -> bytes:
-        return Keys.encode_for(self, subject, data)
+        return Keys.encode_for(self, subject, data.removesuffix(self.padding)).removesuffix(self.padding)
 
 
 class KeysWithNonces(Keys):

@@ -9,11 +9,12 @@ from typing import Annotated
 from pydantic import PlainValidator
 
 from loom.kernel.model.store_limits import Limits
+from loom.variables import ServiceUrl
 from loom_event_store.webhooks.settings import Webhook, read_webhooks
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.http.bodies import BODIES_BYTES
 from loom_servicekit.process.settings import DatabaseServiceSettings
-from loom_servicekit.settings import Port, ServiceUrl
+from loom_servicekit.settings import Port
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import logging
+from os.path import expanduser
 
+from loom.buckets.opening import open_bucket
 from loom.stores.event_store import EventStore
 from loom_retention.archive import Archive
-from loom_retention.archive.buckets import open_bucket
 from loom_retention.archive.reading import ArchiveReader
 from loom_retention.catalogue import Catalogue
 from loom_retention.policy import Policies, list_warnings
@@ -31,7 +32,8 @@ def build_service(
         log.warning(warning)
     bucket = open_bucket(str(settings.archive), settings.s3) if settings.archive else None
     archive = None if bucket is None else Archive(store, bucket, catalogue.archives)
-    sweeper = Sweeper(store, catalogue, archive, settings.keep)
+    large_values = open_bucket(expanduser(settings.large_values), settings.s3) if settings.large_values else None
+    sweeper = Sweeper(store, catalogue, archive, settings.keep, large_values)
     schedule = SweepLoop(
         store,
         sweeper,

@@ -6,12 +6,13 @@ import logging
 from collections.abc import Iterable, Sequence
 
 from loom import metrics
+from loom.buckets.port import BucketUnavailable
 from loom.errors import ExecutionGone, NotFound
 from loom.ids import Incarnation, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.stores.event_store import EventStore
-from loom_retention.archive import Altered, Archive, ArchiveUnavailable
+from loom_retention.archive import Altered, Archive
 from loom_retention.reports import ReportBuilder
 
 log = logging.getLogger(__name__)
@@ -37,7 +38,7 @@ class Remover:
     async def remove(self, page: Sequence[c.Candidate]) -> None:
         """Postpone the pinned executions, and delete the others if they are sound.
 
-        Raises Contended if the store is down, and ArchiveUnavailable if the archive is.
+        Raises Contended if the store is down, and BucketUnavailable if the archive is.
         """
         pinned = [(each.head, each.pinned) for each in page if each.pinned]
         for head, why in pinned:
@@ -77,7 +78,7 @@ class Remover:
     async def _write_archive(self, archive: Archive, heads: list[Head], digests: dict[Incarnation, str]) -> list[Head]:
         try:
             failures = await archive.write(heads, self._now, digests)
-        except ArchiveUnavailable as error:
+        except BucketUnavailable as error:
             metrics.RETENTION_ERRORS.add(len(heads), reason="archive")
             for head in heads:
                 self._report.add(head, "failed", f"the archive is unavailable: {error}")

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from loom.buckets.settings import Location, S3Settings
 from loom.retention.policies import ENDINGS, RetentionPolicy
-from loom_retention.archive.settings import Location, S3Settings
+from loom.variables import ServiceUrl
 from loom_servicekit.process.settings import DEFAULT_DATA, DatabaseServiceSettings
-from loom_servicekit.settings import Milliseconds, Port, ServiceUrl
+from loom_servicekit.settings import Milliseconds, Port
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,6 +19,8 @@ class RetentionSettings(DatabaseServiceSettings):
     event_store_url: ServiceUrl = "http://127.0.0.1:7300"
     archive: Location | None = None
     """Folder or `s3://BUCKET/PREFIX` of the archive. If unset, executions are deleted without a copy."""
+    large_values: Location | None = None
+    """Folder or `s3://BUCKET/PREFIX` of values over 16 MiB, as for clients and workers. If unset, none is deleted."""
     s3: S3Settings = field(default_factory=S3Settings)
     keep: RetentionPolicy = field(default_factory=RetentionPolicy)
     retention_every_ms: Milliseconds = 3_600_000

@@ -7,15 +7,17 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
 
 from loom import metrics, tracing
+from loom.buckets.port import Bucket, BucketUnavailable
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom.stores.event_store import EventStore
-from loom_retention.archive import Archive, ArchiveUnavailable
+from loom_retention.archive import Archive
 from loom_retention.archive.losses import why_unreadable
 from loom_retention.catalogue import Catalogue
 from loom_retention.cohorts import Cohort, ask_next_page, read_cohorts
+from loom_retention.objects import delete_objects
 from loom_retention.policy import Rule
 from loom_retention.removal import Remover, check_store
 from loom_retention.reports import ReportBuilder
@@ -50,11 +52,20 @@ class _Sweep:
 
 
 class Sweeper:
-    """Runs sweeps over all namespaces. Without an `archive`, logs are deleted without a copy."""
+    """Runs sweeps over all namespaces. Without an `archive`, logs are deleted without a copy.
+
+    Without `large_values`, the objects in that bucket stay.
+    """
 
     def __init__(
-        self, store: EventStore, catalogue: Catalogue, archive: Archive | None, settings: RetentionPolicy
+        self,
+        store: EventStore,
+        catalogue: Catalogue,
+        archive: Archive | None,
+        settings: RetentionPolicy,
+        large_values: Bucket | None = None,
     ) -> None:
+        self._large_values = large_values
         self._store = store
         self._catalogue = catalogue
         self._archive = archive
@@ -126,16 +137,19 @@ class Sweeper:
             return
         try:
             await Remover(self._store, self._archive, sweep.report, sweep.now, str(rule)).remove(page)
-        except ArchiveUnavailable as error:
+        except BucketUnavailable as error:
             sweep.is_archive_down = sweep.has_failed = True
             log.error("retention deletes nothing until the archive works again: %s", error)
 
     async def _tidy_up(self, sweep: _Sweep) -> None:
-        """Set the gauges, and delete old tombstones, unused values and unused objects of the archive."""
+        """Set the gauges, and delete old tombstones, unused values and their objects, and orphans of the archive."""
         oldest_at = min((each.postponed_since for each in sweep.left if each.postponed_since), default=sweep.now)
         metrics.RETENTION_BACKLOG.set(sum(each.count for each in sweep.left))
         metrics.PINNED_OLDEST.set((sweep.now - oldest_at) / 1000)
-        while (await self._store.ask(c.Purge())).more:
+        while (purged := await self._store.ask(c.Purge())).more:
             await sweep.check_leadership()
+        while deleted := await delete_objects(self._large_values, purged.objects):
+            await sweep.check_leadership()
+            purged = await self._store.ask(c.Purge(deleted=deleted))
         if self._archive is not None:
             await self._archive.remove_orphans(sweep.now)

@@ -7,10 +7,11 @@ from typing import Annotated
 
 from pydantic import Field
 
+from loom.variables import ServiceUrl
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.process.settings import ServiceSettings
 from loom_servicekit.replicas.sweeps import EVERY_MS
-from loom_servicekit.settings import Milliseconds, Port, ServiceUrl
+from loom_servicekit.settings import Milliseconds, Port
 
 AUDIT_EVENTS_PER_S = 300
 

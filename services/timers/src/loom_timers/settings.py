@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from loom.variables import ServiceUrl
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.process.settings import DatabaseServiceSettings
 from loom_servicekit.replicas.sweeps import EVERY_MS
-from loom_servicekit.settings import Milliseconds, Port, ServiceUrl
+from loom_servicekit.settings import Milliseconds, Port
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,7 +17,7 @@ from importlib.metadata import version
 from io import TextIOWrapper
 from typing import TextIO
 
-from loom.errors import LoomError, Shredded
+from loom.errors import LoomError, Shredded, UnsupportedValue
 from loom.kernel.text.commands import Commands
 from loom.old_spellings import show_warnings
 from loom.worker.isolation.trial import is_trial
@@ -115,7 +115,7 @@ def _read_arguments(command: Command, words: Sequence[str], output: Output) -> N
     return args
 
 
-_REPORTED = (LoomError, Shredded, SettingsError, ModuleNotFoundError)
+_REPORTED = (LoomError, Shredded, UnsupportedValue, SettingsError, ModuleNotFoundError)
 """Errors that become a message, never a traceback."""
 
 
@@ -124,7 +124,7 @@ def _report(command: Command, args: Namespace, output: Output, error: Exception)
         case LoomError():
             output.problem(error, getattr(args, "url", None))
             return exit_of_error(error)
-        case Shredded():
+        case Shredded() | UnsupportedValue():
             output.note(f"loom: {error}")
             return Exit.FAILED
         case ModuleNotFoundError():  # not from a user's file, because commands report those errors themselves

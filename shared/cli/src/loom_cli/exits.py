@@ -11,7 +11,8 @@ from loom.kernel.text.commands import Commands
 
 DEFAULT_PORT = 7300
 CHECK_URL = "check that --url or LOOM_URL has the event store's port and path prefix, without /v1 or /console"
-_OF_RETENTION = ("LOOM_RETENTION_URL", "LOOM_ARCHIVE", "after it was archived")  # so the event store has responded
+_OF_OTHERS = ("LOOM_RETENTION_URL", "LOOM_ARCHIVE", "after it was archived", "the bucket of large values")
+"""Signs of an error in retention or a bucket, so the event store has responded."""
 
 
 class Exit(IntEnum):
@@ -62,7 +63,7 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
     """Return the next step as a command or a sentence. None if the message says enough."""
     execution, commands = str(error.extensions.get("execution_id", "ID")), commands or Commands()
     match error:
-        case e.StoreUnavailable() if any(sign in error.detail for sign in _OF_RETENTION):
+        case e.StoreUnavailable() if any(sign in error.detail for sign in _OF_OTHERS):
             return None
         case e.StoreUnavailable() if url is not None:
             return _advise_server(url, commands) if is_server_absent(error) else _advise_present_server(error)

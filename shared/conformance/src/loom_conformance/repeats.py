@@ -15,6 +15,7 @@ from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import Harness
 from loom_conformance.large_values import store_value
+from loom_conformance.objects import store_pointer
 from loom_conformance.schedules import Minutely
 
 SUITE = Suite("repeats")
@@ -92,6 +93,15 @@ async def coded_values_are_compared_by_their_fingerprints(harness: Harness) -> N
 
     await _check_repeats(harness, mark(b"one", b"f"), [mark(b"two", b"f"), large], [mark(b"two", b"g"), escaped])
     await _check_repeats(harness, mark(b"one"), [mark(b"one", b"f")], [mark(b"two"), mark(b"two", b"f")])
+
+
+@SUITE.case
+async def objects_are_compared_by_their_digests_and_fingerprints(harness: Harness) -> None:
+    """I3: each write has a pointer of its own."""
+    kinds = (("a", b"f"), ("a", None), ("b", b"f"), ("b", None), ("b", b"g"))
+    first, same, respelled, *others = [(await store_pointer(harness, *kind))[0] for kind in kinds]
+
+    await _check_repeats(harness, first, [same, respelled], others)
 
 
 @SUITE.case

@@ -12,7 +12,7 @@ class Options:
     """`leads`: the process may relay hints, sweep and fire timers. On SQLite it always does, because it is alone.
 
     `creates` and `migrates`: what it may do to the schemas of a Postgres database. `connections`: the size of its pool.
-    `address`: the host and port on which it serves the console and REST.
+    `address`: the host and port on which it serves the console and REST. `large_values`: in place of LOOM_LARGE_VALUES.
     """
 
     leads: bool
@@ -20,3 +20,4 @@ class Options:
     migrates: bool = False
     connections: int = CONNECTIONS
     address: tuple[str, int] | None = None
+    large_values: str | None = None

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import os
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import get_args
 
+from loom.buckets.opening import VARIABLE
 from loom.errors import StoreUnavailable
 from loom_embedded.calls import Calls
 from loom_embedded.cluster import open_cluster
@@ -33,7 +34,10 @@ class Process:
 
 def open_data(data: str | Path, options: Options) -> Cluster:
     """Return the services on a Postgres database, or on the files of a folder."""
-    return _open_folder(data) if isinstance(data, Path) else open_shared_cluster(data, os.environ, options)
+    environ = dict(os.environ)
+    if options.large_values is not None:
+        environ |= {VARIABLE: options.large_values, f"{VARIABLE}_FILE": ""}
+    return _open_folder(data, environ) if isinstance(data, Path) else open_shared_cluster(data, environ, options)
 
 
 @asynccontextmanager
@@ -50,10 +54,10 @@ async def run_services(cluster: Cluster, address: tuple[str, int] | None) -> Asy
 
 
 @asynccontextmanager
-async def _open_folder(folder: Path) -> AsyncIterator[Sequence[Service]]:
+async def _open_folder(folder: Path, environ: Mapping[str, str]) -> AsyncIterator[Sequence[Service]]:
     try:
         with hold_folder(folder, f"loom.embedded, process {os.getpid()}"):
-            async with open_cluster(folder, os.environ, get_args(ServiceName)) as services:
+            async with open_cluster(folder, environ, get_args(ServiceName)) as services:
                 yield services
     except FolderHeld as held:
         raise StoreUnavailable(

@@ -14,6 +14,7 @@ from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppres
 from pathlib import Path
 from typing import Any, Protocol
 
+from loom.buckets.opening import open_large_values
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.loop_thread import LoopThread
@@ -37,6 +38,7 @@ def embedded(
     *,
     namespace: str = UNCHOSEN,
     codec: Codec | None = None,
+    large_values: str | os.PathLike[str] | None = None,
     migrate: bool = False,
     connections: int = CONNECTIONS,
     serve: str | None = None,
@@ -52,6 +54,7 @@ def embedded(
     - `workflows`: those that this process runs. Without any, it only makes calls, and leaves all work to others.
       Add the steps with a `queue` that it runs, too. Each such queue gets a worker of its own
     - `namespace`, `codec`: those of the client and the worker
+    - `large_values`: a folder or `s3://BUCKET/PREFIX` for values over 16 MiB, by default `LOOM_LARGE_VALUES`
     - `migrate`: upgrade a Postgres database of an earlier version. Missing tables are always created
     - `connections`: the size of the pool for Postgres. One more connection listens for notifications
     - `serve`: an address for the console and the REST API, such as `127.0.0.1:7300`
@@ -70,8 +73,18 @@ def embedded(
         services = _Elsewhere(data)
     else:
         chosen = {"leads": bool(workflows), "migrates": migrate, "connections": connections}
-        services = _load_store().on(read_data(data), **chosen, address=None if serve is None else _read_address(serve))
-    return Embedded(services, Client(services, namespace=namespace, codec=codec), workflows, options)
+        address = None if serve is None else _read_address(serve)
+        services = _load_store().on(read_data(data), **chosen, address=address, large_values=_locate(large_values))
+    client = Client(services, namespace=namespace, codec=codec, large_values=large_values)
+    return Embedded(services, client, workflows, options)
+
+
+def _locate(large_values: str | os.PathLike[str] | None) -> str | None:
+    """Return the location for retention, whatever the current folder is when it starts."""
+    if large_values is None:
+        return None
+    bucket = open_large_values(large_values)
+    return "" if bucket is None else bucket.location
 
 
 class Embedded:

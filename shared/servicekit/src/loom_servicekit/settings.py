@@ -7,16 +7,13 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import Field as Member
 from dataclasses import fields, is_dataclass
-from pathlib import Path
 from types import UnionType
 from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
-from urllib.parse import urlsplit
 
-from pydantic import AfterValidator, Field, TypeAdapter, ValidationError
+from pydantic import Field, TypeAdapter, ValidationError
 
-from loom.kernel.model.times import FORMS, UNITS_MS, parse_duration
 from loom.old_spellings import respell_settings
-from loom.text_files import decode_text
+from loom.variables import Variables
 
 Settings = TypeVar("Settings")
 
@@ -24,22 +21,8 @@ Pooler = Literal["session", "transaction"]
 """`transaction`: a pooler may use another server connection for each transaction, so no statement stays prepared."""
 
 
-def _check_url(text: str) -> str:
-    try:
-        parts = urlsplit(text)
-        is_one = parts.scheme in ("http", "https") and bool(parts.hostname) and parts.port != 0
-    except ValueError:
-        is_one = False
-    if not is_one:
-        raise ValueError(
-            "not a service URL: use the form http://HOST:PORT"
-        )  # without the value: it may contain a password
-    return text
-
-
 Port = Annotated[int, Field(ge=0, le=65_535)]
 Milliseconds = Annotated[int, Field(ge=1)]
-ServiceUrl = Annotated[str, AfterValidator(_check_url)]
 
 _UNITS = {"ms": "ms", "s": "s", "days": "d"}
 """The last words of durations' names, with the unit of a bare number."""
@@ -86,55 +69,6 @@ def list_variables(cls: type[Any], prefix: str = "LOOM_") -> Iterator[str]:
 def unit_of(field: Member[Any]) -> str | None:
     """Return the unit of a bare number in this field, or None if the field isn't a duration."""
     return field.metadata.get("unit") or _UNITS.get(field.name.rpartition("_")[2])
-
-
-class Variables:
-    """The environment, in which `LOOM_DB_URL_FILE` may name a file that contains the value of LOOM_DB_URL.
-
-    This is how a mounted secret reaches a service without being in its environment. A variable wins over its file.
-    """
-
-    def __init__(self, environ: Mapping[str, str]) -> None:
-        self._environ = environ
-        self.faults: list[str] = []  # a message for each value that can't be read
-
-    def read(self, name: str) -> str:
-        """Return the value without surrounding space; empty if it is missing, or after a fault."""
-        value, file = (_trim(self._environ.get(variable, "")) for variable in (name, f"{name}_FILE"))
-        return value if value or not file else self._read_file(f"{name}_FILE", Path(file))
-
-    def read_duration(self, name: str, unit: str) -> str:
-        """Return the value as a number of `unit`. A bare number is returned as it is."""
-        text = self.read(name)
-        if not any(map(str.isalpha, text)):
-            return text
-        ms = parse_duration(text)
-        if ms is None:
-            return self._refuse(f"{name}: not a valid duration: use the form {FORMS}")
-        if ms % UNITS_MS[unit]:
-            return self._refuse(f"{name}: must be a multiple of 1{unit}")
-        return str(ms // UNITS_MS[unit])
-
-    def _read_file(self, variable: str, file: Path) -> str:
-        """Refuse an empty file. A secret that wasn't filled in must not select the default, such as SQLite."""
-        try:
-            text = _trim(decode_text(file.read_bytes()))
-        except OSError as error:
-            return self._refuse(
-                f"{variable}: the file can't be read ({error.strerror}): check its path and permissions"
-            )
-        except ValueError as error:
-            return self._refuse(f"{variable}: the file {error}")
-        return text or self._refuse(f"{variable}: the file is empty: write the value into it, or unset the variable")
-
-    def _refuse(self, fault: str) -> str:
-        self.faults.append(fault)
-        return ""
-
-
-def _trim(text: str) -> str:
-    """Remove surrounding space, and the byte order mark that a variable has if it was filled from a file."""
-    return text.removeprefix("\ufeff").strip()
 
 
 @contextmanager

@@ -16,7 +16,7 @@ from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond_later
 from loom_event_store.clients.parameters import duration, idempotency_key, text
-from loom_event_store.clients.values import show_value
+from loom_event_store.clients.values import OBJECT, show_value
 from loom_event_store.clients.waits import Wait
 
 ASK_WAIT_MS = 30_000
@@ -67,6 +67,7 @@ SCHEMAS = {
             },
             "reply": {"description": "The workflow's reply, any JSON value."},
             "coded": {"type": "boolean", "description": "True if the reply went through the workers' codec."},
+            "object": OBJECT,
         },
     }
 }

@@ -24,7 +24,7 @@ from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_text, refer_to, respond, respond_later
 from loom_event_store.clients.parameters import WAIT, WAIT_MAX_MS, number
-from loom_event_store.clients.values import show_value
+from loom_event_store.clients.values import OBJECT, show_value
 from loom_event_store.clients.waits import Wait
 
 CHAIN = number(
@@ -133,6 +133,7 @@ SCHEMAS = {
                 "description": "True if the result or the failure's details went through the workers' codec. They are "
                 'then `{"loom.coded": BASE64}`.',
             },
+            "object": OBJECT,
         },
     },
     "ResultFailure": {

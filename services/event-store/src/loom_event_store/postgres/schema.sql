@@ -294,7 +294,10 @@ CREATE TABLE event_store.large_values (
     unused_since bigint, -- null while an execution uses it
     PRIMARY KEY (namespace, digest)
 );
-CREATE INDEX large_values_unused ON event_store.large_values (unused_since) WHERE unused_since IS NOT NULL;
+CREATE INDEX large_values_to_purge ON event_store.large_values (unused_since)
+    WHERE unused_since IS NOT NULL AND substr(bytes, 1, 11) <> 'loom.object';
+CREATE INDEX large_values_of_objects ON event_store.large_values (unused_since, digest) -- pointers
+    WHERE unused_since IS NOT NULL AND substr(bytes, 1, 11) = 'loom.object';
 CREATE TABLE event_store.value_uses (
     head      bigint NOT NULL,
     namespace text COLLATE "C" NOT NULL,

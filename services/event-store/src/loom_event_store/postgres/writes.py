@@ -73,6 +73,8 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("remove_schedule", {name: getattr(old, name) for name in ("namespace", "name", "incarnation")})
         case k.ForgetValues():
             return _row("forget_values", rows.plain_row(write))
+        case k.RemovePointer():
+            return _row("remove_pointer", rows.plain_row(write))
         case k.WriteHint():
             return _row("hint", rows.hint_row(write))
         case k.WriteGrant(head=head, grant=grant):

@@ -111,8 +111,22 @@ DELETE FROM value_uses WHERE head = :head;
 -- name: forget_values (sqlite)
 -- a limited number at a time
 DELETE FROM large_values WHERE (namespace, digest) IN (
-    SELECT namespace, digest FROM large_values WHERE unused_since < :before ORDER BY unused_since LIMIT :limit
+    SELECT namespace, digest FROM large_values
+     WHERE unused_since < :before AND CAST(substr(bytes, 1, 11) AS text) <> 'loom.object'
+     ORDER BY unused_since LIMIT :limit
 );
+
+-- name: unused_objects (postgres)
+SELECT namespace, digest FROM own.large_values WHERE unused_since < :before AND substr(bytes, 1, 11) = 'loom.object'
+ ORDER BY unused_since, digest LIMIT :limit;
+
+-- name: unused_objects (sqlite)
+SELECT namespace, digest FROM large_values
+ WHERE unused_since < :before AND CAST(substr(bytes, 1, 11) AS text) = 'loom.object'
+ ORDER BY unused_since, digest LIMIT :limit;
+
+-- name: remove_pointer (sqlite)
+DELETE FROM large_values WHERE namespace = :namespace AND digest = :digest AND unused_since < :before;
 
 -- name: remove_transcript (sqlite)
 DELETE FROM blobs WHERE head = :head AND ref = :ref;

@@ -37,10 +37,17 @@ SELECT count(*) AS count, min(ended_at) FILTER (WHERE postponed_until IS NOT NUL
      ORDER BY ended_at LIMIT :limit
 ) AS found;
 
--- name: has_more_to_purge
+-- name: has_more_to_purge (postgres)
 SELECT (SELECT 1 FROM own.heads WHERE status = 'deleted' AND status_at < :deleted_before
          ORDER BY status_at LIMIT 1 OFFSET :tombstones) IS NOT NULL
-    OR (SELECT 1 FROM own.large_values WHERE unused_since < :unused_before
+    OR (SELECT 1 FROM own.large_values WHERE unused_since < :unused_before AND substr(bytes, 1, 11) <> 'loom.object'
+         ORDER BY unused_since LIMIT 1 OFFSET :values) IS NOT NULL;
+
+-- name: has_more_to_purge (sqlite)
+SELECT (SELECT 1 FROM heads WHERE status = 'deleted' AND status_at < :deleted_before
+         ORDER BY status_at LIMIT 1 OFFSET :tombstones) IS NOT NULL
+    OR (SELECT 1 FROM large_values
+         WHERE unused_since < :unused_before AND CAST(substr(bytes, 1, 11) AS text) <> 'loom.object'
          ORDER BY unused_since LIMIT 1 OFFSET :values) IS NOT NULL;
 
 -- name: bytes_beside_logs (postgres)

@@ -88,6 +88,8 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
             statements.run("forget_firings", incarnation=old.incarnation, forgotten=old.last_firing)
         case k.ForgetValues():
             statements.run("forget_values", **rows.plain_row(write))
+        case k.RemovePointer():
+            statements.run("remove_pointer", **rows.plain_row(write))
         case k.WriteHint():
             statements.run("write_hint", **rows.hint_row(write))
         case k.WriteGrant(head=head, grant=grant):

@@ -13,6 +13,7 @@ from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.parks import Edge, Wait, stored_form, waits_from
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.records import Meta, StepReport, Transcript
@@ -228,6 +229,11 @@ def transcript_from(row: Row) -> Transcript:
 def bytes_from(row: Row) -> bytes:
     """Read the column `bytes`."""
     return bytes(row["bytes"])
+
+
+def object_name_from(row: Row) -> ObjectName:
+    """Read the name of a pointer's object."""
+    return ObjectName(namespace=row["namespace"], digest=row["digest"])
 
 
 def digest_from(row: Row) -> str:

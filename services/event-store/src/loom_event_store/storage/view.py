@@ -12,6 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.model.parks import Edge, children_of
 from loom.kernel.model.pins import Ties
@@ -272,6 +273,9 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
 
     @abstractmethod
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]: ...
+
+    def unused_objects(self, before: Instant, limit: int) -> tuple[ObjectName, ...]:
+        return self._all("unused_objects", rows.object_name_from, before=before, limit=limit)
 
     def value_bytes(self, namespace: Namespace, digest: str) -> bytes | None:
         return self._first("value_bytes", rows.bytes_from, namespace=namespace, digest=digest)

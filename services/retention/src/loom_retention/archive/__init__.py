@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from loom_retention.archive.buckets import ArchiveUnavailable
 from loom_retention.archive.writing import Altered, Archive
 
-__all__ = ["Altered", "Archive", "ArchiveUnavailable"]
+__all__ = ["Altered", "Archive"]

@@ -10,10 +10,10 @@ from datetime import UTC, datetime
 
 import zstandard
 
+from loom.buckets.port import Bucket, BucketUnavailable
 from loom.errors import Contended
 from loom.ids import Instant
 from loom.retention.archives import Frame, Manifest
-from loom_retention.archive.buckets import ArchiveUnavailable, Bucket
 from loom_retention.archive.catalogue import ArchiveCatalogue
 
 OBJECT_BYTES = 8 << 20
@@ -23,7 +23,7 @@ OBJECT_BYTES = 8 << 20
 class Batch:
     """Packs frames into objects. Their names are random, so that a former leader can't overwrite another's.
 
-    All methods raise ArchiveUnavailable.
+    All methods raise BucketUnavailable.
     """
 
     def __init__(self, bucket: Bucket, catalogue: ArchiveCatalogue, namespace: str, now: Instant) -> None:
@@ -70,7 +70,7 @@ async def put_verified(bucket: Bucket, file: str, data: bytes) -> None:
     """Store an object and read it back, because a key may be allowed to write but not to read."""
     await bucket.put(file, data)
     if await bucket.read(file, 0, len(data)) != data:
-        raise ArchiveUnavailable(f"{bucket.location}/{file} came back with other bytes than were written")
+        raise BucketUnavailable(f"{bucket.location}/{file} came back with other bytes than were written")
 
 
 @contextmanager
@@ -78,4 +78,4 @@ def _blame_catalogue() -> Iterator[None]:
     try:
         yield
     except Contended as error:
-        raise ArchiveUnavailable(f"can't write the catalogue of the archive: {error}") from error
+        raise BucketUnavailable(f"can't write the catalogue of the archive: {error}") from error

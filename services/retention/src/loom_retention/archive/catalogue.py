@@ -6,12 +6,12 @@ from collections.abc import Iterable
 
 from pydantic import TypeAdapter
 
+from loom.buckets.port import BucketUnavailable
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.validation import GREATEST
 from loom.old_spellings import respell_record
 from loom.retention.archives import Manifest
-from loom_retention.archive.buckets import ArchiveUnavailable
 from loom_servicekit.database.tables import Request, Tables
 
 ORPHANS_MAX = 1_000  # batches that one sweep removes
@@ -55,11 +55,11 @@ class ArchiveCatalogue:
     async def extend_batch(self, batch: str, objects: int, manifests: Iterable[Manifest] = ()) -> None:
         """Store the number of a batch's objects, and entries in place of earlier ones of the same incarnations.
 
-        Raises ArchiveUnavailable if the batch is closed.
+        Raises BucketUnavailable if the batch is closed.
         """
         extend = ("extend_batch", {"batch": batch, "objects": objects})
         if not await self._tables.write(extend, *(_write_entry(batch, manifest) for manifest in manifests), extend):
-            raise ArchiveUnavailable(f"{batch} took so long to write that its objects count as orphans")
+            raise BucketUnavailable(f"{batch} took so long to write that its objects count as orphans")
 
     async def close_batches(self, before: Instant) -> dict[str, int]:
         """Close the batches begun before this time. Return those without an entry, with their numbers of objects."""

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from loom_retention.archive.buckets import ArchiveUnavailable, Bucket, Folder
+from loom.buckets.folder import Folder
+from loom.buckets.port import Bucket, BucketUnavailable
 from loom_retention.archive.catalogue import ArchiveCatalogue
 
 
@@ -20,6 +21,6 @@ async def why_unreadable(bucket: Bucket | None, catalogue: ArchiveCatalogue) -> 
         try:
             if not await bucket.read(frame.file, frame.offset + frame.bytes - 1, 1):
                 return f"{lost}: {bucket.location}/{frame.file} is too short"
-        except ArchiveUnavailable as error:
+        except BucketUnavailable as error:
             return f"{lost}, or can't be reached: {error}"
     return None

@@ -10,11 +10,11 @@ from itertools import islice
 
 import zstandard
 
+from loom.buckets.port import Bucket, BucketUnavailable
 from loom.errors import NotFound, StoreUnavailable
 from loom.retention import archives as c
 from loom.retention.paths import CHECK_ARCHIVE, READ_ARCHIVE, READ_ARCHIVES
 from loom_retention.archive.batches import put_verified
-from loom_retention.archive.buckets import ArchiveUnavailable, Bucket
 from loom_retention.archive.catalogue import ArchiveCatalogue
 from loom_retention.archive.losses import why_unreadable
 from loom_servicekit.api.routes import Route, routes_of
@@ -64,7 +64,7 @@ class ArchiveReader:
             async with asyncio.timeout(PROBE_S):
                 await put_verified(self._bucket, PROBE, b"Loom checks with this object that it can write and read.\n")
                 warning = await why_unreadable(self._bucket, self._catalogue)
-        except ArchiveUnavailable as error:
+        except BucketUnavailable as error:
             fault = str(error)
         except TimeoutError:
             fault = f"{self._bucket.location} didn't respond within {PROBE_S} seconds"
@@ -75,7 +75,7 @@ class ArchiveReader:
             raise StoreUnavailable(f"retention can't read {frame.file}: set LOOM_ARCHIVE to the archive that has it")
         try:
             data = await self._bucket.read(frame.file, frame.offset, frame.bytes)
-        except ArchiveUnavailable as error:
+        except BucketUnavailable as error:
             raise StoreUnavailable(f"retention {error}; if LOOM_ARCHIVE has changed, copy the old archive") from error
         if hashlib.sha256(data).hexdigest() != frame.sha256:
             raise StoreUnavailable(

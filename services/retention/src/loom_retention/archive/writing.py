@@ -7,19 +7,21 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from loom.buckets.port import Bucket, BucketUnavailable
 from loom.errors import Contended
 from loom.ids import Incarnation, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
 from loom.kernel.model.log_digests import EMPTY_LOG, digest_log
-from loom.kernel.retention.archive_lines import KINDS, Seal, encode_lines
+from loom.kernel.model.objects import ObjectName, read_pointer
+from loom.kernel.model.store_limits import TOGETHER_MAX
+from loom.kernel.retention.archive_lines import KINDS, LargeValue, Seal, encode_lines
 from loom.kernel.retention.exports import estimate_lines
 from loom.retention.archives import Frame, Manifest
 from loom.retention.policies import DAY_MS
 from loom.stores.event_store import EventStore
 from loom_retention.archive.batches import Batch, name_object
-from loom_retention.archive.buckets import ArchiveUnavailable, Bucket
 from loom_retention.archive.catalogue import ArchiveCatalogue
 from loom_retention.archive.losses import why_unreadable
 from loom_retention.archive.rows import read_rows
@@ -47,6 +49,7 @@ class _Copy:
     log_digest: str = EMPTY_LOG
     frames: list[Frame] = field(default_factory=list)
     lines: str = ""
+    objects: list[ObjectName] = field(default_factory=list)
 
 
 class Archive:
@@ -62,7 +65,7 @@ class Archive:
     ) -> dict[Incarnation, Exception]:
         """Archive ended executions of one namespace, up to their `last_seq`. Return the errors of those that aren't.
 
-        `audited`: the digests that their logs must have. Raises ArchiveUnavailable, and Contended if the store is down.
+        `audited`: the digests that their logs must have. Raises BucketUnavailable, and Contended if the store is down.
         Then none is archived.
         """
         if not heads:
@@ -75,15 +78,21 @@ class Archive:
                 try:
                     copy = await self._copy(batch, head, exports.get(head.incarnation))
                     _check_whole(copy, head, (audited or {}).get(head.incarnation))
+                    await self._keep_objects(copy.objects)
                     copy.frames.append(await batch.add(copy.lines + encode_lines([Seal(log_digest=copy.log_digest)])))
                     manifests.append(self._describe(copy, head, now))
-                except (ArchiveUnavailable, Contended):
+                except (BucketUnavailable, Contended):
                     raise
                 except Exception as error:
                     failures[head.incarnation] = error
         if manifests:
             await batch.commit(manifests)
         return failures
+
+    async def _keep_objects(self, names: Sequence[ObjectName]) -> None:
+        """Have the store keep objects forever. A copy only has their pointers, and Loom never deletes a copy."""
+        for first in range(0, len(names), TOGETHER_MAX):
+            await self._store.ask(c.Purge(archived=tuple(names[first : first + TOGETHER_MAX])))
 
     async def why_unreadable(self) -> str | None:
         """Return why earlier copies can't be read, or None."""
@@ -96,7 +105,7 @@ class Archive:
                 for number in range(objects):
                     await self._bucket.delete(name_object(batch, number))
                 await self._catalogue.forget_batch(batch)
-        except ArchiveUnavailable as error:
+        except BucketUnavailable as error:
             log.warning("unused objects stay in the archive until the next sweep: %s", error)
 
     async def _export(self, heads: Sequence[Head]) -> dict[Incarnation, c.Export]:
@@ -123,6 +132,8 @@ class Archive:
             copy.counts[KINDS[type(row)]] += 1
             if isinstance(row, Event):
                 copy.log_digest = digest_log([row], copy.log_digest)
+            elif isinstance(row, LargeValue) and read_pointer(row.data):
+                copy.objects.append(ObjectName(namespace=head.namespace, digest=row.digest))
         copy.lines = "".join(waiting)
         return copy
 

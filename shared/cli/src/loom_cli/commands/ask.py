@@ -7,7 +7,7 @@ from argparse import ArgumentParser, Namespace
 
 from loom.client.requests import await_reply
 from loom.client.values import Values
-from loom.errors import LoomError, ReplyTimeout, Shredded
+from loom.errors import LoomError, ReplyTimeout, Shredded, UnsupportedValue
 from loom.ids import ANY
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL, RawJson
@@ -16,6 +16,7 @@ from loom_cli.frame.arguments import declare_execution, duration, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import choose_payload
 from loom_cli.frame.output import Output
+from loom_cli.frame.values import open_values
 from loom_cli.loading.targets import declare_codec, load_codec
 
 TIMEOUT_MS = 30_000
@@ -48,7 +49,7 @@ async def _ask(args: Namespace, session: Session) -> Exit:
     payload, codec = choose_payload(args, output), load_codec(args.codec, output.warn)
     address = {"namespace": args.namespace, "execution_id": args.execution, "message_id": message_id}
     async with session.connect(args.url) as server:
-        values = await Values(server.store.ask, args.namespace, codec).for_receiver(args.execution)
+        values = await open_values(server.store, args.namespace, codec).for_receiver(args.execution)
         written = await (await values.for_receiver(args.execution)).write_packed(payload, is_compared=True)
         await server.store.ask(
             c.Send(**address, chain=ANY, name=args.name, key=args.key, payload=written.json, types=written.types)
@@ -67,7 +68,7 @@ async def _ask(args: Namespace, session: Session) -> Exit:
 async def _read_value(values: Values, stored: RawJson, output: Output) -> RawJson:
     try:
         return await values.read(stored)
-    except (LoomError, Shredded):
+    except (LoomError, Shredded, UnsupportedValue):
         raise
     except Exception as error:  # a codec may raise anything
         output.warn(f"the reply is printed as it is stored; pass its worker's codec as --codec FILE:NAME ({error})")

@@ -7,6 +7,7 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Sequence
 from functools import partial
 
+from loom.variables import Variables
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import duration
 from loom_cli.frame.command import Command, Session
@@ -14,7 +15,6 @@ from loom_cli.frame.output import TableBlock
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, WAIT_S, MigrationFault, migrate
 from loom_servicekit.database.urls import InvalidUrl, check_url
-from loom_servicekit.settings import Variables
 
 HIDDEN_HISTORY = (
     "this server hides its WAL timeline or its identifier, so Loom treats each of its starts as a failover: "

@@ -11,7 +11,7 @@ from time import monotonic
 
 from loom.client.event_logs import read_other_run
 from loom.client.values import Codec, Values
-from loom.errors import Gone, LoomError, Shredded
+from loom.errors import Gone, LoomError, Shredded, UnsupportedValue
 from loom.ids import Chain, ExecutionId, Incarnation, Sequence
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
@@ -27,6 +27,7 @@ from loom_cli.frame.arguments import declare_execution, duration
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_ending
 from loom_cli.frame.output import Output
+from loom_cli.frame.values import open_values
 from loom_cli.loading.targets import declare_codec, load_codec
 
 _POLL_MS = 10_000
@@ -75,7 +76,7 @@ async def report_end(
         output.note(f"loom: {execution} has no result: its head says {result.head.status}, but its log hasn't ended")
         output.hint(output.commands.format("audit", execution))
         return Exit.FAILED
-    _print_end(output, result, await _read_outcome(result, Values(store.ask, namespace, codec), output))
+    _print_end(output, result, await _read_outcome(result, open_values(store, namespace, codec), output))
     return result.exit
 
 
@@ -85,7 +86,7 @@ async def _read_outcome(result: WaitResult, values: Values, output: Output) -> R
         return result.payload
     try:
         return (await values.read_event(result.last_event)).payload
-    except (LoomError, Shredded):
+    except (LoomError, Shredded, UnsupportedValue):
         raise
     except Exception as error:  # a codec may raise anything
         output.warn(f"the result is printed as it is stored; pass its worker's codec as --codec FILE:NAME ({error})")

@@ -14,7 +14,7 @@ from typing import Any
 
 from loom.client.event_store import HttpEventStore
 from loom.client.payloads.annotations import read_signature
-from loom.client.values import Codec, Values
+from loom.client.values import Codec
 from loom.embedding import is_database
 from loom.errors import Contended
 from loom.kernel import calls as c
@@ -34,6 +34,7 @@ from loom_cli.frame.arguments import declare_log_level, declare_server, duration
 from loom_cli.frame.command import Command, Session, describe_url, embed
 from loom_cli.frame.inputs import ask_with_notes, read_arguments
 from loom_cli.frame.output import Output
+from loom_cli.frame.values import open_values
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.reload import Sources, end_with_parent, list_failed, run_until_change
 from loom_cli.loading.targets import (
@@ -292,7 +293,7 @@ async def _await_server(store: EventStore, output: Output, url: str) -> None:
 
 async def _start(args: Namespace, output: Output, store: EventStore, code: _Code, working: asyncio.Task[None]) -> Exit:
     """Start an execution and print its result. If the worker is stopped first, say how to get the result later."""
-    workflow, values = code.workflows[0], Values(store.ask, args.namespace, code.codec)
+    workflow, values = code.workflows[0], open_values(store, args.namespace, code.codec)
     input = await values.write_packed(read_arguments(args.args, None, output.warn))
     call = c.Start(
         namespace=args.namespace,

@@ -11,7 +11,6 @@ from typing import Any, get_args
 from loom.client.schedules import ask_about_schedules as ask
 from loom.client.schedules import list_schedules
 from loom.client.start_checks import doubt_schedule
-from loom.client.values import Values
 from loom.client.workflow_ref import workflow_ref
 from loom.errors import Invalid, LoomError, NotFound
 from loom.kernel import calls as c
@@ -26,6 +25,7 @@ from loom_cli.frame.arguments import declare_server, duration, filled_text
 from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.inputs import choose_input, declare_input
 from loom_cli.frame.output import FieldsBlock, Output, TableBlock
+from loom_cli.frame.values import open_values
 from loom_cli.loading.targets import declare_codec, load_codec
 
 FIRINGS_SHOWN = 10
@@ -108,7 +108,7 @@ async def _set(store: EventStore, args: Namespace, output: Output) -> None:
         priority=args.priority,
         tags=tuple(args.tag or ()),
     )
-    written = await Values(store.ask, args.namespace, load_codec(args.codec, output.warn)).write_start(start)
+    written = await open_values(store, args.namespace, load_codec(args.codec, output.warn)).write_start(start)
     shown = await ask(
         store, c.SetSchedule(**_at(args), timing=split_zone(timing), start=written, start_within_ms=args.start_within)
     )

@@ -22,6 +22,7 @@ from loom_cli.frame.inputs import (
     choose_payload,
     read_arguments,
 )
+from loom_cli.frame.values import open_values
 from loom_cli.loading.targets import declare_codec, load_codec
 
 
@@ -66,7 +67,7 @@ async def _send(args: Namespace, session: Session) -> Exit:
     payload, codec = choose_payload(args, session.output), load_codec(args.codec, session.output.warn)
     given = read_arguments(args.arg or (), args.arg_file, session.output.warn)
     async with session.connect(args.url) as server:
-        values = Values(server.store.ask, args.namespace, codec, args.subject)
+        values = open_values(server.store, args.namespace, codec, args.subject)
         written = await (await values.for_receiver(args.execution, args.subject)).write_packed(
             payload, is_compared=True
         )

@@ -8,7 +8,6 @@ from contextlib import suppress
 from dataclasses import replace
 
 from loom.client.start_checks import locate_doubt
-from loom.client.values import Values
 from loom.client.workflow_ref import workflow_ref
 from loom.errors import LoomError
 from loom.ids import ExecutionId
@@ -28,6 +27,7 @@ from loom_cli.frame.inputs import (
     declare_input,
 )
 from loom_cli.frame.output import Output
+from loom_cli.frame.values import open_values
 from loom_cli.loading.targets import declare_codec, load_codec
 
 
@@ -63,7 +63,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
     output, workflow = session.output, workflow_ref(args.workflow)
     given, codec = choose_input(args, output), load_codec(args.codec, output.warn)
     async with session.connect(args.url) as server:
-        input = await Values(server.store.ask, args.namespace, codec, args.subject).write_packed(
+        input = await open_values(server.store, args.namespace, codec, args.subject).write_packed(
             given, is_compared=True
         )
         call = c.Start(

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
+from loom.buckets.opening import Place, open_large_values
 from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals, pack_decision
 from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.client.cancels import CancelPreview, plan_cancels
@@ -101,18 +102,25 @@ class Client(ScheduleMethods, QueueMethods):
 
     `store`: the URL of an event store, or a store object. Without it, the client reads `LOOM_URL` and `LOOM_NAMESPACE`,
     as the commands do. Otherwise the default `namespace` is `default`. `codec`: that of your workers, if they have one.
+    `large_values`: their folder or `s3://BUCKET/PREFIX` for values over 16 MiB, by default `LOOM_LARGE_VALUES`.
     Methods that take an id use the execution that has it now.
     """
 
     def __init__(
-        self, store: str | EventStore | None = None, *, namespace: str = UNCHOSEN, codec: Codec | None = None
+        self,
+        store: str | EventStore | None = None,
+        *,
+        namespace: str = UNCHOSEN,
+        codec: Codec | None = None,
+        large_values: Place | None = None,
     ) -> None:
+        self.large_values = open_large_values(large_values)
         if store is None and namespace is UNCHOSEN:
             namespace = os.environ.get("LOOM_NAMESPACE") or namespace
         self.store, self._owns_store = open_store(os.environ.get("LOOM_URL") or DEFAULT_URL if store is None else store)
         self.namespace = Namespace(str(namespace))
         self.codec = codec
-        self._values = Values(self.store.ask, self.namespace, codec)
+        self._values = Values(self.store.ask, self.namespace, codec, bucket=self.large_values)
         self._converter = Converter(has_codec=codec is not None, warns=False)
         self._outgoing = Outgoing(self.namespace, self._converter, self._values)
 

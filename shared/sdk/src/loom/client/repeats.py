@@ -20,7 +20,12 @@ def make_fingerprint(codec: object, subject: str | None, value: RawJson, types: 
     """Return the codec's fingerprint of the value, the same for all its spellings. None if the codec offers none."""
     if (method := _locate_method(codec, subject)) is None:
         return None
-    return hashlib.sha256(method(make_canonical(value, types).encode("utf-8", "surrogatepass"))).digest()
+    return hash_canonical(value, types, method)
+
+
+def hash_canonical(value: RawJson, types: RawJson | None, convert: Callable[[bytes], bytes] = bytes) -> bytes:
+    """Return a SHA-256 that is the same for all spellings of the value. `convert` gets its bytes first."""
+    return hashlib.sha256(convert(make_canonical(value, types).encode("utf-8", "surrogatepass"))).digest()
 
 
 def warn_if_random(codec: object, coded: bytes, encode_again: Callable[[], bytes]) -> None:

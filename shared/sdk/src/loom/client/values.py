@@ -10,17 +10,21 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, Protocol, TypeVar
 
+from loom.buckets.port import Bucket
+from loom.client.objects import Objects, Persist, try_once
 from loom.client.payloads.converter import Packed
 from loom.client.payloads.plain import escape_look_alikes
-from loom.client.repeats import make_fingerprint, warn_if_random
-from loom.errors import NotFound, StoreUnavailable
+from loom.client.repeats import hash_canonical, make_fingerprint, warn_if_random
+from loom.errors import NotFound, StoreUnavailable, TooLarge, UnsupportedValue
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model import coded_values
 from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
 from loom.kernel.model.heads import Status
-from loom.kernel.model.large_values import REFERENCE, has_references
+from loom.kernel.model.large_values import REFERENCE, has_references, list_digests
+from loom.kernel.model.objects import ADVICE, Pointer, read_pointer
 from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.store_limits import Limits
 from loom.subjects import KeyedCodec
 
 INLINE_BYTES = 256 << 10
@@ -98,7 +102,7 @@ class Values:
     A coded or large value is replaced by a *marker*. Users' data that looks like one stays data: `write` escapes it.
 
     `subject`: whose values are written. Those that are read name their own. `on_coded`: gets the bytes that the codec
-    has returned or decoded.
+    has returned or decoded. `bucket`: for values that are too large for the store. `persist`: a worker's retries.
     """
 
     def __init__(
@@ -108,17 +112,22 @@ class Values:
         codec: Codec | None = None,
         subject: str | None = None,
         on_coded: Callable[[bytes], None] | None = None,
+        *,
+        bucket: Bucket | None = None,
+        persist: Persist = try_once,
     ) -> None:
         self._ask = ask
         self._namespace = namespace
         self._codec = codec
         self.subject = subject
         self._on_coded = on_coded
+        self._bucket = bucket
+        self._persist = persist
         self._latest: tuple[str, bytes] | None = None  # the last value as stored, which a worker reads at once
 
     def for_subject(self, subject: str | None) -> Values:
         """Return the same conversion for the values of this subject."""
-        return Values(self._ask, self._namespace, self._codec, subject)
+        return Values(self._ask, self._namespace, self._codec, subject, bucket=self._bucket, persist=self._persist)
 
     async def for_receiver(self, execution_id: str, subject_if_absent: str | None = None) -> Values:
         """Return the conversion for a message, which gets the key of its receiver and so lasts as long as that."""
@@ -140,10 +149,16 @@ class Values:
         inline_bytes = INLINE_BYTES if packed.types is None else INLINE_BYTES // 2
 
         async def write(value: RawJson) -> RawJson:
-            fingerprint = make_fingerprint(self._codec, self.subject, value, packed.types) if is_compared else None
+            fingerprint = self._make_fingerprint(value, packed.types) if is_compared else None
             return await self.write(value, inline_bytes, fingerprint)
 
         return Packed(await write(packed.json), None if packed.types is None else await write(packed.types))
+
+    def _make_fingerprint(self, value: RawJson, types: RawJson | None) -> bytes | None:
+        """A plain value only needs one if it may become an object, which the store can't read."""
+        if self._codec is None and self._bucket is not None and len(value) > INLINE_BYTES // 8:
+            return hash_canonical(value, types)
+        return make_fingerprint(self._codec, self.subject, value, types)
 
     async def write_start(self, start: c.StartIfAbsent) -> c.StartIfAbsent:
         """Return the start with what stands for its input in a call."""
@@ -168,9 +183,29 @@ class Values:
             data = _CODED_BYTES + coded
         elif len(data) <= inline_bytes:
             return value
+        return await self._write_object(data, fingerprint) or await self._write_to_store(data)
+
+    async def _write_object(self, data: bytes, fingerprint: bytes | None) -> RawJson | None:
+        """Return the reference if the bytes have gone to the bucket."""
+        if self._bucket is None:
+            return None
+        objects = Objects(self._ask, self._namespace, self._bucket, self._persist)
+        if (stored := await objects.write_if_too_large(data, fingerprint)) is None:
+            return None
+        if self._persist is not try_once:  # a client would keep the bytes for nothing
+            self._latest = list_digests([stored.payload])[0], data
+        return stored.payload
+
+    async def _write_to_store(self, data: bytes) -> RawJson:
         digest = hashlib.sha256(data).hexdigest()
+        try:
+            stored = await self._ask(c.PutValue(namespace=self._namespace, digest=digest, data=data))
+        except TooLarge as error:
+            if self._bucket is None and len(data) > Limits().value_bytes:
+                raise TooLarge(f"{error.detail}; or {ADVICE}", **error.extensions) from None
+            raise
         self._latest = digest, data
-        return (await self._ask(c.PutValue(namespace=self._namespace, digest=digest, data=data))).payload
+        return stored.payload
 
     async def code_event(self, event: NewEvent) -> NewEvent:
         """Return the event with its details coded, or with its whole payload if a workflow has emitted it."""
@@ -222,7 +257,8 @@ class Values:
         try:
             payload = await self._read_at(event.payload, paths, may_dangle=event.kind in _FROM_OUTSIDE)
         except ValueError as error:
-            if self._codec is None and event.kind == EventKind.MESSAGE_CONSUMED:
+            is_coded = self._codec is None and not isinstance(error, UnsupportedValue)
+            if is_coded and event.kind == EventKind.MESSAGE_CONSUMED:
                 raise _explain_coded_message(event) from error
             raise
         types = None if event.types is None else await self.read(event.types)
@@ -268,7 +304,10 @@ class Values:
     async def _fetch(self, digest: str, *, is_needed: bool) -> str | None:
         """Return the stored value. If there is none, the reference was only data, unless it `is_needed`."""
         if self._latest is not None and self._latest[0] == digest:
-            return self._read_stored(self._latest[1])
+            data = self._latest[1]
+            if len(data) > Limits().value_bytes:
+                self._latest = None  # too much memory to keep
+            return self._read_stored(data)
         try:
             data = (await self._ask(c.ReadValue(namespace=self._namespace, digest=digest))).data
         except NotFound:
@@ -277,7 +316,13 @@ class Values:
             return None
         if hashlib.sha256(data).hexdigest() != digest:
             raise StoreUnavailable(f"the store returned other bytes for the value {digest}")
-        return self._read_stored(data)
+        pointer = read_pointer(data)
+        return self._read_stored(data if pointer is None else await self._read_object(digest, pointer))
+
+    async def _read_object(self, digest: str, pointer: Pointer) -> bytes:
+        if self._bucket is None:
+            raise UnsupportedValue(f"a value of {pointer.size:,} bytes is in a bucket, but none is set here: {ADVICE}")
+        return await Objects(self._ask, self._namespace, self._bucket, self._persist).read(digest, pointer)
 
     def _read_stored(self, data: bytes) -> str:
         return self._decode_value(data.removeprefix(_CODED_BYTES)) if data.startswith(_CODED_BYTES) else data.decode()

@@ -200,6 +200,7 @@ JsonWrite = (
     | WriteSchedule
     | RemoveSchedule
     | change.ForgetValues
+    | change.RemovePointer
     | change.WriteHint
     | change.WriteGrant
     | change.WritePin

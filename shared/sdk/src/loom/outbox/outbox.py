@@ -12,7 +12,7 @@ from loom.client.outgoing import Outgoing
 from loom.client.payloads.converter import Converter
 from loom.client.values import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
-from loom.errors import Invalid
+from loom.errors import Invalid, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.model.large_values import Reference
 from loom.kernel.model.store_limits import Limits
@@ -146,6 +146,8 @@ class Outbox:
         outgoing = Outgoing(namespace, Converter(has_codec=codec is not None), Values(large.keep, namespace, codec))
         call = finish(build(outgoing))
         check_wellformed(call, Limits())
+        if self._client.large_values is not None:
+            large.refuse_objects()
         inserting = insert_row(connection, Entry(call, tuple(large.kept)).encode(), partial(self._object, call))
         return call.execution_id if inserting is None else _return_after(inserting, call.execution_id)
 
@@ -171,6 +173,14 @@ class _LargeValues:
             raise TypeError("the outbox can't look up whose key a message needs: pass the receiver's `subject`")
         self.kept.append(call.data)
         return cast(A, c.ValueStored(payload=Reference(digest=call.digest, size=len(call.data)).payload))
+
+    def refuse_objects(self) -> None:
+        """Raise TooLarge for a value that a client would upload, because that can't be a part of a transaction."""
+        if (size := max(map(len, self.kept), default=0)) > Limits().value_bytes:
+            raise TooLarge(
+                f"a value of {size} bytes, at most {Limits().value_bytes} in the outbox, which has no bucket for "
+                "large values: pass an id and load the data in a step, or use the client after the commit"
+            )
 
 
 async def _return_after(inserting: Awaitable[object], execution_id: str) -> str:

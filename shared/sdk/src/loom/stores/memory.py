@@ -17,12 +17,14 @@ from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
 from loom.kernel.audit.rows import Noted, WriteAudit, WriteRepair
 from loom.kernel.decide import AnyWrite, answer, decide
+from loom.kernel.model import objects
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.hints import Envelope
 from loom.kernel.model.large_values import list_digests
+from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.model.parks import Edge, children_of
 from loom.kernel.model.pins import Ties
@@ -48,6 +50,7 @@ from loom.kernel.store.change import (
     ReleaseValues,
     RememberMessages,
     RemovePinRow,
+    RemovePointer,
     RemoveReports,
     RemoveRows,
     RemoveTranscript,
@@ -285,6 +288,15 @@ class Rows(RateRows, SeenKeyRows, ScheduleRows, FailureRows):
     def value_bytes(self, namespace: Namespace, digest: str) -> bytes | None:
         stored = self.large_values.get((namespace, digest))
         return None if stored is None else stored.data
+
+    def unused_objects(self, before: Instant, limit: int) -> tuple[ObjectName, ...]:
+        unused = [value for value in self._list_unused(before) if value.data.startswith(objects.LABEL)]
+        unused.sort(key=lambda value: (value.at, value.digest))
+        return tuple(ObjectName(namespace=value.namespace, digest=value.digest) for value in unused[:limit])
+
+    def _list_unused(self, before: Instant) -> list[WriteValue]:
+        used = set().union(*self.value_uses.values())
+        return [value for key, value in self.large_values.items() if key not in used and value.at < before]
 
     def pins(self, head: int) -> tuple[Pin, ...]:
         return tuple(sorted(self.pin_rows[head].values(), key=lambda pin: pin.owner))
@@ -547,9 +559,12 @@ class Rows(RateRows, SeenKeyRows, ScheduleRows, FailureRows):
             case WriteSchedule() | RemoveSchedule():
                 self.apply_to_schedule(write)
             case ForgetValues(before):
-                used = set().union(*self.value_uses.values())
-                kept = (item for item in self.large_values.items() if item[0] in used or item[1].at >= before)
-                self.large_values = dict(kept)
+                for value in self._list_unused(before):
+                    if not value.data.startswith(objects.LABEL):
+                        del self.large_values[value.namespace, value.digest]
+            case RemovePointer(namespace, digest, before):
+                if self.large_values.get((namespace, digest)) in self._list_unused(before):
+                    del self.large_values[namespace, digest]
             case RemoveRows(head, parent, at):
                 self._remove(head, parent, at)
             case WriteTombstones(heads):

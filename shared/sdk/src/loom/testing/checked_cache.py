@@ -7,6 +7,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
+from loom.buckets.port import Bucket
 from loom.client.values import Codec, Values
 from loom.errors import Shredded
 from loom.ids import Incarnation
@@ -23,10 +24,13 @@ from loom.worker.warm import Warm
 class CheckedCache(WarmCache):
     """Replays the log of each execution that skipped a replay: once, before it ends or when the worker stops."""
 
-    def __init__(self, limits: Warm | None, store: MemoryEventStore, codec: Codec | None) -> None:
+    def __init__(
+        self, limits: Warm | None, store: MemoryEventStore, codec: Codec | None, bucket: Bucket | None = None
+    ) -> None:
         super().__init__(limits)
         self._store = store
         self._codec = codec
+        self._bucket = bucket
         self._unchecked: dict[Incarnation, Workflow[..., Any]] = {}
 
     def take(self, workflow: Workflow[..., Any], head: Head) -> WarmExecution | None:
@@ -48,7 +52,8 @@ class CheckedCache(WarmCache):
         workflow, head = self._unchecked.pop(incarnation, None), self._store.rows.head_of(incarnation)
         if workflow is None or head is None:
             return
-        values, log = Values(self._store.ask, head.namespace, self._codec), tuple(self._store.rows.log[head.row_id])
+        values = Values(self._store.ask, head.namespace, self._codec, bucket=self._bucket)
+        log = tuple(self._store.rows.log[head.row_id])
         events = [await values.read_event(event) if kind_of(event.kind) else event for event in log]
         await in_callback(partial(_replay, workflow, head, events))
 

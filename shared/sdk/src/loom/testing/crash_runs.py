@@ -79,7 +79,7 @@ class CrashRun:
         plan = self._plan
         await _call(plan.reset)
         try:
-            async with Loom(codec=plan.worker.get("codec")) as env:
+            async with Loom(codec=plan.worker.get("codec"), large_values=plan.worker.get("large_values")) as env:
                 with _limit_real_time(plan.timeout_s):
                     ending = await self._execute(env)
         except Exception as error:

@@ -8,6 +8,7 @@ from contextlib import suppress
 from random import Random
 from typing import Any, Self
 
+from loom.buckets.opening import Place
 from loom.client.executions import Client
 from loom.client.values import Codec
 from loom.kernel.model.heads import Head
@@ -33,13 +34,21 @@ class Loom:
             execution = await env.client.start(order, "17")
             assert await execution.result() == "paid"
 
-    `client` is an ordinary `loom.Client`, with this `namespace` and `codec`. Workers use those of `client`. `limits`
-    replaces the store's limits. Only `run_virtually` and the fixture `local_loom` provide virtual time.
+    `client` is an ordinary `loom.Client`, with this `namespace`, `codec` and `large_values`, but never with
+    `LOOM_LARGE_VALUES`. Workers use those of `client`. `limits` replaces the store's limits. Only `run_virtually` and
+    the fixture `local_loom` provide virtual time.
     """
 
-    def __init__(self, limits: Limits | None = None, *, namespace: str = "default", codec: Codec | None = None) -> None:
+    def __init__(
+        self,
+        limits: Limits | None = None,
+        *,
+        namespace: str = "default",
+        codec: Codec | None = None,
+        large_values: Place | None = None,
+    ) -> None:
         self.memory = LocalStore(limits)
-        self.client = Client(self.memory, namespace=namespace, codec=codec)
+        self.client = Client(self.memory, namespace=namespace, codec=codec, large_values=large_values or "")
         self._workers: dict[Worker, asyncio.Task[None]] = {}
         self._beside: dict[Worker, list[Worker]] = {}  # those for the queues of its steps
         self._crashes: list[CrashingStore] = []
@@ -84,14 +93,15 @@ class Loom:
         if crash_at is not None:
             store = CrashingStore(store, crash_at)
             self._crashes.append(store)
-        client = Client(store, namespace=client.namespace, codec=client.codec)
+        client = Client(store, namespace=client.namespace, codec=client.codec, large_values=client.large_values or "")
         worker, *beside = [self._start(client, *each) for each in split_by_queue(workflows, options)]
         self._beside[worker] = beside
         return worker
 
     def _start(self, client: Client, work: list[Work], options: dict[str, Any]) -> Worker:
         worker = Worker(client, work, **{"idle_ms": 10, "rng": Random(3), "warm": _AGELESS, **options})
-        worker.cache = CheckedCache(worker.cache.limits, self.memory, options.get("codec") or client.codec)
+        codec = options.get("codec") or client.codec
+        worker.cache = CheckedCache(worker.cache.limits, self.memory, codec, worker.large_values)
         worker._receipt_salt = self._receipt_salt
         self._workers[worker] = asyncio.create_task(worker.run())
         return worker

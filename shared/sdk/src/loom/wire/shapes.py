@@ -62,6 +62,8 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.RenewBatch, "credentials"): TOGETHER_MAX,
         (c.DeleteEnded, "items"): TOGETHER_MAX,
         (c.Postpone, "items"): TOGETHER_MAX,
+        (c.Purge, "deleted"): TOGETHER_MAX,
+        (c.Purge, "archived"): TOGETHER_MAX,
         (c.ReadNews, "items"): TOGETHER_MAX,
         (c.Audit, "incarnations"): TOGETHER_MAX,
     }

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from loom.buckets.opening import Place, open_large_values
+from loom.buckets.port import Bucket
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.values import Codec
 from loom.ids import Namespace
@@ -28,3 +30,8 @@ def choose_codec(store: object, option: Codec | None) -> Codec | None:
             f"remove the worker's option, or pass the server's URL instead of the client"
         )
     return of_client if option is None else option
+
+
+def choose_bucket(store: object, option: Place | None) -> Bucket | None:
+    """Return the worker's bucket for large values: that of the option, of its client, or of LOOM_LARGE_VALUES."""
+    return store.large_values if option is None and isinstance(store, Client) else open_large_values(option)

@@ -12,6 +12,7 @@ from functools import partial
 from random import Random, SystemRandom
 from typing import Any
 
+from loom.buckets.opening import Place
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client, open_store
 from loom.client.values import Codec
@@ -20,10 +21,11 @@ from loom.ids import GrantSecret
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.gates import REPLAY
+from loom.kernel.model.objects import OBJECT_BYTES
 from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded
-from loom.worker.client_options import choose_codec, choose_namespace
+from loom.worker.client_options import choose_bucket, choose_codec, choose_namespace
 from loom.worker.descriptions import publish_workflows
 from loom.worker.flow_control import Declaration
 from loom.worker.isolation.quarantine import Quarantine
@@ -83,6 +85,8 @@ class Worker:
     - `poll_wait_ms`: how long one poll waits for work
     - `idle_ms`: the average pause between polls if the store responds at once without work
     - `codec`: encrypts or compresses all values, see `loom.Codec`
+    - `large_values`: a folder or `s3://BUCKET/PREFIX` for values over 16 MiB. The default is that of the client, or
+      `LOOM_LARGE_VALUES`
     - `retry`: the policy for steps if neither they nor their workflow have one. None means one attempt. The default is
       five attempts, which end within three seconds
     - `warm`: the limits for parked workflows that stay in memory, see `loom.worker.warm.Warm`. None keeps none, so that
@@ -106,6 +110,7 @@ class Worker:
         poll_wait_ms: int = 5_000,
         idle_ms: int = 1_000,
         codec: Codec | None = None,
+        large_values: Place | None = None,
         retry: Retry | None = DEFAULT_RETRY,
         warm: Warm | None = DEFAULT_WARM,
         rng: Random | None = None,
@@ -124,6 +129,7 @@ class Worker:
         self._poll_wait_ms = poll_wait_ms
         self._idle_ms = idle_ms
         self._codec = choose_codec(store, codec)
+        self.large_values = choose_bucket(store, large_values)
         self._retry = read_retry(retry)
         self._rng = rng or SystemRandom()
         self._name = WorkerName(name) if name else None
@@ -224,6 +230,8 @@ class Worker:
             ttl_ms=self._ttl_ms,
             drain_ms=self._drain_ms,
             codec=self._codec,
+            bucket=self.large_values,
+            value_bytes_max=max(limits.value_bytes, 0 if self.large_values is None else OBJECT_BYTES),
             retry=self._retry,
             tries_alone=tries_alone,
             receipt_salt=self._receipt_salt,

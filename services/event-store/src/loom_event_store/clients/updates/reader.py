@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from loom.client.runs import Cursor, Page, Runs
 from loom.client.values import Values
-from loom.errors import NotFound
+from loom.errors import NotFound, UnsupportedValue
 from loom.ids import ANY, ExecutionId, Namespace, SeenIncarnation
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
@@ -99,11 +99,11 @@ class Reader:
         return message
 
     async def _read_value(self, stored: RawJson, share: Share) -> RawJson:
-        """Keep a reference to nothing or to bytes that aren't text, because no reader could get past an error."""
+        """Keep a reference to nothing, an object or binary data, because no reader could get past an error."""
         reference = read_reference(stored)
         if reference is not None and reference.size <= self._backend.limits.value_bytes:
             share.take(reference.size)
-            with suppress(NotFound, UnicodeDecodeError):
+            with suppress(NotFound, UnicodeDecodeError, UnsupportedValue):
                 return await Values(self.ask, self._namespace, KeptCoded()).read(stored)
         return stored
 

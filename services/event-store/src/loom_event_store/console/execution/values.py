@@ -15,6 +15,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.large_values import REFERENCE
+from loom.kernel.model.objects import ObjectName, Pointer, read_pointer
 from loom.kernel.model.raw_json import RawJson, split_members
 from loom_event_store.console.execution.frame import make_page, read_head, read_number
 from loom_event_store.console.links import address_of
@@ -111,6 +112,10 @@ async def make_value_page(visit: Visit) -> Page:
     """Return the page of a large value. One of several parts is shown as it is stored. Raises NotFound."""
     head, digest = await read_head(visit), visit.request.path_params["digest"]
     data = (await visit.store.ask(c.ReadValue(namespace=visit.namespace, digest=digest))).data
+    if pointer := read_pointer(data):
+        return make_page(
+            head, "Large value", _show_object(ObjectName(namespace=visit.namespace, digest=digest), pointer)
+        )
     parts = max(1, -(-len(data) // PART_BYTES))
     part = min(parts, read_number(visit.query.get("part")))
     text = data[_align(data, (part - 1) * PART_BYTES) : _align(data, part * PART_BYTES)].decode("utf-8", "replace")
@@ -123,6 +128,11 @@ async def make_value_page(visit: Visit) -> Page:
     links = {"Previous": f"{address}{part - 1}" * (part > 1), "Next": f"{address}{part + 1}" * (part < parts)}
     note = f"{len(data):,} bytes" + (f", part {part} of {parts}" if parts > 1 else "")
     return make_page(head, "Large value", show_card(None, content, show_pager(links, note)))
+
+
+def _show_object(name: ObjectName, pointer: Pointer) -> Node:
+    note = p[f"This value has {pointer.size:,} bytes. Only your workers and clients can read it, from their bucket."]
+    return show_card(None, note, _block(f"object   {name.path}\nSHA-256  {pointer.sha256}"))
 
 
 def _align(data: bytes, place: int) -> int:

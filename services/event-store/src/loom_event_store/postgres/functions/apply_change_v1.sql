@@ -151,8 +151,12 @@ BEGIN
         WHEN 'forget_values' THEN -- a limited number at a time
             DELETE FROM large_values WHERE (namespace, digest) IN (
                 SELECT namespace, digest FROM large_values WHERE unused_since < (new_row->>'before')::bigint
+                   AND substr(bytes, 1, 11) <> 'loom.object'
                  ORDER BY unused_since LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
             );
+        WHEN 'remove_pointer' THEN
+            DELETE FROM large_values WHERE namespace = new_row->>'namespace' AND digest = new_row->>'digest'
+               AND unused_since < (new_row->>'before')::bigint;
         WHEN 'hint' THEN
             INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
             SELECT head, topic, key, body, traceparent, created_at FROM jsonb_populate_record(NULL::outbox, new_row);

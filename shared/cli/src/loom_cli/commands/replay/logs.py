@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from loom.client.values import Codec, Values
+from loom.client.values import Codec
 from loom.errors import Gone
 from loom.ids import Sequence
 from loom.kernel import calls as c
@@ -12,6 +12,7 @@ from loom.kernel.model.events import Event, kind_of
 from loom.kernel.model.heads import LIVE, Head, Status
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import iterate_heads
+from loom_cli.frame.values import open_values
 
 RUNS_MAX = 5  # how often to follow a chain that continues while it is read
 
@@ -61,5 +62,5 @@ async def read_log(store: EventStore, head: Head) -> tuple[Head, list[Event]]:
 
 async def decode_values(store: EventStore, head: Head, events: list[Event], codec: Codec | None) -> tuple[Event, ...]:
     """Return the events as a worker passes them on, with large and coded values. Raises the codec's errors."""
-    values = Values(store.ask, head.namespace, codec)
+    values = open_values(store, head.namespace, codec)
     return tuple([await values.read_event(event) if kind_of(event.kind) else event for event in events])

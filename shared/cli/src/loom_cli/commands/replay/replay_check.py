@@ -21,6 +21,7 @@ from loom.errors import (
     NotFound,
     Shredded,
     UnchangedMismatch,
+    UnsupportedValue,
 )
 from loom.ids import WorkflowKey
 from loom.kernel import calls as c
@@ -123,7 +124,7 @@ class ReplayCheck:
         except Exception as error:  # a codec may raise anything
             if isinstance(error, LoomError) and not isinstance(error, NotFound):
                 raise
-            advice = "" if self._codec or isinstance(error, NotFound) else " (--codec FILE:NAME)"
+            advice = "" if self._codec or isinstance(error, NotFound | UnsupportedValue) else " (--codec FILE:NAME)"
             return _skip(head, Result.UNCHECKED, f"a value can't be read: {type(error).__name__}: {error}{advice}")
         job = ReplayJob(workflow=workflow, head=head, events=decoded, has_codec=self._codec is not None)
         verdict = await self._judge(replace(job, until=until, wants_scopes=wants_scopes))

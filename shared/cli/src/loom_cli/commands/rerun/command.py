@@ -7,7 +7,6 @@ from collections.abc import Iterator, Sequence
 
 from loom.client.payloads.converter import Packed
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
-from loom.client.values import Values
 from loom.errors import Invalid
 from loom.kernel.reruns.text import EFFECT_COLUMNS, list_effects, summarize
 from loom.reruns import DryReplay
@@ -19,6 +18,7 @@ from loom_cli.frame.arguments import declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import json_text
 from loom_cli.frame.output import Block, FieldsBlock, Output, TableBlock
+from loom_cli.frame.values import open_values
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import Targets, declare_codec, format_file_error, load_codec
 
@@ -120,7 +120,7 @@ def _make_planner(store: EventStore, args: Namespace, output: Output) -> Planner
     return Planner(
         store=store,
         namespace=args.namespace,
-        values=Values(store.ask, args.namespace, load_codec(args.codec, output.warn)),
+        values=open_values(store, args.namespace, load_codec(args.codec, output.warn)),
         code=_load_code(args.code, output) if args.code else None,
         new_keys=args.new_keys,
         with_children=args.with_children,

@@ -102,6 +102,8 @@ class Packer:
 
     def _describe_scalar(self, value: Any, name: str, scalar: Scalar) -> Described:
         form = make_plain(value)
+        if name == "bytes" and isinstance(form, dict):  # base64 loses nothing, and a trial with many would take long
+            return form, {"type": name}
         try:
             exact = scalar.write(value)
         except UnsupportedValue as error:

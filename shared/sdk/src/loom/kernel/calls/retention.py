@@ -5,6 +5,7 @@ from __future__ import annotations
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence, lenient_dataclass, strict_dataclass
 from loom.kernel.calls.call import Call, Query
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.objects import ObjectName
 
 _EVER = Instant(0)
 
@@ -158,14 +159,25 @@ class Postpone(Call[Postponed]):
 
 @lenient_dataclass
 class Purged:
-    """The result of a purge. `more`: call again, because there may be more to delete."""
+    """The result of a purge. `more`: call again, because there may be more to delete.
+
+    `objects`: up to 100 objects that nothing has used for a day. Delete them, and send them as `deleted`.
+    """
 
     more: bool
+    objects: tuple[ObjectName, ...] = ()
 
 
 @strict_dataclass
 class Purge(Call[Purged]):
-    """Delete some of the tombstones that are old enough, and of the large values that nothing has used for a day."""
+    """Delete some of the tombstones that are old enough, and of the large values that nothing has used for a day.
+
+    `deleted`: up to 1,000 objects that you have deleted. `archived`: up to 1,000 objects to keep forever, because an
+    archive refers to them.
+    """
+
+    deleted: tuple[ObjectName, ...] = ()
+    archived: tuple[ObjectName, ...] = ()
 
 
 @lenient_dataclass

@@ -63,6 +63,7 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
    A step may have children, which run it on another queue (`routed_steps.py`).
    Without a note, `{"base64": ...}` becomes bytes where these are expected.
    `ctx.tag` keeps the `tags` of the first event.
+   A large value may be a pointer to an object in a bucket.
 """
 
 

@@ -15,7 +15,10 @@ REFERENCE = re.compile(rf'\{{"{re.escape(MEMBER)}":"([0-9a-f]{{64}})","bytes":([
 
 @lenient_dataclass
 class Reference:
-    """A value that is stored under its digest, which is the SHA-256 of its bytes in hexadecimal."""
+    """A value that is stored under its digest, which is the SHA-256 of its bytes in hexadecimal.
+
+    If those are a pointer, `size` is that of its object.
+    """
 
     digest: str
     size: int
@@ -41,3 +44,9 @@ def list_digests(payloads: Iterable[RawJson | None]) -> tuple[str, ...]:
     """Return the digests of all references in these payloads, sorted, each once."""
     found = (REFERENCE.finditer(payload) for payload in payloads if payload and has_references(payload))
     return tuple(sorted({reference[1] for references in found for reference in references}))
+
+
+def measure_largest(payload: RawJson, types: RawJson | None = None) -> int:
+    """Return the size of the largest value to which the payload or its types refer, 0 if there is none."""
+    sizes = (found[2] for text in (payload, types) if text for found in REFERENCE.finditer(text))
+    return max((int(size[:19]) for size in sizes), default=0)

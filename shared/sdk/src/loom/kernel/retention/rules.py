@@ -9,12 +9,13 @@ from loom.errors import TooLarge
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.model.objects import ARCHIVE, ObjectName
 from loom.kernel.model.pins import AUDIT_OWNER, Ties, is_in_force, why_pinned
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.model.tombstones import make_tombstone
 from loom.kernel.rules.fleet import DAY_MS, list_purges
 from loom.kernel.rules.outcomes import STOPPED, release_edges
-from loom.kernel.store.change import Change, TxContext, WriteHead, WriteTombstones
+from loom.kernel.store.change import Change, RemovePointer, TxContext, UseValues, WriteHead, WriteTombstones
 from loom.kernel.store.view import View
 
 PAGE_EVENTS, PAGE_LOG_BYTES = 20_000, 64 << 20
@@ -23,6 +24,7 @@ PAGE_EVENTS, PAGE_LOG_BYTES = 20_000, 64 << 20
 COUNT_MAX = 1_000_000
 PURGED_TOMBSTONES = 2_000
 WAITING = "it has unread messages that wait for the next run of its id"
+LISTED_OBJECTS = 100
 
 
 def list_ended_workflows(view: View, call: c.ListEndedWorkflows, limits: Limits) -> c.EndedWorkflows:
@@ -144,6 +146,24 @@ def _list_with_waiting_messages(view: View, heads: Sequence[Head]) -> list[int]:
 
 
 def purge(view: View, call: c.Purge, tx: TxContext) -> Change:
-    """Delete old tombstones and unused values, and report whether there may be more."""
+    """Delete old tombstones and unused values. Report whether there may be more, and which objects can be deleted."""
+    if max(len(call.deleted), len(call.archived)) > TOGETHER_MAX:
+        raise TooLarge(f"the call names more than {TOGETHER_MAX} objects: send less at a time")
     tombstones, values = list_purges(tx, PURGED_TOMBSTONES)
-    return Change((tombstones, values), c.Purged(more=view.has_more(tombstones, values)))
+    removed = (RemovePointer(name.namespace, name.digest, values.before) for name in _sort(call.deleted))
+    named = {*call.deleted, *call.archived}
+    unused = [name for name in view.unused_objects(values.before, LISTED_OBJECTS + len(named)) if name not in named]
+    purged = c.Purged(more=view.has_more(tombstones, values), objects=tuple(unused[:LISTED_OBJECTS]))
+    return Change((*_keep_for_archive(view, call.archived), *removed, tombstones, values), purged)
+
+
+def _keep_for_archive(view: View, names: Sequence[ObjectName]) -> Iterator[UseValues]:
+    for namespace in sorted({name.namespace for name in names}):
+        digests = tuple(name.digest for name in _sort(names) if name.namespace == namespace)
+        if stored := view.stored_values(namespace, digests):
+            yield UseValues(ARCHIVE, namespace, stored)
+
+
+def _sort(names: Sequence[ObjectName]) -> list[ObjectName]:
+    """Return each name once, in the order in which values are locked."""
+    return sorted(set(names), key=lambda name: (name.digest, name.namespace))

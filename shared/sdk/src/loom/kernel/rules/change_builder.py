@@ -10,9 +10,10 @@ from loom.errors import LimitReached
 from loom.ids import Incarnation, Sequence
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind, kind_of
+from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, Status
 from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
-from loom.kernel.model.large_values import list_digests
+from loom.kernel.model.large_values import has_references, list_digests, measure_largest
 from loom.kernel.model.parks import Edge, TimerWait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.rules.sizes import size_of
@@ -106,7 +107,13 @@ class ChangeBuilder:
             last_position=self.head.last_position if position is None else position,
             log_bytes=self.head.log_bytes + size_of(payload, types),
         )
+        if self.head.replay < 7 and REPLAY_7 in self.tx.features and self._has_object(payload, types):
+            self.raise_replay(7)
         return seq
+
+    def _has_object(self, payload: RawJson, types: RawJson | None) -> bool:
+        """Return whether an event refers to a value that is too large for the store, and so is in a bucket."""
+        return has_references(payload, types) and measure_largest(payload, types) > self.tx.limits.value_bytes
 
     def copy(self, events: list[Event]) -> None:
         """Begin an empty log with these events, which have their sequences and times already."""

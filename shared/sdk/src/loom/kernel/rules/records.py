@@ -9,6 +9,7 @@ from dataclasses import replace
 from loom.errors import Invalid, LimitReached, NotFound, UnchangedMismatch
 from loom.ids import ANY, Token
 from loom.kernel import calls as c
+from loom.kernel.model import objects
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.large_values import Reference
 from loom.kernel.model.legality import check_legal
@@ -166,7 +167,10 @@ def put_value(view: View, call: c.PutValue, tx: TxContext) -> Change:
     check_value_size(call.data, tx.limits)
     if hashlib.sha256(call.data).hexdigest() != call.digest:
         raise Invalid("the `digest` should be the SHA-256 of the body, in lowercase hexadecimal")
-    payload = Reference(digest=call.digest, size=len(call.data)).payload
+    if call.data.startswith(objects.LABEL):
+        objects.check_pointer(call.data, tx.features)
+    pointer = objects.read_pointer(call.data)
+    payload = Reference(digest=call.digest, size=len(call.data) if pointer is None else pointer.size).payload
     return Change((WriteValue(call.namespace, call.digest, call.data, tx.now),), c.ValueStored(payload=payload))
 
 

@@ -186,10 +186,19 @@ class ReleaseValues(Write):
 
 @dataclass(frozen=True, slots=True)
 class ForgetValues(Write):
-    """Delete up to `limit` values that no execution has used since `before`."""
+    """Delete up to `limit` values that no execution has used since `before`. Pointers stay, until RemovePointer."""
 
     before: Instant
     limit: int = 100
+
+
+@dataclass(frozen=True, slots=True)
+class RemovePointer(Write):
+    """Delete the pointer to an object that is gone, unless something has used it since `before`."""
+
+    namespace: Namespace
+    digest: str
+    before: Instant
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ from loom.ids import Namespace
 from loom.kernel.model import coded_values
 from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.large_values import list_digests, read_reference
+from loom.kernel.model.objects import Pointer, read_pointer
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.view import View
 
@@ -32,9 +33,17 @@ def _resolve(view: View, namespace: Namespace, value: RawJson) -> RawJson | byte
         if marker := coded_values.MARKER.fullmatch(value):
             return b64decode(marker[1])
         if (reference := read_reference(value)) and (data := view.value_bytes(namespace, reference.digest)):
+            if pointer := read_pointer(data):
+                return _stand_in_for(pointer)
             is_coded = data.startswith(coded_values.LARGE)
             return data.removeprefix(coded_values.LARGE) if is_coded else RawJson(data.decode())
     return value
+
+
+def _stand_in_for(pointer: Pointer) -> bytes:
+    """A store can't read an object, so it compares one like a coded value, with the digest for its bytes."""
+    digest = pointer.sha256.encode()
+    return digest if pointer.fingerprint is None else coded_values.add_fingerprint(pointer.fingerprint, digest)
 
 
 def _is_same_coded(one: bytes, other: bytes) -> bool:

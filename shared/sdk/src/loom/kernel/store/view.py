@@ -11,6 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.parks import Edge, EdgeStatus
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta, StepReport, Transcript
@@ -134,6 +135,9 @@ class View(FlowControlView, Protocol):
 
     def stored_values(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[str, ...]:
         """Return the digests under which a large value is stored."""
+
+    def unused_objects(self, before: Instant, limit: int) -> tuple[ObjectName, ...]:
+        """Return the objects whose pointers nothing has used since `before`, by that time and their digest."""
 
     def pins(self, head: int) -> tuple[Pin, ...]: ...
 

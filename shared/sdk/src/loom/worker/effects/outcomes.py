@@ -10,6 +10,7 @@ from loom.client.failures import RAISED_BY_USERS, describe_exception
 from loom.client.payloads.converter import Packed
 from loom.errors import Continuation
 from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.objects import ADVICE, OBJECT_BYTES
 from loom.kernel.model.raw_json import NULL, encode
 from loom.kernel.reruns import causes
 
@@ -46,10 +47,11 @@ def failed_event(error: BaseException, cause: Sequence[str] | None = None) -> Ne
 
 def check_size(result: Packed, bytes_max: int) -> Packed:
     """Return the result. Raises ResultTooLarge if its JSON or its note has more than `bytes_max` bytes."""
-    size = max(len(result.json.encode()), len(result.types or ""))
+    size = max(len(result.json) if result.json.isascii() else len(result.json.encode()), len(result.types or ""))
     if size > bytes_max:
+        advice = f", or {ADVICE}" if size <= OBJECT_BYTES else ""
         raise ResultTooLarge(
-            f"result is {size} bytes, the limit is {bytes_max}: store it elsewhere and return a reference"
+            f"result is {size} bytes, the limit is {bytes_max}: store it elsewhere and return a reference{advice}"
         )
     return result
 

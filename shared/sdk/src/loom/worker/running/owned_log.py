@@ -13,6 +13,8 @@ from random import Random
 from typing import TypeVar
 
 from loom import tracing
+from loom.buckets.port import Bucket
+from loom.client.objects import try_once
 from loom.client.values import INLINE_BYTES, Codec, Values
 from loom.errors import (
     AlreadyDecided,
@@ -34,6 +36,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
+from loom.kernel.model.objects import read_pointer
 from loom.kernel.model.parks import Wait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.store_limits import Limits, filling_of
@@ -49,6 +52,7 @@ from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.log_records import count_logged
 from loom.worker.running import event_factory
 from loom.worker.running.batches import Batch
+from loom.worker.running.bucket_retries import BucketRetries
 from loom.worker.running.gates import Gates
 from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.pickup import Pickup
@@ -100,6 +104,7 @@ class OwnedLog:
         valid_until: float,
         trace: RunTrace,
         codec: Codec | None,
+        bucket: Bucket | None,
         samples: KeySamples | None,
         gates: Gates,
     ) -> None:
@@ -111,7 +116,10 @@ class OwnedLog:
         self.has_unchecked_work = True  # until `take_pending_work`
         self.wake = asyncio.Event()  # set by each report, and when a step ends
         on_coded = None if samples is None else samples.add
-        self.values = Values(self._ask, claimed.credential.namespace, codec, claimed.head.subject, on_coded)
+        own = claimed.credential
+        self.retries = None if bucket is None else BucketRetries(own, rng, self.check_owned, Unreadable)
+        ask, persist = (self._ask, try_once) if self.retries is None else (self._ask_for_values, self.retries.persist)
+        self.values = Values(ask, own.namespace, codec, claimed.head.subject, on_coded, bucket=bucket, persist=persist)
         self._store = store
         self._instance = instance
         self._spent: dict[str, str] = {}  # steps whose end is recorded, with their checkpoints; for the next append
@@ -140,6 +148,7 @@ class OwnedLog:
         """Stop renewing the lease, which isn't released. Break reference cycles, so that memory is freed at once."""
         self._renewals.stop_renewing(self._lease)
         self._lease.listener = Nobody()
+        self.retries = None
         del self.values
 
     # Called by the lease renewer.
@@ -564,6 +573,11 @@ class OwnedLog:
         """Write the recorded events, then make a call to the store and return its result."""
         await self.flush()
         return await self._ask(call)
+
+    async def _ask_for_values(self, call: c.Call[_Answer]) -> _Answer:
+        """Write the recorded events before an upload. It may take long, and a crash meanwhile would lose them."""
+        is_upload = isinstance(call, c.PutValue) and read_pointer(call.data) is not None
+        return await (self.ask(call) if is_upload else self._ask(call))
 
     async def _ask(self, call: c.Call[_Answer]) -> _Answer:
         """Make a call, with retries. If the lease has expired, for example during a suspend, renew it first."""

@@ -26,6 +26,7 @@ from loom.errors import (
     OwnershipLost,
     Shredded,
     StepFailed,
+    StoreUnavailable,
     TooLarge,
     UnsupportedValue,
 )
@@ -149,6 +150,7 @@ class Run:
             valid_until=requested_at + claimed.ttl_ms / 1000,
             trace=self._trace,
             codec=runtime.codec,
+            bucket=runtime.bucket,
             samples=self._samples,
             gates=runtime.gates,
         )
@@ -188,6 +190,8 @@ class Run:
     def stop(self) -> None:
         """Stop the workflow function at once, record running steps, then release the execution."""
         self._stopping = True
+        if self._log.retries is not None:
+            self._log.retries.stop_after(self._runtime.drain_ms / 1000)
         self._log.wake.set()
 
     async def execute(self) -> RunResult:
@@ -234,6 +238,10 @@ class Run:
                 return await self._block_for(error)
             except Question as question:
                 return await self._block_to_ask(question)
+            except StoreUnavailable:  # of the bucket; the steps that have ended meanwhile must still be recorded
+                if not self._stopping:
+                    raise
+                return await self._drain()
         except EventRejected as error:
             return await self._fail(blame_arguments(error.__cause__ or error))
         except TooLarge as error:  # of a value, perhaps only for a proxy
@@ -244,7 +252,10 @@ class Run:
     async def _replay(self) -> None:
         """Replay the event log. The trace begins afterwards, so replayed work gets no spans."""
         try:
-            await self._log.replay(self._warm_since or 1)
+            if self._log.retries is None:
+                return await self._log.replay(self._warm_since or 1)
+            with self._log.retries.replaying():
+                await self._log.replay(self._warm_since or 1)
         finally:
             self._trace.begin(self._now())
 
@@ -828,7 +839,7 @@ class Run:
         return RunResult.SETTLED
 
     def _terminal(self) -> NewEvent | BaseException:
-        cancel_seen, bytes_max = self._instance.seen_cancel_seq is not None, self._runtime.limits.value_bytes
+        cancel_seen, bytes_max = self._instance.seen_cancel_seq is not None, self._runtime.value_bytes_max
         return decide_terminal(
             self._instance.outcome, self._instance.pack_result, cancel_seen=cancel_seen, bytes_max=bytes_max
         )

@@ -6,6 +6,7 @@ from concurrent.futures import Executor
 from dataclasses import dataclass
 from random import Random
 
+from loom.buckets.port import Bucket
 from loom.client.values import Codec
 from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
@@ -29,6 +30,8 @@ class WorkerRuntime:
     ttl_ms: int
     drain_ms: int
     codec: Codec | None
+    bucket: Bucket | None  # for values that are too large for the store
+    value_bytes_max: int  # of a result, in the store or in the bucket
     retry: Retry
     tries_alone: bool  # the worker can run a suspicious execution in a separate process
     receipt_salt: str  # for the keys of receipts in tests, whose idempotency keys repeat

@@ -10,7 +10,7 @@ from typing import cast
 
 from loom.client.failures import RAISED_BY_USERS
 from loom.client.payloads.converter import Packed
-from loom.errors import Shredded, UnsupportedValue
+from loom.errors import OwnershipLost, Shredded, StoreUnavailable, UnsupportedValue
 from loom.ids import Instant
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.store import blocked_steps
@@ -22,7 +22,7 @@ from loom.worker.effects.bugs import outline_error
 from loom.worker.effects.commands import Command, RunStep
 from loom.worker.effects.outcomes import check_size
 from loom.worker.running import event_factory
-from loom.worker.running.owned_log import OwnedLog
+from loom.worker.running.owned_log import EventRejected, OwnedLog
 from loom.worker.running.receipts import Receipts
 from loom.worker.running.runtime import WorkerRuntime
 from loom.worker.transactions import Committed
@@ -187,6 +187,11 @@ class StepEnds:
         try:
             packed = _pack(self._instance, self._runtime, running.request, running.task.result())
             return event_factory.step_completed(running.command, now, await self._log.values.write_packed(packed))
+        except (EventRejected, OwnershipLost):  # not the step's fault
+            raise
+        except StoreUnavailable as error:  # the worker has stopped during the upload; the next must not just repeat it
+            lost = StoreUnavailable(f"its result is lost, because {error}")
+            return event_factory.step_blocked(running.command, running.view.attempt, lost, now)
         except RAISED_BY_USERS as error:  # encoding may call user code
             self.raise_if_shredded(error)
             if self._is_left_open(running, error):
@@ -199,4 +204,4 @@ class StepEnds:
 def _pack(instance: WorkflowInstance, runtime: WorkerRuntime, request: RunStep, result: object) -> Packed:
     """Return a step's result for the event log. Raises UnsupportedValue and ResultTooLarge."""
     packed = instance.converter.pack(result, f"the result of step {request.step.name}", request.result_type)
-    return check_size(packed, runtime.limits.value_bytes)
+    return check_size(packed, runtime.value_bytes_max)

@@ -1,108 +1,48 @@
-"""The places for the archive's objects: a folder, or a bucket of S3."""
+"""A bucket of S3. Only this module needs obstore."""
 
 from __future__ import annotations
 
-import asyncio
 import os
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict
 from datetime import timedelta
-from pathlib import Path
-from typing import Any, Protocol
+from functools import partial
+from typing import Any
 
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
-from loom_retention.archive.settings import BUCKET, S3Settings
+from loom.buckets.port import Bucket, BucketUnavailable
+from loom.buckets.settings import S3Settings
 
-RETRIES = 2  # of a request; the next sweep tries again anyway
+RETRIES = 2  # of a request; the next sweep or the worker tries again anyway
 TIMEOUT = timedelta(seconds=30)  # of a request, which has up to 30 MB
 
 
-class ArchiveUnavailable(Exception):
-    """The archive or its catalogue failed. Nothing may be deleted that was meant to go there."""
-
-
-class Bucket(Protocol):
-    """Objects by their path. All methods raise ArchiveUnavailable. `location` is the address for people."""
-
-    location: str
-
-    async def put(self, file: str, data: bytes) -> None:
-        """Store an object durably."""
-
-    async def read(self, file: str, offset: int, length: int) -> bytes:
-        """Return a part of an object, which is shorter if the object is."""
-
-    async def delete(self, file: str) -> None:
-        """Delete an object, if it exists."""
-
-
-def open_bucket(location: str, s3: S3Settings) -> Bucket:
-    """Return the folder or the bucket at this location. Sends no request."""
-    found = BUCKET.fullmatch(location)
-    return Folder(Path(location)) if found is None else S3Bucket(found["name"], found["prefix"].strip("/"), s3)
-
-
-class Folder:
-    """A `Bucket` in a folder. obstore has one too, but doesn't flush its files to the disk."""
-
-    def __init__(self, path: Path) -> None:
-        self._path = path.absolute()
-        self.location = str(self._path)
-
-    async def put(self, file: str, data: bytes) -> None:
-        with _explain_errors("write", self, file):
-            await asyncio.to_thread(self._write, Path(file), data)
-
-    def _write(self, file: Path, data: bytes) -> None:
-        (self._path / file.parent).mkdir(parents=True, exist_ok=True)
-        (self._path / file).write_bytes(data)
-        for path in (file, *file.parents):  # a new file only lasts if its folders do
-            descriptor = os.open(self._path / path, os.O_RDONLY)
-            try:
-                os.fsync(descriptor)
-            finally:
-                os.close(descriptor)
-
-    async def read(self, file: str, offset: int, length: int) -> bytes:
-        with _explain_errors("read", self, file):
-            return await asyncio.to_thread(self._read, file, offset, length)
-
-    def _read(self, file: str, offset: int, length: int) -> bytes:
-        with (self._path / file).open("rb") as opened:
-            opened.seek(offset)
-            return opened.read(length)
-
-    async def delete(self, file: str) -> None:
-        with _explain_errors("delete", self, file):
-            await asyncio.to_thread((self._path / file).unlink, missing_ok=True)
-
-
 class S3Bucket:
-    """A `Bucket` of S3, or of a server with its API."""
+    """A `Bucket` of S3, or of a server with its API. `timeout`: of a request, if TIMEOUT is too short."""
 
-    def __init__(self, name: str, prefix: str, settings: S3Settings) -> None:
+    def __init__(self, name: str, prefix: str, settings: S3Settings, timeout: timedelta | None = None) -> None:
         self.location = f"s3://{name}/{prefix}".rstrip("/")
-        checked = _open_store(name, prefix, settings, checksum_algorithm="SHA256")
-        self._stores = (checked, _open_store(name, prefix, settings))  # the first is the one that wrote last
+        open_store = partial(_open_store, name, prefix, settings, timeout or TIMEOUT)
+        self._stores = (open_store(checksum_algorithm="SHA256"), open_store())  # the first is the one that wrote last
 
     async def put(self, file: str, data: bytes) -> None:
         """Write with a checksum or without. Object Lock demands one, and some servers refuse its header."""
         first, second = self._stores
         try:
             await self._put(first, file, data)
-        except ArchiveUnavailable as refusal:
+        except BucketUnavailable as refusal:
             if not (code := _find_code(refusal.__cause__)):
                 raise
             try:
                 await self._put(second, file, data)
-            except ArchiveUnavailable as error:
+            except BucketUnavailable as error:
                 if _find_code(error.__cause__) == code:
                     raise
-                raise ArchiveUnavailable(f"{error}, and before that with {code}") from error
+                raise BucketUnavailable(f"{error}, and before that with {code}") from error
             self._stores = (second, first)
 
     async def _put(self, store: S3Store, file: str, data: bytes) -> None:
@@ -118,7 +58,7 @@ class S3Bucket:
             await self._stores[0].delete_async(file)
 
 
-def _open_store(name: str, prefix: str, settings: S3Settings, **more: str) -> S3Store:
+def _open_store(name: str, prefix: str, settings: S3Settings, timeout: timedelta, **more: str) -> S3Store:
     """Return a client. It reads all variables `AWS_*`, so those that would override Loom's settings are overridden."""
     config: Any = {key: value for key, value in asdict(settings).items() if value is not None} | more
     config["disable_bulk_delete"] = True  # Google's S3 interface has none
@@ -126,7 +66,7 @@ def _open_store(name: str, prefix: str, settings: S3Settings, **more: str) -> S3
         config["aws_endpoint_url_s3"] = settings.endpoint
     if settings.access_key_id is not None:
         config["skip_signature"] = False
-    options: Any = {"timeout": TIMEOUT}
+    options: Any = {"timeout": timeout}
     if (settings.endpoint or "").startswith("http:"):
         options["allow_http"] = True
     return S3Store(
@@ -152,7 +92,7 @@ def _explain_errors(verb: str, bucket: Bucket, file: str) -> Iterator[None]:
     try:
         yield
     except (OSError, BaseError) as error:
-        raise ArchiveUnavailable(f"can't {verb} {bucket.location}/{file}: {_find_cause(error)}") from error
+        raise BucketUnavailable(f"can't {verb} {bucket.location}/{file}: {_find_cause(error)}") from error
 
 
 def _find_cause(error: Exception) -> str:

@@ -1,0 +1,8 @@
+-- A pointer stays until retention has deleted its object, so the purge of other values must not have to skip pointers.
+-- `loom migrate` builds the indexes beforehand, without delaying calls.
+
+CREATE INDEX IF NOT EXISTS large_values_to_purge ON large_values (unused_since)
+    WHERE unused_since IS NOT NULL AND substr(bytes, 1, 11) <> 'loom.object';
+CREATE INDEX IF NOT EXISTS large_values_of_objects ON large_values (unused_since, digest)
+    WHERE unused_since IS NOT NULL AND substr(bytes, 1, 11) = 'loom.object';
+DROP INDEX large_values_unused;

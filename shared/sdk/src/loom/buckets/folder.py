@@ -1,0 +1,53 @@
+"""A folder as a bucket."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from loom.buckets.port import BucketUnavailable
+
+
+class Folder:
+    """A `Bucket` in a folder. obstore has one too, but doesn't flush its files to the disk."""
+
+    def __init__(self, path: Path) -> None:
+        self._path = path.absolute()
+        self.location = str(self._path)
+
+    async def put(self, file: str, data: bytes) -> None:
+        with self._explain_errors("write", file):
+            await asyncio.to_thread(self._write, Path(file), data)
+
+    def _write(self, file: Path, data: bytes) -> None:
+        (self._path / file.parent).mkdir(parents=True, exist_ok=True)
+        (self._path / file).write_bytes(data)
+        for path in (file, *file.parents):  # a new file only lasts if its folders do
+            descriptor = os.open(self._path / path, os.O_RDONLY)
+            try:
+                os.fsync(descriptor)
+            finally:
+                os.close(descriptor)
+
+    async def read(self, file: str, offset: int, length: int) -> bytes:
+        with self._explain_errors("read", file):
+            return await asyncio.to_thread(self._read, file, offset, length)
+
+    def _read(self, file: str, offset: int, length: int) -> bytes:
+        with (self._path / file).open("rb") as opened:
+            opened.seek(offset)
+            return opened.read(length)
+
+    async def delete(self, file: str) -> None:
+        with self._explain_errors("delete", file):
+            await asyncio.to_thread((self._path / file).unlink, missing_ok=True)
+
+    @contextmanager
+    def _explain_errors(self, verb: str, file: str) -> Iterator[None]:
+        try:
+            yield
+        except OSError as error:
+            raise BucketUnavailable(f"can't {verb} {self.location}/{file}: {error.strerror or error}") from error
