@@ -490,7 +490,17 @@ async def test_postgres_frees_the_locks_of_a_frozen_worker(bank):
     assert await bank.run(call_once(loom.step(transaction=strict)(read_limit)), "strict") == "20500ms"
 
 
-async def test_a_hung_thread_cant_commit_after_a_cancel(bank):
+async def test_a_transaction_that_postgres_has_ended_is_explained(bank):
+    @loom.step(transaction=ASYNC["asyncpg"](bank), retry=None)
+    async def idle(connection):
+        await connection.execute("SET LOCAL idle_in_transaction_session_timeout = 1")
+        await until(connection.is_closed)
+
+    assert "begin the step with SET LOCAL" in await bank.run(call_once(idle))
+
+
+@pytest.mark.parametrize("end", ["cancel", "timeout"])
+async def test_a_hung_thread_cant_commit_after_its_end(bank, end):
     entered, released, left = threading.Event(), threading.Event(), threading.Event()
 
     class Connection(psycopg.Connection):
@@ -500,6 +510,7 @@ async def test_a_hung_thread_cant_commit_after_a_cancel(bank):
 
     @loom.step(transaction=partial(Connection.connect, bank.url))
     def hang(connection):
+        connection.execute("SET LOCAL idle_in_transaction_session_timeout = 0")
         connection.execute(INSERT)
         entered.set()
         released.wait()
@@ -508,7 +519,7 @@ async def test_a_hung_thread_cant_commit_after_a_cancel(bank):
     async def race(ctx: loom.Context):
         await ctx.gather(hang(), ctx.step("wait", lambda: entered.wait()), policy="any")
 
-    await bank.run(race)
+    await bank.run(race if end == "cancel" else call_once(hang.options(timeout=0.5, retry=None)))
     released.set()
     await until(left.is_set)
 
@@ -731,7 +742,7 @@ MUTANTS = {
     ),
     "attempt that is never given up": (
         patch_function("next_turn", lambda _: 0, transactions.Receipt),
-        test_a_hung_thread_cant_commit_after_a_cancel,
+        partial(test_a_hung_thread_cant_commit_after_its_end, end="cancel"),
     ),
     "rerun without doubt": (
         _start_with(lambda payload: {"digest": payload["digest"]}),

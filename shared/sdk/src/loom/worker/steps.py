@@ -66,7 +66,9 @@ class Step(Generic[P, R, T]):
         non_retryable: tuple[type[BaseException], ...] = (),  # in addition to those of whichever policy applies
         transaction: object = None,
     ) -> None:
-        functools.update_wrapper(self, function if transaction is None else in_transaction(function, transaction))
+        if transaction is not None:
+            function = in_transaction(function, transaction)
+        functools.update_wrapper(self, function)
         self.has_transaction = transaction is not None
         self.name = name
         self.label = check_label(label)

@@ -14,7 +14,6 @@ import functools
 import inspect
 import logging
 import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -25,6 +24,7 @@ from loom.client.payloads.annotations import read_signature
 from loom.client.payloads.converter import Packed
 from loom.client.values import Values
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.times import show_duration
 from loom.outbox.drivers import finish
 from loom.outbox.transactions import Driver, connect, locate_sqlstate, refuse
 from loom.worker.this_step import locate_step
@@ -68,6 +68,7 @@ _AT_END = {
     "PendingRollbackError": _ABORTED,
     "TransactionManagementError": _ABORTED,
 }
+_CLOSED = ("25P03", "08003", "InterfaceError", "OperationalError")
 
 logger = logging.getLogger("loom.worker.transactions")
 
@@ -201,13 +202,14 @@ def _take_turn(function: object) -> Turn | None:
 
 def _drop_connection(function: Callable[..., Any]) -> inspect.Signature:
     signature = read_signature(function)
-    first, *others = [*signature.parameters.values()] or [None]
+    parameters = list(signature.parameters.values())
+    first = parameters[0] if parameters else None
     if first is None or first.kind > first.POSITIONAL_OR_KEYWORD or first.name in ("self", "cls"):
         raise TypeError(
             f"{getattr(function, '__name__', 'a step')} can't have a `transaction`: "
             "it must be a function, not a method, and its first parameter must take the connection"
         )
-    return signature.replace(parameters=[each for each in others if each])
+    return signature.replace(parameters=parameters[1:])
 
 
 async def _call(function: Callable[..., Any], driver: Driver, args: Any, kwargs: Any) -> Any:
@@ -240,10 +242,12 @@ def _explain(texts: dict[str, str]) -> Iterator[None]:
 @contextmanager
 def _mention_idle_limit(idle_ms: int) -> Iterator[None]:
     """Most drivers only report a closed connection."""
-    began = time.monotonic()
     try:
         yield
     except Exception as error:
-        if (time.monotonic() - began) * 1000 > idle_ms:
-            error.add_note(f"Postgres ends the transaction of this step if it gets no statement for {idle_ms} ms.")
-        raise
+        if (locate_sqlstate(error) or type(error).__name__) not in _CLOSED:
+            raise
+        raise ConnectionError(
+            f"the step has lost its connection ({error}). Postgres also ends it after {show_duration(idle_ms)} without "
+            "a statement: for longer pauses, begin the step with SET LOCAL idle_in_transaction_session_timeout"
+        ) from error
