@@ -26,7 +26,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, scoped_sessio
 
 import loom
 from loom import receipts
-from loom.clock import SystemClock
+from loom.clock import ManualClock, SystemClock
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
@@ -412,6 +412,7 @@ async def test_a_commit_whose_response_is_lost_is_the_result(bank, retry):
 
 
 async def test_a_frozen_worker_cant_commit_after_its_successor(bank):
+    """I72: a step commits once."""
     workflow = call_once(bank.make_step())
 
     async with bank.frozen(workflow, "before the receipt"), bank.work(workflow):
@@ -422,7 +423,7 @@ async def test_a_frozen_worker_cant_commit_after_its_successor(bank):
 
 @pytest.mark.parametrize("end", ["failure", "timeout", "cancel", "cleanup"])
 async def test_a_frozen_worker_cant_commit_after_a_recorded_end(bank, end):
-    """After a cancel, the successor makes no attempt. The receipt is closed before a cleanup begins."""
+    """I72: after a cancel, the successor makes no attempt. The receipt is closed before a cleanup begins."""
     insert, gave_up = bank.make_step(retry=None), asyncio.Event()
 
     @loom.step
@@ -657,6 +658,20 @@ async def test_prune_keeps_the_receipts_that_a_rerun_may_need(bank, shell, monke
     ]
     done = await shell("receipts", "prune", "--database", bank.url, "--namespace", "other", "--older-than", "0s")
     assert done.out == "1 deleted, 0 kept\n"
+
+
+async def test_prune_keeps_the_receipts_of_a_debounced_run(bank, monkeypatch):
+    """Its workflow function gets the time of the last start."""
+    monkeypatch.setattr(receipts, "CLOCK_JUMP_MS", 0)
+    clock, workflow = ManualClock(), call_once(bank.make_step())
+    bank.client = loom.Client(MemoryEventStore(clock))
+    for pause_ms in (500, 2_000):
+        await bank.client.start(workflow.options(id="e", debounce=1))
+        clock.advance(pause_ms)
+    async with bank.work(workflow):
+        await bank.outcome()
+
+    assert await receipts.prune(bank.pool, bank.client, older_than=0) == (0, 1)
 
 
 # The manual.

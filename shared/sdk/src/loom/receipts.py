@@ -14,6 +14,7 @@ from loom.outbox.relay import Pool
 
 KEEP = timedelta(days=7)  # a receipt also stops the late transaction of a worker that was frozen for up to so long
 PAGE_RUNS = 50
+CLOCK_JUMP_MS = 3_600_000  # by which the store's clock may have gone back between the starts of a debounced run
 
 # `attempt` is a fence token and a count. No attempt up to that one can commit any more.
 CREATE = """\
@@ -81,12 +82,17 @@ async def prune(pool: Pool, client: Client, *, older_than: Duration = KEEP, dry_
         while runs := await connection.fetch(_READ_RUNS, client.namespace, *after, ms_left(older_than), PAGE_RUNS):
             old = [run for run in runs if run[3]]
             starts = await asyncio.gather(*(_read_start(client, run[0]) for run in old))
-            spent = [run for run, started_ms in zip(old, starts, strict=True) if run[1] != started_ms]
+            spent = [run for run, started_ms in zip(old, starts, strict=True) if _is_spent(run[1], started_ms)]
             if not dry_run:
                 await connection.executemany(_DELETE, [(client.namespace, run[0], run[1]) for run in spent])
             count = sum(run[2] for run in spent)
             deleted, kept, after = deleted + count, kept + sum(run[2] for run in runs) - count, runs[-1][:2]
     return Pruned(deleted, kept)
+
+
+def _is_spent(started_ms: int, newest_ms: int | None) -> bool:
+    """Return whether a run isn't the newest under its id. A debounced run counts from its last start, not its first."""
+    return newest_ms is None or started_ms < newest_ms - CLOCK_JUMP_MS
 
 
 async def _read_start(client: Client, execution_id: Any) -> int | None:
