@@ -12,8 +12,10 @@ import subprocess
 import sys
 from collections.abc import Callable
 from typing import Annotated, Any, TypedDict
+from unittest.mock import AsyncMock
 
 import httpx2
+import mcp
 import pytest
 from agents import (
     Agent,
@@ -49,9 +51,11 @@ from loom.testing import Loom, run_virtually
 from loom.worker.context import current_context
 from loom.worker.driving import attempts
 from loom.worker.registry import Workflow
+from tests.fixtures.documents import run_section
 from tests.fixtures.sdk.agent_programs import make_model, read_workflow
 from tests.fixtures.sdk.agent_runs import Blocked, ForgetfulStore, check_same_as_without_loom, finish, run_in_loom
 from tests.fixtures.sdk.programs import Effects, FaultyStore, Playback, Recording, check_paid_once, check_same_replay
+from tests.fixtures.sdk.virtually import virtually
 
 HASH_SEEDS = 10
 
@@ -412,3 +416,18 @@ def test_a_graph_can_loop_between_a_model_and_its_tools() -> None:
             return await finish(env)
 
     assert run_virtually(scenario) == "it is sunny in Rome"
+
+
+@virtually
+async def test_the_recipe_for_mcp_lets_a_model_ask_again(env):
+    """All calls of the tool share one execution, which needs two looks that are a minute apart."""
+    exports = AsyncMock(**{"find_link.side_effect": [None, "link"]})
+    names = {"loom": loom, "client": env.client, "exports": exports}
+    for section in ("Polling an API", "A workflow as an MCP tool"):
+        await run_section("docs/recipes.md", section, names)
+    env.work(names["await_export"])
+
+    async with mcp.Client(names["server"]) as model:
+        answers = [(await model.call_tool("export", {"job": "may"})).content[0].text for _ in range(5)]
+
+    assert (answers[0], answers[-1], exports.find_link.await_count) == ("not ready yet", "link", 2)

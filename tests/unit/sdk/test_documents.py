@@ -1,8 +1,6 @@
 """The Python blocks of the manual run, if they need no server. Other pages have tests of their own."""
 
-import ast
 import asyncio
-import inspect
 import sys
 from types import ModuleType
 from typing import Any
@@ -13,15 +11,8 @@ from pydantic_ai.models.test import TestModel
 
 import loom
 from loom.testing import Loom, explore, run_virtually
-from tests.fixtures.documents import list_blocks
+from tests.fixtures.documents import list_blocks, run_block
 from tests.fixtures.paths import ROOT
-
-
-async def run_block(block: str, names: dict[str, Any]) -> None:
-    """Run a block, which may have `await` outside of a function, as in a notebook."""
-    code = eval(compile(block, "<block>", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names)
-    if inspect.iscoroutine(code):
-        await code
 
 
 def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:

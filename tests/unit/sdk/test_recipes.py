@@ -1,0 +1,141 @@
+"""The recipes of the manual do what they say. Those that need Postgres or MCP run beside the other tests of these."""
+
+import asyncio
+from unittest.mock import AsyncMock
+
+import pytest
+
+import loom
+from loom.errors import RequestRejected
+from loom.worker.registry import Workflow
+from tests.fixtures.documents import run_section
+from tests.fixtures.sdk.virtually import virtually
+
+PAGE = "docs/recipes.md"
+HOUR = 3600
+
+
+async def load(env, section, **services):
+    """Run the code of a recipe, start a worker for its workflows, and return its names."""
+    names = {"loom": loom, "client": env.client, **services}
+    await run_section(PAGE, section, names)
+    env.work(*(each for each in names.values() if isinstance(each, Workflow)))
+    return names
+
+
+@virtually
+async def test_the_saga_cancels_the_flight_if_there_is_no_hotel(env):
+    """The hotels fail for the whole hour of retries."""
+    airline, hotels = AsyncMock(**{"book.return_value": "LH 400"}), AsyncMock(**{"book.side_effect": OSError})
+    names = await load(env, "A saga", airline=airline, hotels=hotels)
+
+    with pytest.raises(loom.ExecutionFailed):
+        await (await env.client.start(names["trip"], "Rome")).result()
+
+    airline.cancel.assert_awaited_once_with("LH 400")
+
+
+@virtually
+async def test_a_customer_is_reindexed_once_at_a_time_and_again_later(env):
+    """Three starts during an open run make no second one."""
+    search = AsyncMock(**{"rebuild.return_value": None})
+    names = await load(env, "One at a time", search=search)
+    await env.client.result("reindex-7")
+
+    for _ in range(3):
+        await env.client.start(names["reindex"].options(id="reindex-7", if_exists="again", delay=1), 7)
+    await asyncio.sleep(HOUR)
+
+    assert search.rebuild.await_count == 2
+
+
+@virtually
+async def test_changes_in_quick_succession_lead_to_one_run(env):
+    """Each of the five comes before the 30 seconds are over."""
+    search = AsyncMock(**{"rebuild.return_value": None})
+    names = await load(env, "One at a time", search=search)
+    await env.client.result("reindex-7")
+
+    for _ in range(5):
+        await run_section(PAGE, "Debounce", names)
+        await asyncio.sleep(20)
+    assert search.rebuild.await_count == 1
+    await asyncio.sleep(HOUR)
+
+    assert search.rebuild.await_count == 2
+
+
+@virtually
+async def test_each_comment_is_in_one_batch(env):
+    """A comment that is sent twice counts once."""
+    mailer = AsyncMock(**{"send.return_value": None})
+    names = await load(env, "A batch", mailer=mailer)
+    texts = [f"comment {number}" for number in range(70)]
+
+    for text in [*texts, texts[0]]:
+        await names["notify"]("ada", text, text)
+    await asyncio.sleep(HOUR)
+
+    assert [call.args for call in mailer.send.await_args_list] == [("ada", texts[:50]), ("ada", texts[50:])]
+
+
+@virtually
+async def test_the_account_refuses_an_overdraft(env):
+    """The recipe's own request waits until a worker has started."""
+    names = {"loom": loom, "client": env.client}
+    loading = asyncio.create_task(run_section(PAGE, "An entity with state", names))
+    await asyncio.sleep(1)
+    env.work(names["account"])
+    await loading
+
+    with pytest.raises(RequestRejected, match="not enough money"):
+        await env.client.ask("account-7", "book", -501)
+
+    assert names["balance"] == await env.client.status("account-7") == 500
+
+
+@virtually
+async def test_a_webhook_may_come_first_and_twice(env):
+    """The second delivery comes after the order has completed."""
+    names = await load(env, "A webhook")
+
+    for _ in range(2):
+        await names["on_payment"]({"id": "event-1", "order": 17, "cents": 900})
+        assert await env.client.result("order-17") == 900
+
+
+@virtually
+async def test_polling_outlasts_an_outage(env):
+    """The second look fails, and the fourth finds the link."""
+    exports = AsyncMock(**{"find_link.side_effect": [None, OSError(), None, "link"]})
+    names = await load(env, "Polling an API", exports=exports)
+
+    assert await (await env.client.start(names["await_export"], "job")).result() == "link"
+
+
+@virtually
+async def test_a_hung_training_goes_on_from_its_checkpoint(env):
+    """The second epoch hangs once."""
+    epochs = []
+
+    async def run_epoch(dataset, epoch):
+        epochs.append(epoch)
+        await asyncio.sleep(5 * HOUR if epochs == [0, 1] else 60)
+
+    names = await load(env, "A GPU step", trainer=AsyncMock(run_epoch=run_epoch))
+    env.work(names["train"])
+
+    await (await env.client.start(names["retrain"], "cats")).result(timeout=HOUR)
+
+    assert epochs == [0, 1, 1, 2]
+
+
+@virtually
+async def test_a_declined_card_is_not_tried_again(env):
+    """The outage before it is retried."""
+    payments = AsyncMock()
+    names = await load(env, "Errors that no retry helps", payments=payments)
+    payments.charge.side_effect = [OSError(), names["CardDeclined"]()]
+
+    assert await (await env.client.start(names["checkout"], "4242")).result() == "declined"
+    assert payments.charge.await_count == 2
