@@ -101,6 +101,43 @@ def test_the_purchase_of_the_rules_only_keeps_the_money_for_a_shipment(scenario,
     assert report.ran_twice
 
 
+def test_the_step_with_a_heartbeat_of_the_page_on_workers_runs():
+    """It saves a checkpoint after each epoch."""
+    names = {"loom": loom}
+    exec("".join(list_blocks("docs/workers.md", "Heartbeats")), names)
+
+    @loom.workflow
+    async def fit(ctx: loom.Context) -> int:
+        return await names["train"](3)
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(fit)
+            return await (await env.client.start(fit)).result()
+
+    assert run_virtually(scenario) == 3
+
+
+def test_the_tokens_of_the_page_on_flow_control_space_their_steps():
+    """The first call costs half of the minute's tokens."""
+    names = {}
+    exec("".join(list_blocks("docs/flow-control.md")), names)
+
+    @loom.workflow
+    async def chat(ctx: loom.Context) -> int:
+        began = ctx.now()
+        await names["complete"]("word" * 44_500)
+        await names["complete"]("word")
+        return round((ctx.now() - began).total_seconds())
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(chat)
+            return await (await env.client.start(chat)).result()
+
+    assert run_virtually(scenario) == 30
+
+
 def test_the_rates_of_the_page_on_flow_control_space_their_steps():
     """Each shop has its own line."""
     names = {}

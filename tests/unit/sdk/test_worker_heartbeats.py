@@ -138,6 +138,27 @@ async def test_why_shows_the_last_report_and_its_age_also_without_a_heartbeat(en
     assert why.sentence.endswith('w got the last report of its step 0/train/0 3m10s ago: {"epoch":2}.')
 
 
+@virtually
+async def test_why_shows_no_report_that_went_through_a_codec(env):
+    class Reversed:
+        encode = decode = staticmethod(lambda data: data[::-1])
+
+    async def train():
+        loom.this_step().report("a secret")
+        await asyncio.sleep(50)
+        raise OSError
+
+    env.work(job := make_job(train, retry=loom.Retry(2, initial=4, jitter=False)), codec=Reversed())
+    await env.client.start(job.options(id="w"))
+    await asyncio.sleep(52)
+
+    sentence = (await env.client.why("w")).sentence
+
+    assert sentence.endswith(" ago: (coded).")
+    assert "waits to retry its step 0/train/0, after attempt 1: OSError" in sentence
+    assert "secret" not in sentence
+
+
 # --- threads ----------------------------------------------------------------------------------------------------------
 
 
@@ -210,7 +231,7 @@ async def test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended(env
         why, needs = await env.client.why("w"), await list_needs(env)
 
         place = f"thread keeps a place in the worker {worker.owner}"
-        assert why.sentence.startswith("w has a hung step, 0/train/0, which has neither reported nor saved a check")
+        assert why.sentence.startswith("w has a hung step: 0/train/0 has neither reported nor saved a check")
         assert why.sentence.endswith(f"its {place}.")
         assert needs == (
             [f"1 execution has a hung step, whose {place}: restart that worker"],

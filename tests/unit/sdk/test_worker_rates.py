@@ -543,6 +543,16 @@ async def test_an_impossible_cost_blocks_its_execution_and_holds_up_no_other(env
     assert await execution.result()
 
 
+@virtually
+async def test_a_cost_above_the_count_is_not_retried(env):
+    env.work(job := make_job(TOKENS, [], retry=loom.Retry(duration=3600)))
+    await env.client.start(job.options(id="w"), "6001")
+
+    await env.until("w", "blocked")
+
+    assert "STEP_RETRIED" not in await env.kinds("w")
+
+
 def test_a_cost_is_exact_although_the_interval_is_rounded():
     def count_us(cost):
         rate = loom.Rate("llm", 40_000_000, per=60, cost=cost)

@@ -19,10 +19,15 @@ from uuid import UUID
 
 from loom.client.payloads.annotations import read_signature
 from loom.clock import Duration
+from loom.errors import Fatal
 from loom.kernel.store.rates import INTERVAL_MAX_US
-from loom.misuse import misuse
+from loom.misuse import as_misuse, misuse
 
 NAME_CHARS_MAX = 200
+
+
+class CostTooHigh(Fatal, ValueError):
+    """A cost is above the count of its rate. No further attempt could begin either."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +43,7 @@ class Rate:
     - `key`: a function that returns the key of a call. Each key has the whole rate for itself. The function gets those
       arguments of the step that it names, or else all of them. Only a digest of the key leaves the worker
     - `cost`: how much of `count` an attempt uses, such as its tokens. It is a number, or a function that gets arguments
-      as `key` does. A cost below 1 counts as 1. One above `count` fails the attempt as a bug, before it begins
+      as `key` does. A cost below 1 counts as 1. One above `count` fails the step at once, as a bug
 
     Raises ValueError for an unprintable `name`, a `count` below 1, a `per` that isn't positive or a `cost` outside 0 to
     `count`, and TypeError if `key` or `cost` is no plain function or number.
@@ -86,10 +91,8 @@ def _check_cost(rate: Rate, cost: object) -> float:
     if not (number := float(cost)) >= 0:
         raise misuse(f"the cost of the rate {rate.name} must be 0 or more, not {cost}")
     if number > rate.count:
-        raise misuse(
-            f"a cost of {cost} is more than the rate {rate.name} allows in a whole period, which is {rate.count}: "
-            "split the work into smaller steps, or raise the count"
-        )
+        excess = f"a cost of {cost} is more than the rate {rate.name} allows in a whole period, which is {rate.count}"
+        raise as_misuse(CostTooHigh(f"{excess}: split the work into smaller steps, or raise the count"))
     return number
 
 

@@ -80,8 +80,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "blocked-step":
             return f"has no attempt left for the step {reason.key}: {reason.detail}"
         case "hung":
-            silence = f"which has neither reported nor saved a checkpoint for {past}"
-            return f"has a hung step, {reason.key}, {silence}: its thread keeps a place in the worker {reason.owner}"
+            silence = f"{reason.key} has neither reported nor saved a checkpoint for {past}"
+            return f"has a hung step: {silence}, and its thread keeps a place in the worker {reason.owner}"
         case "retry":
             return f"waits to retry its step {reason.key}, after attempt {reason.count}: {reason.detail}"
         case "report":
