@@ -17,7 +17,7 @@ from tests.unit.sdk import test_worker_heartbeats as beats
 from tests.unit.sdk import test_worker_retry_after as pauses
 
 
-async def skip(*_):
+async def do_nothing(*_):
     """Do nothing."""
 
 
@@ -35,15 +35,15 @@ MUTANTS = {
     "checkpoint is no sign": (Checkpoint, "_beat", no_op, SILENT),
     "report is no sign": (Pulse, "beat", no_op, beats.test_signs_of_life_keep_an_attempt_going, "report"),
     "late checkpoint": (Attempts, "_supersede", no_op, WAKES),
-    "late report": (Reporter, "finish", skip, WAKES),
-    "no note": (HungNote, "write", skip, beats.test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended, 3),
+    "late report": (Reporter, "finish", do_nothing, WAKES),
+    "no note": (HungNote, "write", do_nothing, beats.test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended, 3),
     "stuck worker": (
         Worker,
         "_release_runs",
         no_op,
         beats.test_a_worker_with_only_hung_threads_leaves_the_retry_to_another_one,
     ),
-    "no hold": (Permits, "hold", skip, HOLDS, 600, 600),
+    "no hold": (Permits, "hold", do_nothing, HOLDS, 600, 600),
     "hold for weeks": (rates, "HOLD_MAX_MS", 2**40, HOLDS, 7 * 86_400, 86_400),
     "pause for decades": (retry_after, "PLAUSIBLE_S", 2**40, HOLDS, 2 * 10**9, 3600),
     "pause beyond the duration": (

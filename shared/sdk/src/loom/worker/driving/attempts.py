@@ -256,6 +256,7 @@ class Attempts:
     async def _watch_pulse(self, running: RunningAttempt, pulse: Pulse) -> AsyncIterator[None]:
         """Interrupt the block and raise TimeoutError if the attempt misses its heartbeat. It counts from now."""
         loop, limit_ms = asyncio.get_running_loop(), running.request.step.heartbeat_ms or 0
+        timer: asyncio.TimerHandle
 
         def check() -> None:
             nonlocal timer

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from datetime import timedelta
 
-from loom.clock import Duration, ms_left
+from loom.clock import ms_left
 from loom.misuse import misuse
 
 
@@ -25,7 +25,7 @@ class Pulse:
         return round((self._time() - self._last) * 1000)
 
 
-def read_heartbeat(option: Duration | None) -> int | None:
+def read_heartbeat(option: object) -> int | None:
     """Return the option `heartbeat` in milliseconds. Raises ValueError unless it is a positive duration or None."""
     if option is None:
         return None
