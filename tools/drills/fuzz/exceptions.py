@@ -72,6 +72,11 @@ INEXPRESSIBLE_RULES = (
         r"/(messages|claim): execution_id: .*~ is reserved for derived ids",
     ),
     InexpressibleRule(
+        "a claim or a schedule whose start has `if_exists`",
+        "messages, claims and schedules share the schema of a start",
+        r"start\.if_exists: is only for messages",
+    ),
+    InexpressibleRule(
         "an unknown feature that is turned on",
         "the name is in the path, and unknown features can be turned off",
         r"this version knows no feature",

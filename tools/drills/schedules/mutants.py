@@ -347,6 +347,16 @@ MUTANTS = (
         functions=partial(_replace_in, what="ended || done.head", by="ARRAY[done.head]", of="append_v4"),
     ),
     Mutant(
+        "an end that overlooks the next run",
+        (_make_meeting(scenarios.message_for_next_run, ("append", 1), ("send", 0)),),
+        functions=partial(_replace_in, what="OR inbox_mark IS NULL", by="OR true", of="append_v4"),
+    ),
+    Mutant(
+        "a message that overlooks the replacement",
+        (_make_meeting(scenarios.waiting_replacement, ("append", 1), ("send", 2)),),
+        functions=partial(_replace_in, what="AND inbox_mark IS NULL", by="", of="deliver"),
+    ),
+    Mutant(
         "a schedule without its lock",
         (_make_meeting(scenarios.free_schedule, ("fire_schedule", 0), ("delete_schedule", 0)),),
         hook=NoScheduleLock,

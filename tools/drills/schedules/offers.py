@@ -21,7 +21,7 @@ from loom_conformance.approvals import FOR_DECISION, KEY, requested, timed_out
 from loom_conformance.waits import awaited, batch
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
-from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
+from tools.drills.schedules.scenarios import AGAIN, CANCEL_MS, LONG, Scenario
 
 Offers = Callable[[Scenario], Iterator[Any]]
 _OFFERS: dict[str, Offers] = {}
@@ -109,6 +109,8 @@ def start(scenario: Scenario) -> Iterator[Any]:
         scenario, scenario.it.ref.execution_id, recreate=True, if_exists="raise" if tombstone else "return"
     )
     yield _new_start(scenario, "new")
+    for how in ("again", "replace") if scenario.uses_id_again else ():
+        yield _new_start(scenario, scenario.it.ref.execution_id, if_exists=how)
 
 
 @_offer
@@ -313,6 +315,9 @@ def send(scenario: Scenario) -> Iterator[Any]:
         yield scenario.it.send_call()
         if "other" in scenario.executions:
             yield scenario.it.send_call(sender=scenario.executions["other"].credential)
+        if scenario.uses_id_again:
+            yield scenario.it.send_call(chain="*", start=AGAIN)
+            yield scenario.it.send_call(chain="*")
     else:
         yield c.Send(
             namespace=scenario.namespace, execution_id=ExecutionId("new"), chain="*", message_id="m", name="mail"

@@ -304,13 +304,29 @@ BROKE = (
 )
 """Races in which a store once failed. They are run whether their order matters or not."""
 
+FOR_THE_ID = (
+    (scenarios.first_run, ("append", 1), ("send", 1)),  # a message with `again` meets the end
+    (scenarios.first_run, ("append", 1), ("start", 3)),  # or a replacement does
+    (scenarios.first_run, ("continue_as_new", 0), ("start", 3)),
+    (scenarios.message_for_next_run, ("append", 1), ("start", 2)),
+    (scenarios.waiting_replacement, ("append", 1), ("start", 3)),
+    (scenarios.waiting_replacement, ("append", 1), ("send", 2)),
+    (scenarios.waiting_replacement, ("start", 3), ("start", 3)),
+    (scenarios.waiting_replacement, ("terminate", 0), ("start", 3)),
+    (scenarios.failed_with_waiting_message, ("start", 2), ("start", 2)),
+    (scenarios.failed_with_waiting_message, ("start", 2), ("send", 1)),
+    (scenarios.failed_with_waiting_message, ("rerun", 0), ("send", 1)),
+    (scenarios.failed_with_waiting_message, ("delete", 0), ("start", 2)),
+)
+"""Races in which an id changes its chain. They are always run, too."""
+
 
 def _known_to_break(first: str, second: str) -> list[Meeting]:
     return [
         Meeting(setting, (Move(first, moves[first]), Move(second, moves[second])))
         if first != second
         else Meeting(setting, (Move(*one), Move(*other)))
-        for setting, one, other in BROKE
+        for setting, one, other in (*BROKE, *FOR_THE_ID)
         if {one[0], other[0]} == {first, second}
         for moves in ({one[0]: one[1], other[0]: other[1]},)
     ]

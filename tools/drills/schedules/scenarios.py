@@ -38,6 +38,7 @@ class Scenario(StoreHarness):
         self.store = MemoryEventStore(self.clock, limits=LIMITS, rng=Numbers(name))
         self.namespace = Namespace(name)
         self.executions: dict[str, ExecutionDriver] = {}
+        self.uses_id_again = False  # starts and messages are also offered with `again` and `replace`
         self.do(c.AcquireLeadership(name=name, owner="me", term=0, ttl_ms=2_000_000))
 
     def grant_secret(self) -> GrantSecret:
@@ -465,6 +466,34 @@ SCHEDULED = (schedule_of_parked_execution, schedule_beside_another)
 """Scenarios in which the calls of a schedule meet those that need more than a running execution."""
 
 
+def first_run(scenario: Scenario) -> None:
+    """Give an owner to an execution whose id the calls use again."""
+    scenario.put(it=_start_owned(scenario)).uses_id_again = True
+
+
+def message_for_next_run(scenario: Scenario) -> None:
+    """Give a running execution an unread message that would start its successor."""
+    first_run(scenario)
+    scenario.it.send(message_id="m", chain="*", start=AGAIN)
+
+
+def waiting_replacement(scenario: Scenario) -> None:
+    """Let a replacement wait for the cleanup of a running execution, which has a message for it."""
+    message_for_next_run(scenario)
+    scenario.do(c.Start(**scenario.it.at, batch_id="replace", workflow="w", queue="default", if_exists="replace"))
+
+
+def failed_with_waiting_message(scenario: Scenario) -> None:
+    """Fail an execution whose message then waits for the next start or a rerun."""
+    message_for_next_run(scenario)
+    scenario.it.append("EXECUTION_FAILED")
+
+
+AGAIN = c.StartIfAbsent(workflow="w", queue="default", if_exists="again")
+SUCCEEDED = (first_run, message_for_next_run, waiting_replacement, failed_with_waiting_message)
+"""Scenarios in which an end or a start gives the id to another chain."""
+
+
 def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
     """Return the scenarios in which the calls with these names race."""
     is_of_queue = any(name.endswith(("_limit", "_limits", "_queue")) for name in calls)
@@ -473,7 +502,13 @@ def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
         usual = (blocked_caller, *usual)
     if "cancel_children" in calls:
         usual = (parent_of_pending_and_parked, *usual)
-    return (*(DAMAGED if "repair" in calls else ()), *(STOPPED if "rerun" in calls else ()), *usual, *SCHEDULED)
+    return (
+        *(DAMAGED if "repair" in calls else ()),
+        *(STOPPED if "rerun" in calls else ()),
+        *usual,
+        *SCHEDULED,
+        *SUCCEEDED,
+    )
 
 
 def build_scenario(setting: Callable[[Scenario], None], name: str) -> Scenario:

@@ -31,8 +31,10 @@ from loom.kernel.store.change import (
     WriteLeaderLease,
     WriteMessage,
     WritePin,
+    WriteSeenKey,
 )
 from loom.kernel.store.flow_control import QueueRef, WriteLimits, WriteQueue
+from loom.kernel.store.seen_keys import SeenKey
 from loom.stores.memory import Rows
 from loom_event_store.storage import rows
 from loom_event_store.storage.flow_control import limit_from, state_from
@@ -62,6 +64,7 @@ class Tables:
     schedules: list[WriteSchedule] = field(default_factory=list)  # each with all its firings
     limits: list[tuple[QueueRef, GroupLimit]] = field(default_factory=list)
     pauses: list[QueueState] = field(default_factory=list)
+    seen_keys: list[SeenKey] = field(default_factory=list)
 
     def head_of(self, incarnation: int) -> Head | None:
         return next((head for head in self.heads.values() if head.incarnation == incarnation), None)
@@ -86,6 +89,7 @@ def from_memory(memory: Rows) -> Tables:
         limits=[(place, limit) for place, limits in memory.limit_rows.items() for limit in limits],
         pauses=list(memory.paused_queues(100)),
         approvals=approvals,
+        seen_keys=list(memory.seen_keys.values()),
         leader_leases=list(memory.leader_leases.values()),
         schedules=[
             WriteSchedule(row, tuple(memory.firing_rows[row.incarnation])) for row in memory.schedule_rows.values()
@@ -114,6 +118,7 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
     writes += [WriteHint(of(head), envelope) for head, envelopes in tables.hints.items() for envelope in envelopes]
     writes += [WriteLimits(place, limit.group, (limit,), (), limit.set_at) for place, limit in tables.limits]
     writes += map(WriteQueue, tables.pauses)
+    writes += map(WriteSeenKey, tables.seen_keys)
     writes += [WriteLeaderLease(leader_lease) for leader_lease in tables.leader_leases]
     return writes + list(tables.schedules)
 
@@ -153,6 +158,8 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
         "SELECT * FROM event_store.queues WHERE namespace = ANY($1) AND paused", namespaces
     ):
         found[row["namespace"]].pauses.append(state_from(row))
+    for row in await connection.fetch("SELECT * FROM event_store.seen_keys WHERE namespace = ANY($1)", namespaces):
+        found[row["namespace"]].seen_keys.append(rows.seen_key_from(row))
     for row in await connection.fetch(_EDGES, namespaces):
         found[row["parent_namespace"]].edges.append(rows.edge_from(row))
     for row in await connection.fetch("SELECT * FROM event_store.leader_leases WHERE name = ANY($1)", namespaces):
@@ -180,7 +187,8 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     """
     answers = ["an answer about others" if isinstance(answer, _OF_OTHERS) else answer for answer in answers]
     lines = [f"answer {number}: {_format_answer(answer)}" for number, answer in enumerate(answers)]
-    for head in sorted(tables.heads.values(), key=_place):
+    places = {head.incarnation: _place(head, tables.events[row]) for row, head in tables.heads.items()}
+    for head in sorted(tables.heads.values(), key=lambda head: places[head.incarnation]):
         lines.append(repr(replace(head, row_id=0, parent_head=None if head.parent_head is None else 0)))
         for rows_of in (tables.events, tables.inbox, tables.pins, tables.grants):
             lines += map(repr, sorted(rows_of[head.row_id], key=_order))
@@ -188,10 +196,10 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
         hints = (f"{each.hint!r} {each.traceparent}" for each in tables.hints[head.row_id] if not _queue_of(each))
         lines += sorted(hints, key=lambda hint: _LABELLED.sub("", hint))
     lines += sorted(f"wakes {queue}" for some in tables.hints.values() for each in some if (queue := _queue_of(each)))
-    places = {head.incarnation: _place(head) for head in tables.heads.values()}
     edges = sorted(tables.edges, key=lambda edge: (places[edge.parent.incarnation], edge.child_key))
     lines += [repr(replace(edge, judged=False)) for edge in edges]  # a sweep's mark, which depends on other executions
     lines += map(repr, tables.leader_leases)
+    lines += map(repr, sorted(tables.seen_keys, key=lambda row: (_LABELLED.sub("", row.key), places[row.incarnation])))
     lines += sorted(map(repr, (*tables.limits, *tables.pauses)))
     lines += map(repr, sorted(tables.schedules, key=lambda each: each.schedule.name))
     text = _replace_names(namespace, "\n".join(lines))
@@ -215,13 +223,15 @@ def _format_answer(answer: Any) -> str:
     return _SURROGATE.sub(r"\1=", repr(answer))
 
 
-def _place(head: Head) -> tuple[Any, ...]:
+def _place(head: Head, log: list[Event]) -> tuple[Any, ...]:
     """Return a sort key for heads that does not depend on generated values."""
     return (
         re.sub(r"~(?!run-|\d{8}T).*", "", head.execution_id),
         head.parent_key or "",
         "~c" in head.execution_id,
         head.link,
+        head.is_renamed,
+        (log[0].batch_id or "") if log else "",  # of the chains that have had one id
     )
 
 
