@@ -266,8 +266,9 @@ async def test_only_some_queues_get_a_series(store: MeasuredStore, monkeypatch: 
             name: count for (name, status), count in metrics.QUEUE_EXECUTIONS.series().items() if status == "waiting"
         }
 
+    assert await read_waiting() == {"other": 0}
     await start_in("gpu")
-    assert await read_waiting() == {"shop/gpu": 1}
+    assert await read_waiting() == {"shop/gpu": 1, "other": 0}
     await store.ask(
         c.Claim(
             namespace=SHOP,

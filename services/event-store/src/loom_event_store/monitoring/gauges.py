@@ -138,7 +138,11 @@ class Gauges:
             metrics.EXECUTIONS.set(counts.get(shown, 0), status=shown)
 
     async def _read_queues(self) -> None:
-        await self._queues.read(await self._store.list_used_queues(LISTED_MAX), self._monotonic())
+        try:
+            await self._queues.read(await self._store.list_used_queues(LISTED_MAX), self._monotonic())
+        except Contended as error:
+            log.warning("the executions of queues can't be counted: %s", error)
+            metrics.QUEUE_EXECUTIONS.clear()
 
     async def _count_never_read(self) -> None:
         try:

@@ -26,7 +26,7 @@ class QueueGauge:
     async def read(self, used: Sequence[QueueRef], now_s: float) -> None:
         """Set the gauge. `used`: the queues that have pending or running executions."""
         self._choose_named(used, now_s)
-        counts: Counter[tuple[str, ...]] = Counter()
+        counts: Counter[tuple[str, ...]] = Counter({(OTHER, "waiting"): 0, (OTHER, "running"): 0})
         for queue_ref in dict.fromkeys((*self._named, *used)):
             load = await self._store.ask(c.ReadLoad(namespace=queue_ref.namespace, queue=queue_ref.queue))
             name = str(queue_ref) if queue_ref in self._named else OTHER
