@@ -34,7 +34,7 @@ class BucketRetries:
         self._own = own
         self._rng = rng
         self._check_owned = check_owned
-        self._errors = (StoreUnavailable, *errors)
+        self._errors: tuple[type[Exception], ...] = (StoreUnavailable, *errors)
         self._outage_max_s = math.inf
         self._stop_at: float | None = None
         self._limits: set[asyncio.Timeout] = set()  # of the transfers under way
