@@ -33,7 +33,10 @@ _POINTER = re.compile(_OPENING + rb" ([1-9][0-9]{0,9}) ([0-9a-f]{64}) ([0-9a-f]{
 
 @strict_dataclass
 class ObjectName:
-    """An object with a value that is too large for the store. Its path in the bucket is `NAMESPACE/DIGEST`."""
+    """An object with a value that is too large for the store. Its path in the bucket is `NAMESPACE/DIGEST`.
+
+    `digest`: that of its pointer, from the reference to it.
+    """
 
     namespace: Namespace
     digest: str
