@@ -15,9 +15,12 @@ SELECT * FROM own.reports WHERE head = :head AND number IN (
 ) ORDER BY number LIMIT :limit;
 
 -- name: hung_notes
--- `is_current` in `kernel/store/hung_steps.py` has the same rule. CROSS JOIN makes SQLite begin with the notes
+-- `is_current` in `kernel/store/hung_steps.py` has the same rule. Outdated notes stay until retention, so only the
+-- newest are read. CROSS JOIN makes SQLite begin with them
 SELECT heads.*, blobs.bytes AS hung_note FROM own.blobs CROSS JOIN own.heads
- WHERE blobs.ref = 'loom/hung' AND heads.head = blobs.head AND heads.namespace BETWEEN :first AND :last
+ WHERE blobs.ref = 'loom/hung' AND blobs.head IN (
+    SELECT head FROM own.blobs WHERE ref = 'loom/hung' AND head > 0 ORDER BY head DESC LIMIT :searched
+   ) AND heads.head = blobs.head AND heads.namespace BETWEEN :first AND :last
    AND heads.status IN ('pending', 'running', 'parked')
    AND (heads.token = blobs.fence OR (heads.token = blobs.fence + 1 AND heads.status = 'running' AND heads.owner IS NULL))
  ORDER BY blobs.head LIMIT :limit;

@@ -31,6 +31,8 @@ from loom_event_store.storage.schedules import SqlScheduleView
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
 
+HUNG_NOTES_SEARCHED = 10_000  # those of the newest executions
+
 T = TypeVar("T")
 From = Callable[[Row], T]
 
@@ -294,7 +296,7 @@ class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
         return self._all("last_reports", rows.report_from, head=head, fence=int(fence), limit=limit)
 
     def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
-        wanted = {**range_of(namespace), "limit": limit}
+        wanted = {**range_of(namespace), "searched": HUNG_NOTES_SEARCHED, "limit": limit}
         return self._all("hung_notes", lambda row: (rows.head_from(row), bytes(row["hung_note"])), **wanted)
 
     def count_reports(self, head: int) -> int:

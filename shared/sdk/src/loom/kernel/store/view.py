@@ -288,7 +288,7 @@ class View(FlowControlView, Protocol):
         """Return approvals that are open at `now`, with None of all. Their `show` and `schema` may be left out."""
 
     def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
-        """Return any `limit` heads whose note about hung steps is current, each with that note."""
+        """Return up to `limit` heads with a current note about hung steps, and that note. Old ones may be missing."""
 
     def held_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return heads parked for a turn at a rate, in descending order of namespace and `wake_at`."""
