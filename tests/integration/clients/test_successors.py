@@ -66,6 +66,9 @@ async def test_a_wait_for_a_replacement_outlasts_the_cleanup(http):
             await asyncio.sleep(0.01)
     loser, winner = [await http.post("/workflows/gate", params=params, json=[name]) for name in ("loser", "winner")]
     waiting = asyncio.create_task(follow(http, winner))
+    name = f"a~{winner.headers['Location'].rpartition('=')[2]}"
+    for id, words in (("a", "gives its id to"), (name, "that it replaces")):
+        assert words in (await http.get(f"{url_of(http)}/console/executions/default/{id}")).text
 
     for name in ("clean", "go"):
         await http.post(f"/executions/a/send/{name}", json=1)

@@ -222,6 +222,18 @@ async def test_without_a_tombstone_the_commands_say_which_execution_they_show(sh
         assert which in (await shell(*words, "a")).err
 
 
+async def test_an_archived_run_is_found_after_a_successor_has_taken_its_id(shell):
+    """The archive has it under the name that it had then."""
+    await shell.finish(order, 1)
+    first = await loom.Client(shell.store).get("a")
+    result = (await shell("result", "a")).out
+    await shell.archive()
+
+    await shell("start", "order", "2", "--id", "a", "--if-exists", "again")
+
+    assert (await shell("result", f"a~{int(first.incarnation)}")).out == result != ""
+
+
 async def test_show_counts_the_unread_messages_in_the_archive(shell):
     """I16."""
     await shell("start", "order", "1", "--id", "a")
