@@ -29,7 +29,8 @@ def a_repeat_makes_no_second_run(trial: Trial) -> Iterator[str]:
 def messages_pass_from_run_to_run(trial: Trial) -> Iterator[str]:
     """Each message with `again` is read once and in order, or still waits in the last run, which says so."""
     sent = list(dict.fromkeys(each.key for each in trial.ledger.select(Asked) if each.chain is None))
-    logs = [event for run in list_errands(trial.ledger) for event in run.events]
+    runs = (run for run in list_errands(trial.ledger) if run.head.rerun_as is None)  # a rerun has a copy of the log
+    logs = [event for run in runs for event in run.events]
     receipts = sorted((each for each in logs if each.kind == EventKind.MESSAGE_CONSUMED), key=lambda e: e.recorded_at)
     read = [each.payload.parse()["message_id"] for each in receipts]
     if read != sent[: len(read)] or len(sent) - len(read) != trial.reports.waiting_errands:
