@@ -87,7 +87,7 @@ CALLS = {
 async def connection(postgres: Postgres) -> AsyncIterator[asyncpg.Connection]:
     """Connect to an empty database in which nothing makes the connection plan its statements again."""
     async with migrated_database(postgres) as database:
-        connection = await asyncpg.connect(database.owner)
+        connection = await asyncpg.connect(database.owner, server_settings={"jit": "off"})  # as the services have it
         for table in TABLES:
             await connection.execute(f"ALTER TABLE event_store.{table} SET (autovacuum_enabled = false)")
         yield connection
