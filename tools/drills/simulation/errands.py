@@ -6,6 +6,7 @@ import asyncio
 from contextlib import suppress
 from dataclasses import dataclass
 from random import Random
+from typing import Any
 
 import loom
 from loom.errors import Refused
@@ -14,6 +15,7 @@ from tools.drills.simulation.ledger import ERRAND, Entry, Ledger, Run
 from tools.drills.simulation.stories import Errand
 
 CUSTOMER = "customer"
+BEGAN = "began "
 SHARE = 0.15  # of the stories
 PATIENCE_S = 2_000  # for the last run, beyond every pause and outage of a story
 
@@ -24,6 +26,7 @@ class Asked(Entry):
 
     key: str
     chain: int | None = None
+    is_debounced: bool = False
 
 
 @loom.step
@@ -33,8 +36,13 @@ async def run_errand() -> None:
 
 
 @loom.workflow(name=ERRAND)
-async def errand(ctx: loom.Context, reads: int, end: str) -> None:
-    """Read up to so many messages, and then complete, fail or continue. A cancel has a cleanup."""
+async def errand(ctx: loom.Context, reads: int, end: str, key: str = "") -> None:
+    """Read up to so many messages, and then complete, fail or continue. A cancel has a cleanup.
+
+    `key`: that of the debounced start whose arguments these are.
+    """
+    if key:
+        ctx.emit(BEGAN + key)
     try:
         with suppress(loom.MessageTimeout):
             for _ in range(reads):
@@ -51,10 +59,14 @@ async def errand(ctx: loom.Context, reads: int, end: str) -> None:
 
 def draw_errands(seed: int) -> tuple[Errand, ...]:
     """Return the customer's calls in the story of this seed."""
-    rng = Random(f"errands {seed}")
+    plain = _draw_calls(Random(f"errands {seed}"), ["send"] * 5 + ["again", "again", "replace", "replace"])
+    return plain or _draw_calls(Random(f"debounce {seed}"), ["debounce"] * 10 + ["send", "again", "replace"])
+
+
+def _draw_calls(rng: Random, starts: list[Any]) -> tuple[Errand, ...]:
     return tuple(
         Errand(
-            call=rng.choice(["send"] * 5 + ["again", "again", "replace", "replace", "cancel", "terminate"]),
+            call=rng.choice([*starts, "cancel", "terminate"]),
             reads=rng.choice((0, 1, 1, 3)),
             end=rng.choice(("complete", "complete", "complete", "fail", "continue")),
             repeat_after=rng.choice((0, 0, 5, 60)),
@@ -97,6 +109,10 @@ async def _make_call(action: Errand, key: str, client: loom.Client, ledger: Ledg
         case "again" | "replace":
             execution = await client.start(errand.options(id=CUSTOMER, key=key, if_exists=action.call), *arguments)
             ledger.add(Asked(key=key, chain=execution.chain))
+        case "debounce":
+            debounced = errand.options(id=CUSTOMER, key=key, debounce=2, debounce_max=4)
+            execution = await client.start(debounced, *arguments, key)
+            ledger.add(Asked(key=key, chain=execution.chain, is_debounced=True))
         case "cancel":
             await client.cancel(CUSTOMER)
         case "terminate":

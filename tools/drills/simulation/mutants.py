@@ -22,6 +22,7 @@ from loom.kernel.store.change import Change
 from loom.worker.approvals import Approvals
 from loom.worker.driving.undos import Undos
 from loom.worker.effects.cancels import Cancels
+from loom.worker.running import owned_log
 from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.receipts import Receipts
 from loom_timers.sweep import OverdueParks
@@ -142,6 +143,9 @@ MUTANTS = {
     ),
     "message forgotten with its run": Mutant(
         "messages_pass_from_run_to_run", 60, patch_function("recall_message", no_op, messages)
+    ),
+    "first start that counts": Mutant(
+        "the_last_debounced_start_counts", 9, patch_function("merge_starts", list, owned_log)
     ),
     "rerun that needs no slot": Mutant(
         "limits_hold", 38, _change_result(slots, "place_run", lambda head: replace(head, shares_slot=True))

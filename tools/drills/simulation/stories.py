@@ -167,7 +167,7 @@ class KillServices(Action):
 class Errand(Action):
     """A call for the one id that runs use one after another. `reads` and `end`: what a run that it starts does."""
 
-    call: Literal["send", "again", "replace", "cancel", "terminate"] = "send"
+    call: Literal["send", "again", "replace", "debounce", "cancel", "terminate"] = "send"
     reads: int = 1
     end: Literal["complete", "fail", "continue"] = "complete"
     repeat_after: int = 0

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from loom.kernel.model.events import EventKind
-from tools.drills.simulation.errands import Asked, list_errands
+from loom.kernel.model.heads import Status
+from tools.drills.simulation.errands import BEGAN, Asked, list_errands
 from tools.drills.simulation.ledger import ERRAND, Claimed
 from tools.drills.simulation.trials import Trial
 
@@ -37,4 +38,15 @@ def messages_pass_from_run_to_run(trial: Trial) -> Iterator[str]:
         yield f"{sent} were sent, {read} were read, and {trial.reports.waiting_errands} are reported"
 
 
-LAWS = (one_run_at_a_time, a_repeat_makes_no_second_run, messages_pass_from_run_to_run)
+def the_last_debounced_start_counts(trial: Trial) -> Iterator[str]:
+    """A run has the arguments of the last debounced start that has got it. Unless it is cancelled, it begins."""
+    firsts = {each.key: each.chain for each in trial.ledger.select(Asked) if each.is_debounced}
+    last_keys = {chain: key for key, chain in firsts.items()}
+    for run in list_errands(trial.ledger):
+        began = [event.kind.removeprefix(BEGAN) for event in run.events if event.kind.startswith(BEGAN)]
+        wanted = last_keys.get(run.head.incarnation)
+        if wanted and began != [wanted] and (began or run.head.final_status is not Status.CANCELLED):
+            yield f"the last start of {run.id} was {wanted}, but it began with {began}"
+
+
+LAWS = (one_run_at_a_time, a_repeat_makes_no_second_run, messages_pass_from_run_to_run, the_last_debounced_start_counts)
