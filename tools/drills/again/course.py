@@ -23,7 +23,7 @@ from tools.drills.asks.faults import Faults
 SENDERS = 8
 BURST_MAX = 10
 REPEATED = 0.05  # the share of messages after which an earlier one is sent again
-SETTLE_S = 600
+SETTLE_S = 3_600
 NEEDED = (
     "workers killed",
     "runs that lost a worker",

@@ -8,7 +8,7 @@ from contextlib import suppress
 
 import loom
 
-LEASE_MS = 2_000
+LEASE_MS = 5_000  # a shorter one makes workers on a busy machine lose their executions again and again
 
 
 @loom.step

@@ -111,6 +111,8 @@ def start(scenario: Scenario) -> Iterator[Any]:
     yield _new_start(scenario, "new")
     for how in ("again", "replace") if scenario.uses_id_again else ():
         yield _new_start(scenario, scenario.it.ref.execution_id, if_exists=how)
+    if scenario.uses_id_again:
+        yield _new_start(scenario, scenario.it.ref.execution_id, if_exists="again", debounce_ms=0)
 
 
 @_offer

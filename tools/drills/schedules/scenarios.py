@@ -483,6 +483,11 @@ def waiting_replacement(scenario: Scenario) -> None:
     scenario.do(c.Start(**scenario.it.at, batch_id="replace", workflow="w", queue="default", if_exists="replace"))
 
 
+def debounced_execution(scenario: Scenario) -> None:
+    """Start a debounced execution whose wait is over, so that a claim races further starts."""
+    scenario.put(it=scenario.start("a", if_exists="again", debounce_ms=0)).uses_id_again = True
+
+
 def failed_with_waiting_message(scenario: Scenario) -> None:
     """Fail an execution whose message then waits for the next start or a rerun."""
     message_for_next_run(scenario)
@@ -490,7 +495,7 @@ def failed_with_waiting_message(scenario: Scenario) -> None:
 
 
 AGAIN = c.StartIfAbsent(workflow="w", queue="default", if_exists="again")
-SUCCEEDED = (first_run, message_for_next_run, waiting_replacement, failed_with_waiting_message)
+SUCCEEDED = (first_run, message_for_next_run, waiting_replacement, failed_with_waiting_message, debounced_execution)
 """Scenarios in which an end or a start gives the id to another chain."""
 
 

@@ -39,7 +39,8 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--if-exists",
         choices=("raise", "return", "again", "replace"),
-        help="what to do if the ID is taken (default: raise, or again with --debounce)",
+        default="raise",
+        help="what to do if the ID is taken (default: raise)",
     )
     parser.add_argument("--recreate", action="store_true", help="use the ID of a deleted execution again")
     parser.add_argument("--delay", type=duration, metavar="DURATION", help="wait this long before the first run")
@@ -75,7 +76,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
             queue=args.queue,
             input=input.json,
             types=input.types,
-            if_exists=args.if_exists or ("raise" if args.debounce is None else "again"),
+            if_exists="again" if args.debounce is not None and args.if_exists == "raise" else args.if_exists,
             recreate=args.recreate,
             delay_ms=args.delay,
             timeout_ms=args.timeout,
@@ -120,6 +121,8 @@ The command prints the execution's ID.
 
 If the ID is taken, --if-exists raise fails, and return takes that execution. again starts a new run if the last one has
 ended, and otherwise takes the open one. replace cancels the open one, and the new run begins after its cleanup.
+
+With --debounce, raise becomes again. Many starts in a row then lead to one run, with the arguments of the last.
 
 --timeout limits the execution, not the time that --wait waits. An execution that exceeds it is cancelled, and --wait
 exits with code 4. To limit the time you wait, use `loom result ID --timeout`.
