@@ -60,7 +60,7 @@ async def errand(ctx: loom.Context, reads: int, end: str, key: str = "") -> None
 def draw_errands(seed: int) -> tuple[Errand, ...]:
     """Return the customer's calls in the story of this seed."""
     plain = _draw_calls(Random(f"errands {seed}"), ["send"] * 5 + ["again", "again", "replace", "replace"])
-    return plain or _draw_calls(Random(f"debounce {seed}"), ["debounce"] * 10 + ["send", "again", "replace"])
+    return plain or _draw_calls(Random(f"debounce 60 {seed}"), ["debounce"] * 10 + ["send", "again", "replace"])
 
 
 def _draw_calls(rng: Random, starts: list[Any]) -> tuple[Errand, ...]:

@@ -145,7 +145,7 @@ MUTANTS = {
         "messages_pass_from_run_to_run", 60, patch_function("recall_message", no_op, messages)
     ),
     "first start that counts": Mutant(
-        "the_last_debounced_start_counts", 9, patch_function("merge_starts", list, owned_log)
+        "the_last_debounced_start_counts", 16, patch_function("merge_starts", list, owned_log)
     ),
     "rerun that needs no slot": Mutant(
         "limits_hold", 38, _change_result(slots, "place_run", lambda head: replace(head, shares_slot=True))
