@@ -36,7 +36,13 @@ MUTANTS = {
     "report is no sign": (Pulse, "beat", no_op, beats.test_signs_of_life_keep_an_attempt_going, "report"),
     "late checkpoint": (Attempts, "_supersede", no_op, WAKES),
     "late report": (Reporter, "finish", do_nothing, WAKES),
-    "no note": (HungNote, "write", do_nothing, beats.test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended, 3),
+    "no note": (
+        HungNote,
+        "write",
+        do_nothing,
+        beats.test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended,
+        3,
+    ),
     "stuck worker": (
         Worker,
         "_release_runs",

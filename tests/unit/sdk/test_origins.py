@@ -118,6 +118,7 @@ def test_a_handled_failure_of_a_child_needs_nobody():
         (["C:\\shop\\orders.py", "C:\\Python\\Lib\\json\\decoder.py"], "orders.py"),
         (["/v/lib/python3.12/site-packages/shop/a.py", "/v/lib/python3.12/site-packages/httpx/b.py"], "a.py"),
         (["/v/lib/python3.12/site-packages/loom/worker/steps.py", "/srv/loom/orders.py"], "orders.py"),
+        (["/srv/ledger.py", "/v/site-packages/asyncpg/connection.py", "asyncpg/protocol/protocol.pyx"], "ledger.py"),
         (["/src/loom/worker/steps.py", "/src/loom/hooks.py", "/v/site-packages/shop/a.py"], "a.py"),
         (["/v/site-packages/loom/worker/steps.py", "/srv/loom/agents/a.py", "/srv/loom/hooks.py"], "hooks.py"),
         (["/v/site-packages/loom/agents/openai.py", "/v/site-packages/agents/run.py", "/srv/tools.py"], "tools.py"),

@@ -298,7 +298,8 @@ async def test_the_options_of_a_call_apply(env):
     [
         (lambda: train.options(rate=loom.Rate("gpu", 1, key=str))("a"), "set it in the @loom.step of train"),
         (lambda: train("a", speed=1), "unexpected keyword argument 'speed'"),
-        (lambda: train("a", "long"), "the argument takes|validation error"),
+        (lambda: train("a", "long"), "the argument takes of step train doesn't fit"),
+        (lambda: train.options(timeout="2s")("a"), "'2s' is not a duration: pass a number of seconds"),
     ],
 )
 @virtually

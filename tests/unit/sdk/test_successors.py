@@ -7,6 +7,8 @@ import pytest
 
 import loom
 from loom.errors import ExecutionFailed, IllegalTransition
+from loom.kernel.calls import Reason
+from loom.kernel.text.commands import Commands
 from tests.fixtures.sdk.virtually import virtually
 from tests.unit.sdk.test_worker_missed_messages import watch
 
@@ -152,6 +154,11 @@ async def test_a_fork_of_a_run_with_a_successor_repeats_no_step(env):
     DONE.append("mended")
     name = f"l~{first.incarnation}"
     assert "fork" in (await env.client.why(name)).next
+    remedies = Commands().list_remedies(await env.client.get(name), Reason(code="failed", after="refund"), "default")
+    assert [line.removeprefix(f"loom rerun '{name}' ") for line in remedies] == [
+        "--undone STEP --as NEW_ID",
+        "--as NEW_ID",
+    ]
 
     await env.client.rerun(name, new_id="copy")
 

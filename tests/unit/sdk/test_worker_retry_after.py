@@ -71,7 +71,7 @@ def test_the_longest_pause_of_a_task_group_counts():
 def test_the_error_can_come_from_another_process():
     error = pickle.loads(pickle.dumps(RetryAfter("30", "quota")))
 
-    assert (error.when, str(error), str(RetryAfter(30))) == ("30", "quota", "try again after 30")
+    assert (error.when, str(error), str(RetryAfter(30))) == ("30", "quota", "try again after 30 s")
 
 
 @virtually
@@ -83,7 +83,7 @@ async def test_a_long_pause_parks_and_why_explains_it(env):
 
     why = await env.client.why("w")
 
-    assert "w waits to retry its step 0/call/0, after attempt 1: RetryAfter: try again after 7200." in why.sentence
+    assert "w waits to retry its step 0/call/0, after attempt 1: RetryAfter: try again after 7200 s." in why.sentence
     assert await execution.result() == 2
     assert gaps(times) == [7200]
 

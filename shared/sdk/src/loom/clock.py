@@ -77,4 +77,7 @@ def ms_left(duration: Duration | None) -> int | None:
 
 
 def _seconds_of(duration: Duration) -> float:
-    return duration.total_seconds() if isinstance(duration, timedelta) else float(duration)
+    try:
+        return duration.total_seconds() if isinstance(duration, timedelta) else float(duration)
+    except ValueError:
+        raise ValueError(f"{duration!r:.40} is not a duration: pass a number of seconds or a timedelta") from None

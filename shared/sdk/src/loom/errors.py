@@ -252,7 +252,10 @@ class RetryAfter(WorkflowError):
         self.message = message
 
     def __str__(self) -> str:
-        return self.message or ("try again later" if self.when is None else f"try again after {self.when!s:.100}")
+        if self.message or self.when is None:
+            return self.message or "try again later"
+        when = f"{self.when!s:.100}"
+        return f"try again after {when}{' s' if when.replace('.', '', 1).isdecimal() else ''}"
 
 
 class MessageTimeout(WorkflowError):

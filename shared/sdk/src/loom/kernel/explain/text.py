@@ -228,7 +228,7 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "failed" if head.is_rerunnable:
             return "You can run it again from the step that failed. The command shows a preview first."
         case "failed" if head.successor is not None and head.queue is not None:
-            return f"A later run has the id {chain_id(head.ref)}. You can fork this one under a new id."
+            return f"A later run has the id {chain_id(head.ref)}. To finish this one, fork it under a new id."
         case "replacement":
             return f"It begins when {chain_id(head.ref)} has ended."
         case "hung":

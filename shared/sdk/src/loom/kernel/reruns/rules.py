@@ -83,7 +83,8 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
     _check_rerunnable(old, call, tx)
     if call.new_id is None and (waiting := locate_replacement(view, old)):
         raise IllegalTransition(
-            f"{waiting.execution_id} waits to replace {old.execution_id}: cancel it first, or end the cleanup",
+            f"{waiting.execution_id} waits to replace {old.execution_id}, so that can't be rerun: resume or terminate "
+            f"{old.execution_id}, fork it with `--as NEW_ID`, or cancel the waiting run to drop its start",
             execution_id=old.execution_id,
             state=old.display_status,
         )
@@ -161,7 +162,7 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
     if route := read_route(head.parent_key):
         return f"only runs the step {route.command} of its parent: rerun the parent"
     if head.is_renamed and head.ended and not is_fork:
-        return f"has a successor, which has the id {chain_id(head.ref)} now: fork it under a new id"
+        return f"has a successor, which has the id {chain_id(head.ref)} now: fork it, with `--as NEW_ID`"
     if head.status not in EDGE_STATUS and head.display_status != "blocked":
         return f"is {head.display_status}: wait until it has ended, or cancel it"
     if head.unknown_tail:

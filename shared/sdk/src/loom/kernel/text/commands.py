@@ -43,7 +43,7 @@ class Commands:
             return [commands.format("resume", id, **{answer: reason.key}) for answer in ("keep", "repeat")]
         plain = self.format_remedy(execution, reason, queue)
         if plain and isinstance(execution, Head) and isinstance(reason, Reason) and reason.after:
-            return [commands.format("rerun", id, undone="STEP", with_parent=execution.parent_key is not None), plain]
+            return [commands.format("rerun", id, undone="STEP", **_choose_rerun(execution)), plain]
         return [plain] if plain else []
 
     def format_remedy(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> str | None:
@@ -61,8 +61,8 @@ class Commands:
                 return commands.format("limit", "set", queue, reason.key, **{reason.code.removesuffix("-limit"): "N"})
             case "blocked":
                 return commands.format("resume", execution.execution_id)
-            case "failed" if isinstance(execution, Head) and execution.is_rerunnable:
-                return commands.format("rerun", execution.execution_id, with_parent=execution.parent_key is not None)
+            case "failed" if isinstance(execution, Head) and (options := _choose_rerun(execution)):
+                return commands.format("rerun", execution.execution_id, **options)
             case "failed" if execution.execution_id.endswith(f"~{int(execution.incarnation)}"):
                 return None  # a later run has its id
             case "failed" if isinstance(reason, Need):
@@ -94,6 +94,13 @@ class Commands:
         check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
         lines = commands.format("why", first.execution_id), *self.list_remedies(first, need, need.queue), check
         return tuple(filter(None, lines))
+
+
+def _choose_rerun(failed: Head) -> dict[str, Option]:
+    """Return the options of the command that runs this execution again, or none if it can't."""
+    if failed.is_rerunnable:
+        return {"with_parent": failed.parent_key is not None}
+    return {"as": "NEW_ID"} if failed.successor is not None and failed.queue is not None else {}
 
 
 def list_words(*arguments: str, **options: Option) -> tuple[str, ...]:

@@ -11,7 +11,9 @@ _FRAME = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?
 _IN_LOOM = re.compile(r"(.*/loom/)(?:(?:worker|client|kernel)/|agents/(?:pydantic_ai|openai)\w*\.py$)")
 """Files that show in which folder Loom is. A folder of the user's may have the same name."""
 
-_NOT_OWN = re.compile(r"^<frozen |/pydantic/|-packages/loom/|/(python3\.\d+t?|Lib)/(?!\w+-packages)")
+_NOT_OWN = re.compile(r"^<frozen |/pydantic/|-packages/loom/|/(python3\.\d+t?|Lib)/(?!\w+-packages)|\.(pyx|pxi|pxd)$")
+"""Frames of Cython, as in asyncpg, have a relative path, which doesn't show that they are installed."""
+
 _INSTALLED = re.compile(r"/(site|dist)-packages/")
 
 

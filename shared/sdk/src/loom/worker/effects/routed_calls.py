@@ -64,7 +64,11 @@ def unpack_arguments(call: Form, step: Step[..., Any, Any], converter: Converter
     def unpack(place: int | str, form: Any, types: Any = None) -> Any:
         subject = f"the argument {names[place]} of step {step.name}"
         note = None if types is None else RawJson.of(types)
-        return converter.unpack(form, note, read_annotation(step.plain, names[place]), subject)
+        try:
+            return converter.unpack(form, note, read_annotation(step.plain, names[place]), subject)
+        except ValueError as error:
+            error.add_note(f"{subject} doesn't fit its annotation:")
+            raise
 
     args = tuple(unpack(index, *packed) for index, packed in enumerate(call["args"]))
     return args, {name: unpack(name, *packed) for name, packed in call["kwargs"].items()}
