@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+import threading
 
 import pytest
 
@@ -9,6 +10,7 @@ import loom
 from loom.errors import ExecutionFailed, IllegalTransition
 from loom.kernel.calls import Reason
 from loom.kernel.text.commands import Commands
+from loom.worker.driving.attempts import Attempts
 from tests.fixtures.sdk.virtually import virtually
 from tests.unit.sdk.test_worker_missed_messages import watch
 
@@ -78,6 +80,43 @@ async def test_each_handle_gets_the_result_of_its_own_run(env):
     assert await env.client.result(f"r~{first.incarnation}") == 1
     with pytest.raises(IllegalTransition):
         await first.cancel()
+
+
+@pytest.mark.parametrize(
+    ("first", "timeout", "second"),
+    [({}, None, {"if_exists": "replace"}), ({"if_exists": "again"}, 1, {"debounce": 0})],
+)
+@virtually
+async def test_a_successor_does_not_overtake_a_thread(env, first, timeout, second):
+    """A cancel or a timeout ends the attempt. The test holds its thread until nothing else can happen."""
+    attempts, held, written = [], threading.Event(), threading.Event()
+
+    @loom.step(timeout=timeout, retry=None)
+    def write_slowly():
+        attempts.append(loom.this_step())
+        held.wait(60)
+        DONE.append("old")
+        written.set()
+
+    @loom.workflow
+    async def write(ctx: loom.Context, is_old: bool = False) -> None:
+        await (write_slowly() if is_old else do("new"))
+
+    async def until(holds):
+        while not holds():  # noqa: ASYNC110 - a thread changes it
+            await asyncio.sleep(0.01)
+
+    env.work(write)
+    await env.client.start(write.options(id="w", **first), True)
+    await until(lambda: attempts)
+    successor = await env.client.start(write.options(id="w", **second))
+    await until(lambda: attempts[0].ending)
+    await asyncio.sleep(30)
+    held.set()
+    written.wait(60)
+
+    await successor.result()
+    assert DONE == ["old", "new"]
 
 
 @virtually
@@ -170,3 +209,10 @@ async def test_a_fork_of_a_run_with_a_successor_repeats_no_step(env):
 async def test_a_message_cannot_replace(env):
     with pytest.raises(TypeError, match='use "again"'):
         await env.client.send("c", "item", start=handle_one.options(if_exists="replace"))
+
+
+def test_a_run_that_ends_without_its_threads_is_noticed(monkeypatch):
+    monkeypatch.setattr(Attempts, "has_outlived", False)
+
+    with pytest.raises(AssertionError):
+        test_a_successor_does_not_overtake_a_thread(first={"if_exists": "again"}, timeout=1, second={"debounce": 0})

@@ -121,7 +121,12 @@ async def _apply(store: EventStore, plan: CancelPlan, args: Namespace, output: O
     rows = (*report.failed.items(), *report.left.items())[:SHOWN_MAX]
     if rows or output.json:
         output.result(report, TableBlock(("execution", "wasn't cancelled because"), rows))
-    output.note(f"{len(report.cancelled):,} of {total:,} executions are cancelled; their workflows may still clean up")
+    if report.cancelled:
+        output.note(f"{len(report.cancelled):,} of {total:,} executions are cancelled, and may still clean up")
+    else:
+        output.note(
+            "this has cancelled nothing" if total else f"no open execution matches in namespace {plan.namespace}"
+        )
     return Exit.FAILED if report.failed else Exit.COMPLETED
 
 

@@ -10,6 +10,7 @@ from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.model.times import LAST
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.digests import digest_of
 from loom.kernel.store.view import View
@@ -29,6 +30,8 @@ def check_debounce(call: c.Start, *, has_id: bool = True) -> None:
         raise Invalid(f"a debounced start can't have if_exists {call.if_exists}: use again")
     elif call.delay_ms is not None:
         raise Invalid("a debounced start can't have a delay, because the debounce sets its beginning: leave it out")
+    elif call.timeout_ms is not None and call.timeout_ms <= min(call.debounce_ms, call.debounce_max_ms or LAST):
+        raise Invalid("the timeout would pass before the debounced run begins: make it longer than the debounce")
     elif call.queue is None:
         raise Invalid("a debounced start needs a queue, because only a worker's claim ends its wait: set one")
 

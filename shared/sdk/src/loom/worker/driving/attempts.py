@@ -160,6 +160,11 @@ class Attempts:
         """True while a step runs that is cancelled, or began before a cancel request. A thread can't be stopped."""
         return bool(self._leaving or (self._unwanted and any(not running.has_left for running in self._unwanted)))
 
+    @property
+    def has_outlived(self) -> bool:
+        """True while the function of an attempt that has ended still runs."""
+        return any(not running.has_left for running in self.outlived)
+
     def launch(self, command: Command, turn: Turn | None = None) -> None:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
         assert isinstance(command.request, RunStep)
@@ -359,7 +364,7 @@ class Attempts:
         self._put_back(running)
         if running.is_silent:
             self._seat.places.remove_hung(running)
-        if was_awaited or running.is_silent:
+        if was_awaited or running.is_silent or running in self.outlived:
             self._wake.set()
 
     def _put_back(self, running: RunningAttempt) -> None:

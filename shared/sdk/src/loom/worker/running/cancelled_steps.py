@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.model.heads import Head
 from loom.worker.driving.attempts import Attempts
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.running.owned_log import OwnedLog
@@ -41,10 +42,21 @@ class CancelledSteps:
             self._attempts.end_spared()
         return left_ms
 
+    async def choose_end_time(self) -> Instant:
+        """Return until when the end of the run waits for them. It only does if runs use its id one after another."""
+        if not self._attempts.has_outlived or not (await self._read_head()).is_serial:
+            return Instant(0)
+        if self._instance.seen_cancel_seq is None:
+            return Instant(self._now() + WAIT_MAX_MS)
+        return await self._choose_cleanup_time()
+
+    async def _read_head(self) -> Head:
+        own = self._log.credential
+        return await self._log.ask(c.ReadHead(namespace=own.namespace, execution_id=own.execution_id))
+
     async def _choose_cleanup_time(self) -> Instant:
         """Leave half of the time until the cancel deadline for the cleanup, even if a step doesn't end."""
-        own = self._log.credential
-        head = await self._log.ask(c.ReadHead(namespace=own.namespace, execution_id=own.execution_id))
+        head = await self._read_head()
         if head.cancel_deadline != self._cancel_deadline:
             self._cancel_deadline = head.cancel_deadline
             self._clean_up_at = Instant((self._now() + (head.cancel_deadline or self._now())) // 2)

@@ -789,6 +789,8 @@ class Run:
             await self._give_up(self._receipts.steps, also_running=True)
         if self._undo(is_due=not has_succeeded):
             return None
+        if self._attempts.outlived:
+            await self._await_outlived()
         if self._instance.step_end is not None:
             terminal = pass_on_end(self._instance.step_end, terminal)
         return await (self._end(terminal) if continuation is None else self._continue(continuation))
@@ -806,6 +808,17 @@ class Run:
         await self._finish_steps("cancel", Instant(self._now() + self._runtime.drain_ms))
         if held := ", ".join(step.id for step in self._pauses):
             logger.warning("%s ends without the steps that a rate still holds: %s; await them", self._own, held)
+
+    async def _await_outlived(self) -> None:
+        """Wait for threads that outlive their attempts, if the next run of the id could otherwise overtake them."""
+        until = await self._cancelled_steps.choose_end_time()
+        while self._attempts.has_outlived and (left_ms := until - self._now()) > 0:
+            self._log.wake.clear()
+            self._log.check_owned()
+            if self._stopping:
+                left_ms = min(left_ms, self._runtime.drain_ms)
+                until = Instant(self._now() + left_ms)
+            await self._wait_until(left_ms / 1000)
 
     def _undo(self, *, is_due: bool) -> bool:
         """Begin the undos, or the next one. Return False if none is left."""
