@@ -180,6 +180,7 @@ def test_every_sql_statement_is_used_and_complete(database: str):
     used = set(re.findall(r'"([a-z_]+)"', "".join(texts)))
     derived = {f"due_{about}" for about in ("overdue", "cancels", "deadlines", "closes")}
     derived |= {f"listed_by_{index}" for index in ("status", "workflow", "parent", "group", "blocked", "rerun_of")}
+    derived |= {f"make_{what}_with_tags" for what in ("starts", "children")}
     derived |= {f"remove_{table}" for table in used} | {f"numbers_in_{lane}" for lane in get_args(c.AuditLane)}
 
     statements = {"sqlite": STATEMENTS, "postgres": POSTGRES}[database]
@@ -199,6 +200,9 @@ SCANNED = {
     "oldest_unclaimed": ("oldest",),
     "unheld": ("plain", "laned"),
     "backlogs": ("found",),
+    "count_queued": ("due",),  # rows that another step has found, up to a limit
+    "unheld_groups": ("due", "changed"),  # the same
+    "count_waiting": ("fronts",),  # a row per track of the given groups
     "count_heads_between": ("found",),
     "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day
     **dict.fromkeys(("tally_cursor", "move_tally_cursor", "add_tally"), ("tally_cursor",)),  # one row

@@ -313,7 +313,7 @@ async def test_a_mutant_that_lets_such_a_call_through_is_noticed(shop, caplog, m
     if mutant == "strict only warns":
         monkeypatch.setattr(Shop, "strict", shop.outbox)
     else:
-        monkeypatch.setattr(drivers, "_has_begun", lambda connection: True)
+        monkeypatch.setattr(drivers, "has_begun", lambda connection: True)
 
     with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):
         await test_a_call_outside_a_transaction_is_refused_or_logged(shop, caplog, outside_psycopg, is_async=False)

@@ -2726,6 +2726,7 @@ CREATE FUNCTION event_store.start_tagged_children_v1(p_calls event_store.tagged_
     SET enable_seqscan TO 'off'
     AS $$
 BEGIN
+    PERFORM check_isolation();
     IF replay_rules() < 7 THEN
         RETURN;
     END IF;
@@ -2744,6 +2745,7 @@ CREATE FUNCTION event_store.start_tagged_v1(p_calls event_store.tagged_start_v1[
     SET enable_seqscan TO 'off'
     AS $$
 BEGIN
+    PERFORM check_isolation();
     IF replay_rules() < 7 THEN
         RETURN;
     END IF;
@@ -3532,264 +3534,256 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 19, 'conformance', 'dump-717dfadfe947', 2469899611225740510, 2469899611225740510, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798374098761, NULL, NULL, NULL, NULL, NULL);
+	(1, 19, 'conformance', 'dump-44d720d8999c', 765265038767019481, 765265038767019481, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798376208205, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 8728746468088635634, true, 1, 'c417e2aa9f337857bbeb400d0aee3a08723f8a2fb4b5e9149c1d395635da8fcf', '{"port_version":12,"fold":{"last_seq":1},"digest":"c417e2aa9f337857bbeb400d0aee3a08723f8a2fb4b5e9149c1d395635da8fcf","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 2221929691105713913, true, 1, '3262629b3dfedbdf44ebd770d0d22c846e68cd6c6e45dd148eeabaf25edebd8c', '{"port_version":12,"fold":{"last_seq":1},"digest":"3262629b3dfedbdf44ebd770d0d22c846e68cd6c6e45dd148eeabaf25edebd8c","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(20, 1, 7818489998489946206, true, 2, '61d3175b190b06b3b3ee6a1493bb65a1843cd3a591df398ada49416098723756', '{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"61d3175b190b06b3b3ee6a1493bb65a1843cd3a591df398ada49416098723756","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798374098743,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 2359204904778145806, true, 1, '06986f387465455f728f8b900811b4b8d2e4325f9abca8ddf9825902b8c0d32c', '{"port_version":12,"fold":{"last_seq":1},"digest":"06986f387465455f728f8b900811b4b8d2e4325f9abca8ddf9825902b8c0d32c","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 3346135206625800834, true, 1, 'f97384ada15a347e870be38811d043cc9f8ae71f9c38dc5be125671afe0ea7fa', '{"port_version":12,"fold":{"last_seq":1},"digest":"f97384ada15a347e870be38811d043cc9f8ae71f9c38dc5be125671afe0ea7fa","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(20, 1, 15419172635851458, true, 2, '9b4e2da3248bece81fcb8c1e3ad20e60cbda6bf08d78b04de8ebe227dda3016c', '{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"9b4e2da3248bece81fcb8c1e3ad20e60cbda6bf08d78b04de8ebe227dda3016c","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798376208202,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 2850225605569959087, 'open', 'conformance', 'dump-ebd24b418576~cfitoqp25nxyfkjkwo4cehh4ldn', 5292285231997732679, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 2850225605569959087, 'done', 'conformance', 'dump-ebd24b418576~czwve77cvvc2jv5faeavxfmgcw7', 8978940437064891240, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 17, 2233595240452336186, 'kept', 'conformance', 'dump-a4c1abd0f421~cppd6deseuqowktctokao2q3k43', 404313803830171232, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 6383061771945498921, 'open', 'conformance', 'dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7', 5980697128002681124, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 6383061771945498921, 'done', 'conformance', 'dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu', 5259766533977040891, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 17, 5645809648911515572, 'kept', 'conformance', 'dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph', 7284491992431981263, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-24525aaa07fc', '4a2340c6101afa764856486e37b7d5fec4f149c5cfddc1ece391af6f50f290fe', NULL, 1798374007715, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d56ecbab591d', 'c69cf8dcb7963d1fc930719628f12d228f9461662ad15c8b332ffcc1cc1ac19a', NULL, 1798374013279, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-76d7e60d8992","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a7f4fa15e00a', 'ffd5973bdfa0c951df24f4e364a2df2c40f20e12ee02f1917569767da95864f3', NULL, 1798374019570, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-76d7e60d8992","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4da7ffca253d', 'b3374cdcadcc1ca3743b718f9e5fa337de5d23875b0e61852c0df2663d4d2e67', NULL, 1798374026281, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2beb7549a9ee', '30afc1583b5710df3e15d4655b44184d9f526aa17b53ddaf7ab7e55fe8707773', NULL, 1798374033438, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-427bf6dcd369', '598d03c70e3cafa20ff58022137bb0f1660b90e38614e4d823263079dfe4c9d3', NULL, 1798374036082, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ebd24b418576","incarnation":"2850225605569959087","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798374036208, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-ebd24b418576~czwve77cvvc2jv5faeavxfmgcw7","incarnation":"8978940437064891240"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-240239fb5e12', 'cc1e6c3af127e4acd348e4feaae0bc0c8bc286606a853d716b1d8dd41bcdfa07', NULL, 1798374036208, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ebd24b418576","incarnation":"2850225605569959087","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798374036307, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-ebd24b418576~cfitoqp25nxyfkjkwo4cehh4ldn","incarnation":"5292285231997732679"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-57a9229f22cb', '1902a6cfa8c5be452085b7003059d9d6f2598738bcca80e3db1abfb01ab4f6ba', NULL, 1798374036307, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-9e5061ee08e2', 'd706bd3728a8709a7dedd4a318ab81848207f63fc4e4993235d2e97286d955e0', NULL, 1798374036609, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d4bbe696095a', '7c69224b661214b342b853251a43d3c3ad7d67c637a0b37dfae372d5de1361d5', NULL, 1798374036724, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d225b4eedd05', '321babecf7689d78a423006615cf8b88f77a2bb0e6c902c8983cb271965d1138', NULL, 1798374036928, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-71f8af650404', 'd93a7a007777ff30a2f130add33af08cbc72b1f2ad00c71f7ad3837fcad79a4c', NULL, 1798374040330, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-19bfca089acd","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798374040607, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798374040607, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-725c1964c7e7', 'cfe15615079de9264c1e1ffb2468cc67ba42687c38f9dd48de57e464a7f27dfe', NULL, 1798374040798, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798377647628,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ededf1fdaac1', 'd24cc3ff01a9ca9d0d9411abeebf0a70d1337c807424f456910c177868061d85', NULL, 1798374047628, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798374047643, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798374047643, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-34e811d04c8a', '55caeb695c9859e66d42b423815ff63d59cc8f60ad05bc7a1ae6b7eec2841a6f', NULL, 1798374047767, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-cabb6b7ac243', 'e4112eddc39748984fff032820db36e54f551cce6b36731e0a1da08901083f27', NULL, 1798374052326, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a26c2e1c667c', '065b8a78083f7ba24529245e1b05faa24ef334c2d8772447a1cbddfcacbbb01a', NULL, 1798374052450, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d02ea23c6b09', 'f810dc6d43b403d05af0a84cfa5a8a3ea8a3b4e22a21d46b85abd9248d06f826', NULL, 1798374057696, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b994e230bf47', 'f43142728d71a3df0c80806f729989f3d9b1d12863c4f83bcc05843a4f16d412', NULL, 1798374057867, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798374063303, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-c9f1f7447543', '6804f16a98bebe2f8ab808f5c551af90163879a2ff192b24128cc8df61982452', NULL, 1798374063336, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9020f0232ec8', 'b0c54e60c28dd631e8700dced9f7e86470cf72bf6bbdc351a4f0500a197391f7', NULL, 1798374063487, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c34ac2b62812', '6a5d2afec71d161c43614caa148b378042f060daf3c8860982347e33dbf98836', NULL, 1798374067789, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-eda1987e7f18', 'c7dc6c742e637057047e2f952ea972d7186ab1639dfc67528afcf083edaec856', NULL, 1798374071949, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":{"namespace":"conformance","execution_id":"dump-a4c1abd0f421","incarnation":"5371682425727832878","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798374078431, NULL),
-	(15, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-a4c1abd0f421~cppd6deseuqowktctokao2q3k43","incarnation":"404313803830171232"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-bc6708ffd1c7', '461c857ac24f6d26907ae2f9b5f44c37f5f3074ec4f2d3d1954fcf98f038b50a', NULL, 1798374078431, NULL),
-	(15, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-a4c1abd0f421","incarnation":"2233595240452336186"}}', NULL, 4294967297, true, NULL, NULL, 'key-a80a2e9d53d8', 'cd0d813236d533e0f664d180df8aca7568ba633c3bc9012263d94bda9fcbcabe', NULL, 1798374078756, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798374078756, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5a71ed602b87', '1d42609cdd23045f3ee9ae940fd45dc9a73fe522c2a28ed551edb53c3f7d3484', NULL, 1798374079027, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-303e0a5111f0', '1c014816b2d79f0be03c943289ac2076ad679e976f37a497604c2738ea7d5c7a', NULL, 1798374086728, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-051bbb6d3d45","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8306be067d1f', '9a0285c54650d8a20c8022553bfa71f34d5303dfd99549c207a576f6e653573f', NULL, 1798374093597, NULL),
-	(20, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798374098743,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-165719d550fc', 'a7f84d8c528e181d69c76ee187a997e8acd99a0116b777b6859118126103238e', NULL, 1798374098743, NULL),
-	(19, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-8b4e6833d227', '6ee7265f35d95016f7cb25903f5332870d6eb2953e4420ca4a6231d447766386', NULL, 1798374098761, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798374099000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798374099120, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e1b6a947147f', 'd24d4dd25b97d38fc3af8a918c87170f3f1447a040b20745fcac53c5f498dfb9', NULL, 1798376185231, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8a820d258188', 'd6619d577017339abc90548682afdd47de0c2185be1d78701469a1ce83c51c2e', NULL, 1798376186343, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6a5ae2069115","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-aad61c336530', '9c263072db7d77377c9c190ecc1270ee4d2496909f4ca7841fe1827a8c0d309b', NULL, 1798376187460, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6a5ae2069115","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c81b8f7f0829', '1a4760f488995643864e83116ce978b4fee2eb87f43fee7e9e23f57ae2d0afd6', NULL, 1798376189054, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a245b5f10e60', '0abfa0637b355b832b5d308d0da632f065fc498ab15b33b1829653dac66bcd8d', NULL, 1798376190612, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-84a6ed676cd0', '6b59756352b70c7175c6ae64ae21594813d1aeb453e1a7ec2ee4ba880bda68f8', NULL, 1798376192119, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1","incarnation":"6383061771945498921","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376192158, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu","incarnation":"5259766533977040891"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-9c4d2e12be89', '855dbe34ff9623bdff2f8c366778a397e8194ba7d6821552cd0be32d9c214393', NULL, 1798376192158, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1","incarnation":"6383061771945498921","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376192182, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7","incarnation":"5980697128002681124"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ba2d2938e540', 'ad5d480bc4876df185846ee30fa8c04cfad139e7ffdc9bd8314d6268f2651be1', NULL, 1798376192182, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-2744bf033a32', '9b96e2b727752eb27fd64cb0bb3beceb21fd46721351ebc093f75dc405514308', NULL, 1798376192336, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-706979e33314', '169681218feaa1423fd82cf30a815b94bd7b2c19842057c31f8c191364ec1ad1', NULL, 1798376192413, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9830fe00bf14', '3893ca50ff5a0ac17b76529dc285cc74536b66d8f24550f5f0406828ba729a51', NULL, 1798376192554, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-068c8d30ceae', 'b6f3ce3fe8615771e7403431dc9027c36d67ec7fd79491887efd65d65354fa57', NULL, 1798376194272, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-a940a39c8e0e","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798376194320, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798376194320, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-967b10687ae6', 'a7102f36cdfea8851837742999a59d7bd09981b4fc2e8d68799670dfdb332bd5', NULL, 1798376194380, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798379795978,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-30d2323cad6a', '30713d76ee397b0c2f041954653ba3ed1bc43b162b22aa7eafa11b646671d4ee', NULL, 1798376195978, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798376195982, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798376195982, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6192c6b84471', 'a14940aadfb49af6fca284f84ec9d79a0bebb981f57b34ed4e37b6651a4a6b23', NULL, 1798376196036, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c739e388b7fd', '7e46423764f6463b1a70587b7bc2c6b38a87360c8c334d98cd538f6ccd41d5eb', NULL, 1798376197649, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0e4b59250942', 'eb79cbcccf2d4dcc2aab7aaabc6140503fcc094c8f7c73619a06cd1f2ac8c4ce', NULL, 1798376197687, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-dac83fc2d00e', '024523e4e9291869c41cdf48794a1165d6b36557ea7e911421ef9ab7a60df6a7', NULL, 1798376199150, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-07d5ebfd9739', '368bd08b4953525fe99566d4d921320985ac13a0922b2bfc447aebe2e1dce286', NULL, 1798376199188, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798376200429, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-e0ee61c892f6', '785664fa146e03051e07f71285e88f07a5d6e5fc3671a88e9b43d9ae092d3f4f', NULL, 1798376200433, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-160a7638b06a', '1f644e4894f4dae8233c886393119cc7007b6f27b2777f28c9b4e232d4bd6e32', NULL, 1798376200494, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-6a81b3bb37bb', '1186da7421c0e437f1921e027332273b216e0dacc873e0842d0dd418650be57c', NULL, 1798376201750, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-41a9a2c242c9', 'ccc4a993a38d51038c9260b9a1ce6e191cba3dc6422409202dcfe70581567491', NULL, 1798376202935, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-d6b448831a56","incarnation":"4233458898500492336","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376204094, NULL),
+	(15, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph","incarnation":"7284491992431981263"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-b9cf5e5821cd', 'a235e35d81d2836a5975480352832ddc5a2dcc3c1e08566d2b59aed651bc49ad', NULL, 1798376204094, NULL),
+	(15, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-d6b448831a56","incarnation":"5645809648911515572"}}', NULL, 4294967297, true, NULL, NULL, 'key-4ee19206317e', 'a356b99fd32c3dfd314e41805e8a072e5c7509e590b49f145f983eefef4b67dc', NULL, 1798376204147, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798376204147, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-52fc6e2e9206', 'a336ba730c5698b080d9ba3ba3c0360f4b26ede52cc194a14b24f7bdf80dfcbd', NULL, 1798376204187, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0af27d813dc8', 'cbd1a66a1dff11572a0db1061c4747288800f6c11150d4e62decd7930af6572d', NULL, 1798376205507, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9f6200eaa560', '3bd347431368e2d404b048d8af8aaf07d93e9fb8e30312abb6e519a6b2d5518b', NULL, 1798376206671, NULL),
+	(20, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798376208202,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ebc290167be9', '8b118a9d6c54a1fe8819b7ff3b1993a68ac54aec0e44939e9fbea6ad4d0ad839', NULL, 1798376208202, NULL),
+	(19, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-5b70d09801d6', '9f16a0d7a2a4ced020f09548470ff6bb8f675551afe1887ce0e387324bd6983e', NULL, 1798376208205, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798376208000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376208323, NULL);
 INSERT INTO event_store.firings VALUES
-	(341819715278146086, 1, 1798374099000, NULL, 1798374099120, 'run', 'started', 'nightly~run-ed05b71bbee2', NULL);
+	(3021393914600477967, 1, 1798376208000, NULL, 1798376208323, 'run', 'started', 'nightly~run-a8467075a21c', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-547904e9451e', 1798374035976),
-	(6, 4294967297, 'claim', 'owner-2fb2358c19c0', 1798374036481),
-	(8, 4294967297, 'claim', 'owner-2f742a55f8d2', 1798374040074),
-	(9, 4294967297, 'claim', 'owner-7b870dbc9214', 1798374047396),
-	(10, 4294967297, 'claim', 'owner-22260787d9ec', 1798374052109),
-	(11, 4294967297, 'claim', 'owner-34439b1648d9', 1798374057518),
-	(12, 4294967297, 'claim', 'owner-672ed91e75ec', 1798374063282),
-	(13, 4294967297, 'claim', 'owner-28439944c3eb', 1798374067671),
-	(15, 4294967297, 'claim', 'owner-c50659265c44', 1798374078378),
-	(18, 4294967297, 'claim', 'owner-e70894d66a3b', 1798374085398),
-	(18, 4294967298, 'claim', 'owner-cf3cc6d6b7a8', 1798374085966),
-	(19, 4294967297, 'claim', 'owner-963ac55246c1', 1798374093346),
-	(20, 4294967297, 'claim', 'owner-5da2570f971b', 1798374098599);
+	(5, 4294967297, 'claim', 'owner-e904df663d81', 1798376192093),
+	(6, 4294967297, 'claim', 'owner-f9860e273b69', 1798376192262),
+	(8, 4294967297, 'claim', 'owner-af458abce7bd', 1798376194118),
+	(9, 4294967297, 'claim', 'owner-8cad90eb33bb', 1798376195922),
+	(10, 4294967297, 'claim', 'owner-a6d38b62d611', 1798376197606),
+	(11, 4294967297, 'claim', 'owner-6489847a5fa9', 1798376199111),
+	(12, 4294967297, 'claim', 'owner-679bd8d02bfd', 1798376200424),
+	(13, 4294967297, 'claim', 'owner-602f2f242e9b', 1798376201711),
+	(15, 4294967297, 'claim', 'owner-0614f0056352', 1798376204087),
+	(18, 4294967297, 'claim', 'owner-b717a0570d51', 1798376205247),
+	(18, 4294967298, 'claim', 'owner-78d361b6b8c9', 1798376205349),
+	(19, 4294967297, 'claim', 'owner-fd7118004fb6', 1798376206630),
+	(20, 4294967297, 'claim', 'owner-e6c5bca1277c', 1798376208163);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-b3cc45198d4d', 8728746468088635634, 8728746468088635634, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 8728746468088635634, NULL, NULL, NULL, 0, NULL, 116, 1798374007715, 1798374007715, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-324b9bd38924', 2221929691105713913, 2221929691105713913, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798377613279, NULL, NULL, NULL, 2221929691105713913, NULL, NULL, NULL, 0, NULL, 100, 1798374013279, 1798374013279, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-e5a4ec6cd08b', 6836719190752089091, 6836719190752089091, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-76d7e60d8992', NULL, NULL, NULL, NULL, NULL, 6836719190752089091, NULL, NULL, NULL, 0, NULL, 116, 1798374019570, 1798374019570, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-0fd44afd5b0e', 4247361809621823104, 4247361809621823104, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-76d7e60d8992', NULL, NULL, NULL, NULL, NULL, 4247361809621823104, NULL, NULL, NULL, 0, NULL, 116, 1798374026281, 1798374026281, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-ebd24b418576~cfitoqp25nxyfkjkwo4cehh4ldn', 5292285231997732679, 5292285231997732679, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, 5, 2850225605569959087, 'open', 2850225605569959087, NULL, NULL, NULL, 0, NULL, 223, 1798374036307, 1798374036307, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-ebd24b418576~czwve77cvvc2jv5faeavxfmgcw7', 8978940437064891240, 8978940437064891240, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, 5, 2850225605569959087, 'done', 2850225605569959087, NULL, NULL, NULL, 0, NULL, 233, 1798374036208, 1798374036609, 1798374036609, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-ebd24b418576', 2850225605569959087, 2850225605569959087, 1, false, 4294967297, 'cd8dcd1ea2f3d1e62355e3c9f88455bef9100ed8ad3847820c6c04ab2a95f168', NULL, 1798374095976, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 2850225605569959087, NULL, NULL, NULL, 0, NULL, 710, 1798374033438, 1798374036724, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-4783f35ba206', 7448311656125092870, 7448311656125092870, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 7448311656125092870, NULL, NULL, NULL, 0, NULL, 347, 1798374036928, 1798374040607, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-c671e631bc44', 1459255612604349501, 1459255612604349501, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 1459255612604349501, 1798374047643, 3, 1798374647643, 0, NULL, 284, 1798374040798, 1798374047643, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-f6ee363e0952', 8750465601455300928, 8750465601455300928, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 8750465601455300928, NULL, NULL, NULL, 0, NULL, 120, 1798374047767, 1798374052326, 1798374052326, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-a233c2032aa5', 6771125786081538886, 6771125786081538886, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 6771125786081538886, NULL, NULL, NULL, 0, NULL, 120, 1798374052450, 1798374057696, 1798374057696, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-b867d0c4ee20', 6053317505630714116, 6053317505630714116, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 6053317505630714116, 1798374063303, 2, NULL, 0, NULL, 190, 1798374057867, 1798374063336, 1798374063336, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-6645d8a5ffc8', 6168038921309201129, 6168038921309201129, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 6168038921309201129, NULL, NULL, NULL, 0, NULL, 120, 1798374063487, 1798374067789, 1798374067789, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-1fd466752632', 6074465591657250429, 6074465591657250429, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 6074465591657250429, NULL, NULL, NULL, 0, NULL, 0, 1798374067918, 1798374071689, 1798374071670, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'dump-a4c1abd0f421~cppd6deseuqowktctokao2q3k43', 404313803830171232, 404313803830171232, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, 15, 5371682425727832878, 'kept', 5371682425727832878, NULL, NULL, NULL, 0, NULL, 223, 1798374078431, 1798374078431, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'dump-a4c1abd0f421~5371682425727832878', 5371682425727832878, 5371682425727832878, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 5371682425727832878, NULL, NULL, NULL, 0, NULL, 413, 1798374071949, 1798374078756, 1798374078756, 'continued', '6818f96b02d29811a9ee73d9ab18bc4f37771b11aa20db6f5293f33d883e82ec', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-a4c1abd0f421', 2233595240452336186, 5371682425727832878, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 5371682425727832878, NULL, NULL, NULL, 0, NULL, 116, 1798374078756, 1798374078756, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-e036f4f8d1ba', 4682963053444173058, 4682963053444173058, 1, false, 4294967298, 'b846745b899247898eb3d0812925db9d645fad2f1215fe85ce1cc03e86c55e0d', 'owner-cf3cc6d6b7a8', 1798374145966, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 4682963053444173058, NULL, NULL, NULL, 1, NULL, 116, 1798374079027, 1798374085398, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-717dfadfe947', 2469899611225740510, 2469899611225740510, 1, false, 4294967297, '0df0d4251e7c423f3f4cae51f1a65a8ff60ebc4b7e5279888ac8123481bcf18c', 'owner-963ac55246c1', 1798374153346, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 2469899611225740510, NULL, NULL, NULL, 0, NULL, 132, 1798374086728, 1798374093346, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'dumped', 'nightly~run-ed05b71bbee2', 3618077579444406385, 3618077579444406385, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3618077579444406385, NULL, NULL, NULL, 0, NULL, 1140, 1798374099120, 1798374099120, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-34b58045400e', 7818489998489946206, 7818489998489946206, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798374098743, "delay_ms": null}}]', 1798374098743, false, 'conformance', '0', 'queue-051bbb6d3d45', NULL, NULL, NULL, NULL, NULL, 7818489998489946206, NULL, NULL, NULL, 0, NULL, 215, 1798374093597, 1798374098743, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-4fa9f8cfa1f0', 2359204904778145806, 2359204904778145806, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 2359204904778145806, NULL, NULL, NULL, 0, NULL, 116, 1798376185231, 1798376185231, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-8d4cebe8ca60', 3346135206625800834, 3346135206625800834, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798379786343, NULL, NULL, NULL, 3346135206625800834, NULL, NULL, NULL, 0, NULL, 100, 1798376186343, 1798376186343, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-70be7531d641', 1110632921075912910, 1110632921075912910, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6a5ae2069115', NULL, NULL, NULL, NULL, NULL, 1110632921075912910, NULL, NULL, NULL, 0, NULL, 116, 1798376187460, 1798376187460, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-f5e18711df36', 2032816397267450858, 2032816397267450858, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6a5ae2069115', NULL, NULL, NULL, NULL, NULL, 2032816397267450858, NULL, NULL, NULL, 0, NULL, 116, 1798376189054, 1798376189054, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7', 5980697128002681124, 5980697128002681124, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, 5, 6383061771945498921, 'open', 6383061771945498921, NULL, NULL, NULL, 0, NULL, 223, 1798376192182, 1798376192182, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu', 5259766533977040891, 5259766533977040891, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, 5, 6383061771945498921, 'done', 6383061771945498921, NULL, NULL, NULL, 0, NULL, 233, 1798376192158, 1798376192336, 1798376192336, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-7ad86606f9d1', 6383061771945498921, 6383061771945498921, 1, false, 4294967297, 'be3a0c272ffe27e68bcfa2e616380cf63d43dcd60a78665375bbae5848f8a688', NULL, 1798376252093, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 6383061771945498921, NULL, NULL, NULL, 0, NULL, 710, 1798376190612, 1798376192413, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-19a67705b70f', 3835601697532932652, 3835601697532932652, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 3835601697532932652, NULL, NULL, NULL, 0, NULL, 347, 1798376192554, 1798376194320, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-b44c4b8de02e', 3233177690682038120, 3233177690682038120, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 3233177690682038120, 1798376195982, 3, 1798376795982, 0, NULL, 284, 1798376194380, 1798376195982, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-18acf6df03e2', 8037108512305014524, 8037108512305014524, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 8037108512305014524, NULL, NULL, NULL, 0, NULL, 120, 1798376196036, 1798376197649, 1798376197649, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-275ea17d570c', 8913774752692883991, 8913774752692883991, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 8913774752692883991, NULL, NULL, NULL, 0, NULL, 120, 1798376197687, 1798376199150, 1798376199150, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-6768d64bc120', 5530181925491981416, 5530181925491981416, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 5530181925491981416, 1798376200429, 2, NULL, 0, NULL, 190, 1798376199188, 1798376200433, 1798376200433, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-c8cec508e11d', 8674339867103992090, 8674339867103992090, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 8674339867103992090, NULL, NULL, NULL, 0, NULL, 120, 1798376200494, 1798376201750, 1798376201750, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-2cfd8bff52fa', 3284751919178169071, 3284751919178169071, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 3284751919178169071, NULL, NULL, NULL, 0, NULL, 0, 1798376201797, 1798376202879, 1798376202874, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph', 7284491992431981263, 7284491992431981263, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, 15, 4233458898500492336, 'kept', 4233458898500492336, NULL, NULL, NULL, 0, NULL, 223, 1798376204094, 1798376204094, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'dump-d6b448831a56~4233458898500492336', 4233458898500492336, 4233458898500492336, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 4233458898500492336, NULL, NULL, NULL, 0, NULL, 414, 1798376202935, 1798376204147, 1798376204147, 'continued', 'ab51863ab5d13d7599e544f5b74b10bd657f019841acc9cb9ee9391e4836148e', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-d6b448831a56', 5645809648911515572, 4233458898500492336, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 4233458898500492336, NULL, NULL, NULL, 0, NULL, 116, 1798376204147, 1798376204147, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-3390c0784fae', 358024469820002205, 358024469820002205, 1, false, 4294967298, '24e34bdad3e95e091c5c3e23399c9b4a527165405f58c321c718bb377da27772', 'owner-78d361b6b8c9', 1798376265349, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 358024469820002205, NULL, NULL, NULL, 1, NULL, 116, 1798376204187, 1798376205247, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-44d720d8999c', 765265038767019481, 765265038767019481, 1, false, 4294967297, 'd4a890ea07f525aeadcf45dc36583e141a16f02393376065d787432dd2e05f3e', 'owner-fd7118004fb6', 1798376266630, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 765265038767019481, NULL, NULL, NULL, 0, NULL, 132, 1798376205507, 1798376206630, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'dumped', 'nightly~run-a8467075a21c', 4884408218231486143, 4884408218231486143, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 4884408218231486143, NULL, NULL, NULL, 0, NULL, 1140, 1798376208323, 1798376208323, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-4458e150e5da', 15419172635851458, 15419172635851458, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798376208202, "delay_ms": null}}]', 1798376208202, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 15419172635851458, NULL, NULL, NULL, 0, NULL, 215, 1798376206671, 1798376208202, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-86e201434035', 1, 'mail', 'other', '{"x":1}', NULL, 1798374036828, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-19bfca089acd', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798374040607, true, 3, 1798374040607, NULL, NULL, NULL, NULL, NULL),
-	(17, 'message-1945b1d5f697', 1, 'mail', NULL, 'null', NULL, 1798374078690, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-00bde86a4ecc', 1, 'mail', 'other', '{"x":1}', NULL, 1798376192498, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-a940a39c8e0e', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798376194320, true, 3, 1798376194320, NULL, NULL, NULL, NULL, NULL),
+	(17, 'message-0d0010d6591d', 1, 'mail', NULL, 'null', NULL, 1798376204136, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-76d7e60d8992', 'globex', 0, NULL);
+	(2, 'conformance/queue-6a5ae2069115', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-76d7e60d8992', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
+	('conformance/queue-6a5ae2069115', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798374100553, NULL, 1000);
+	('dumped', 'somebody', 1, 1798376209436, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-76d7e60d8992', '*', NULL, 0, NULL, NULL, NULL, 1798374019255);
+	(1, 'conformance', 'queue-6a5ae2069115', '*', NULL, 0, NULL, NULL, NULL, 1798376187410);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798374099569);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798376208439);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-b3cc45198d4d', '{"namespace" : "conformance", "execution" : "dump-b3cc45198d4d", "incarnation" : "8728746468088635634", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374007715, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-e5a4ec6cd08b', '{"namespace" : "conformance", "execution" : "lanes-e5a4ec6cd08b", "incarnation" : "6836719190752089091", "queue" : "queue-76d7e60d8992", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374019570, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-0fd44afd5b0e', '{"namespace" : "conformance", "execution" : "lanes-0fd44afd5b0e", "incarnation" : "4247361809621823104", "queue" : "queue-76d7e60d8992", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374026281, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-ebd24b418576', '{"namespace" : "conformance", "execution" : "dump-ebd24b418576", "incarnation" : "2850225605569959087", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374033438, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-ebd24b418576~czwve77cvvc2jv5faeavxfmgcw7', '{"namespace":"conformance","execution":"dump-ebd24b418576~czwve77cvvc2jv5faeavxfmgcw7","incarnation":"8978940437064891240","queue":"queue-051bbb6d3d45","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798374036208, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-ebd24b418576~cfitoqp25nxyfkjkwo4cehh4ldn', '{"namespace":"conformance","execution":"dump-ebd24b418576~cfitoqp25nxyfkjkwo4cehh4ldn","incarnation":"5292285231997732679","queue":"queue-051bbb6d3d45","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798374036307, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-ebd24b418576', '{"namespace" : "conformance", "parent" : "dump-ebd24b418576", "parent_incarnation" : "2850225605569959087", "child_key" : "done", "child" : "dump-ebd24b418576~czwve77cvvc2jv5faeavxfmgcw7", "child_incarnation" : "8978940437064891240", "status" : "completed", "sequence" : 2}', NULL, 1798374036609, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-ebd24b418576', '{"namespace" : "conformance", "execution" : "dump-ebd24b418576", "incarnation" : "2850225605569959087", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798374036724, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-4783f35ba206', '{"namespace" : "conformance", "execution" : "dump-4783f35ba206", "incarnation" : "7448311656125092870", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374036928, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-4783f35ba206', '{"namespace" : "conformance", "execution" : "dump-4783f35ba206", "incarnation" : "7448311656125092870", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798374040330, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-4783f35ba206', '{"namespace" : "conformance", "execution" : "dump-4783f35ba206", "incarnation" : "7448311656125092870", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798374040607, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-c671e631bc44', '{"namespace" : "conformance", "execution" : "dump-c671e631bc44", "incarnation" : "1459255612604349501", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374040798, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-c671e631bc44', '{"namespace" : "conformance", "execution" : "dump-c671e631bc44", "incarnation" : "1459255612604349501", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798374047628, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-c671e631bc44', '{"namespace":"conformance","execution":"dump-c671e631bc44","incarnation":"1459255612604349501","park_seq":2,"wait_kinds":[]}', NULL, 1798374047643, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-c671e631bc44', '{"namespace":"conformance","execution":"dump-c671e631bc44","incarnation":"1459255612604349501","queue":"queue-051bbb6d3d45","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798374047643, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-f6ee363e0952', '{"namespace" : "conformance", "execution" : "dump-f6ee363e0952", "incarnation" : "8750465601455300928", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374047767, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-a233c2032aa5', '{"namespace" : "conformance", "execution" : "dump-a233c2032aa5", "incarnation" : "6771125786081538886", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374052450, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-b867d0c4ee20', '{"namespace" : "conformance", "execution" : "dump-b867d0c4ee20", "incarnation" : "6053317505630714116", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374057867, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-b867d0c4ee20', '{"namespace":"conformance","execution":"dump-b867d0c4ee20","incarnation":"6053317505630714116","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798374063303, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-6645d8a5ffc8', '{"namespace" : "conformance", "execution" : "dump-6645d8a5ffc8", "incarnation" : "6168038921309201129", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374063487, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-1fd466752632', '{"namespace" : "conformance", "execution" : "dump-1fd466752632", "incarnation" : "6074465591657250429", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374067918, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/dump-a4c1abd0f421', '{"namespace" : "conformance", "execution" : "dump-a4c1abd0f421", "incarnation" : "5371682425727832878", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374071949, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/dump-a4c1abd0f421~cppd6deseuqowktctokao2q3k43', '{"namespace":"conformance","execution":"dump-a4c1abd0f421~cppd6deseuqowktctokao2q3k43","incarnation":"404313803830171232","queue":"queue-051bbb6d3d45","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798374078431, 0, NULL),
-	(24, 15, 'loom.notify-resume.v1', 'conformance/dump-a4c1abd0f421', '{"namespace" : "conformance", "execution" : "dump-a4c1abd0f421", "incarnation" : "5371682425727832878", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798374078690, 0, NULL),
-	(25, 17, 'loom.notify-resume.v1', 'conformance/dump-a4c1abd0f421', '{"namespace":"conformance","execution":"dump-a4c1abd0f421","incarnation":"2233595240452336186","queue":"queue-051bbb6d3d45","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798374078756, 0, NULL),
-	(26, 18, 'loom.notify-resume.v1', 'conformance/dump-e036f4f8d1ba', '{"namespace" : "conformance", "execution" : "dump-e036f4f8d1ba", "incarnation" : "4682963053444173058", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374079027, 0, NULL),
-	(27, 18, 'loom.notify-resume.v1', 'conformance/dump-e036f4f8d1ba', '{"namespace" : "conformance", "execution" : "dump-e036f4f8d1ba", "incarnation" : "4682963053444173058", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798374085725, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-717dfadfe947', '{"namespace" : "conformance", "execution" : "dump-717dfadfe947", "incarnation" : "2469899611225740510", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374086728, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-34b58045400e', '{"namespace" : "conformance", "execution" : "dump-34b58045400e", "incarnation" : "7818489998489946206", "queue" : "queue-051bbb6d3d45", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798374093597, 0, NULL),
-	(30, 20, 'loom.execution-parked.v1', 'conformance/dump-34b58045400e', '{"namespace" : "conformance", "execution" : "dump-34b58045400e", "incarnation" : "7818489998489946206", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798374098743, 0, NULL),
-	(31, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798374099077, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'dumped/nightly~run-ed05b71bbee2', '{"namespace":"dumped","execution":"nightly~run-ed05b71bbee2","incarnation":"3618077579444406385","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798374099120, 0, NULL),
-	(33, 20, 'loom.execution-parked.v1', 'conformance/dump-34b58045400e', '{"namespace":"conformance","execution":"dump-34b58045400e","incarnation":"7818489998489946206","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798374099371, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-4fa9f8cfa1f0', '{"namespace" : "conformance", "execution" : "dump-4fa9f8cfa1f0", "incarnation" : "2359204904778145806", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376185231, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-70be7531d641', '{"namespace" : "conformance", "execution" : "lanes-70be7531d641", "incarnation" : "1110632921075912910", "queue" : "queue-6a5ae2069115", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376187460, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-f5e18711df36', '{"namespace" : "conformance", "execution" : "lanes-f5e18711df36", "incarnation" : "2032816397267450858", "queue" : "queue-6a5ae2069115", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376189054, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-7ad86606f9d1', '{"namespace" : "conformance", "execution" : "dump-7ad86606f9d1", "incarnation" : "6383061771945498921", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376190612, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu', '{"namespace":"conformance","execution":"dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu","incarnation":"5259766533977040891","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376192158, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7', '{"namespace":"conformance","execution":"dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7","incarnation":"5980697128002681124","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376192182, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-7ad86606f9d1', '{"namespace" : "conformance", "parent" : "dump-7ad86606f9d1", "parent_incarnation" : "6383061771945498921", "child_key" : "done", "child" : "dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu", "child_incarnation" : "5259766533977040891", "status" : "completed", "sequence" : 2}', NULL, 1798376192336, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-7ad86606f9d1', '{"namespace" : "conformance", "execution" : "dump-7ad86606f9d1", "incarnation" : "6383061771945498921", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798376192413, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-19a67705b70f', '{"namespace" : "conformance", "execution" : "dump-19a67705b70f", "incarnation" : "3835601697532932652", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376192554, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-19a67705b70f', '{"namespace" : "conformance", "execution" : "dump-19a67705b70f", "incarnation" : "3835601697532932652", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798376194272, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-19a67705b70f', '{"namespace" : "conformance", "execution" : "dump-19a67705b70f", "incarnation" : "3835601697532932652", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798376194320, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-b44c4b8de02e', '{"namespace" : "conformance", "execution" : "dump-b44c4b8de02e", "incarnation" : "3233177690682038120", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376194380, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-b44c4b8de02e', '{"namespace" : "conformance", "execution" : "dump-b44c4b8de02e", "incarnation" : "3233177690682038120", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798376195978, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-b44c4b8de02e', '{"namespace":"conformance","execution":"dump-b44c4b8de02e","incarnation":"3233177690682038120","park_seq":2,"wait_kinds":[]}', NULL, 1798376195982, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-b44c4b8de02e', '{"namespace":"conformance","execution":"dump-b44c4b8de02e","incarnation":"3233177690682038120","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798376195982, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-18acf6df03e2', '{"namespace" : "conformance", "execution" : "dump-18acf6df03e2", "incarnation" : "8037108512305014524", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376196036, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-275ea17d570c', '{"namespace" : "conformance", "execution" : "dump-275ea17d570c", "incarnation" : "8913774752692883991", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376197687, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-6768d64bc120', '{"namespace" : "conformance", "execution" : "dump-6768d64bc120", "incarnation" : "5530181925491981416", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376199188, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-6768d64bc120', '{"namespace":"conformance","execution":"dump-6768d64bc120","incarnation":"5530181925491981416","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798376200429, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-c8cec508e11d', '{"namespace" : "conformance", "execution" : "dump-c8cec508e11d", "incarnation" : "8674339867103992090", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376200494, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-2cfd8bff52fa', '{"namespace" : "conformance", "execution" : "dump-2cfd8bff52fa", "incarnation" : "3284751919178169071", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376201797, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56', '{"namespace" : "conformance", "execution" : "dump-d6b448831a56", "incarnation" : "4233458898500492336", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376202935, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph', '{"namespace":"conformance","execution":"dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph","incarnation":"7284491992431981263","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376204094, 0, NULL),
+	(24, 15, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56', '{"namespace" : "conformance", "execution" : "dump-d6b448831a56", "incarnation" : "4233458898500492336", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798376204136, 0, NULL),
+	(25, 17, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56', '{"namespace":"conformance","execution":"dump-d6b448831a56","incarnation":"5645809648911515572","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798376204147, 0, NULL),
+	(26, 18, 'loom.notify-resume.v1', 'conformance/dump-3390c0784fae', '{"namespace" : "conformance", "execution" : "dump-3390c0784fae", "incarnation" : "358024469820002205", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376204187, 0, NULL),
+	(27, 18, 'loom.notify-resume.v1', 'conformance/dump-3390c0784fae', '{"namespace" : "conformance", "execution" : "dump-3390c0784fae", "incarnation" : "358024469820002205", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798376205301, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-44d720d8999c', '{"namespace" : "conformance", "execution" : "dump-44d720d8999c", "incarnation" : "765265038767019481", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376205507, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-4458e150e5da', '{"namespace" : "conformance", "execution" : "dump-4458e150e5da", "incarnation" : "15419172635851458", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376206671, 0, NULL),
+	(30, 20, 'loom.execution-parked.v1', 'conformance/dump-4458e150e5da', '{"namespace" : "conformance", "execution" : "dump-4458e150e5da", "incarnation" : "15419172635851458", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798376208202, 0, NULL),
+	(31, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798376208302, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'dumped/nightly~run-a8467075a21c', '{"namespace":"dumped","execution":"nightly~run-a8467075a21c","incarnation":"4884408218231486143","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376208323, 0, NULL),
+	(33, 20, 'loom.execution-parked.v1', 'conformance/dump-4458e150e5da', '{"namespace":"conformance","execution":"dump-4458e150e5da","incarnation":"15419172635851458","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798376208400, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-76d7e60d8992', 'conformance@0', 'owner-3270c6fb3ace', 1798374026041, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798374086493, NULL, NULL);
+	('conformance', 'queue-6a5ae2069115', 'conformance@0', 'owner-80e3d14ea03a', 1798376188998, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798376205458, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-76d7e60d8992', true, 1798374033175, NULL, 0);
+	('conformance', 'queue-6a5ae2069115', true, 1798376190560, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-6625f83b950d', '', 1798374099036000, 1000000000000000, 0, 1798374099036, 2798374140000, '{}', 0);
+	('conformance', 'rate-405845e4342a', '', 1798376208289000, 1000000000000000, 0, 1798376208289, 2798376240000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 18, 4294967297, 'events', 'stale', 4294967298, 1, 1798374086232, 1798374086232);
+	(1, 18, 4294967297, 'events', 'stale', 4294967298, 1, 1798376205408, 1798376205408);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 20, 1798374099371, NULL, '["head-behind: wake_at is 1 in the head, but 1798374098743 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 20, 1798376208400, NULL, '["head-behind: wake_at is 1 in the head, but 1798376208202 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798374036154);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798376192137);
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798374099838);
+	(2, 'dumped', 'postgres', 1798376208544);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 341819715278146086, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798374099077, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798374099148, NULL, 1, 'nightly~run-ed05b71bbee2', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 3021393914600477967, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798376208302, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798376208337, NULL, 1, 'nightly~run-a8467075a21c', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7723957520804888296, 1, '2026-12-27 12:20:04.990004+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7723966894309002705, 1, '2026-12-27 12:56:24.464602+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798374000000, 'completed', 400, 1, 401),
-	(60000, 'conformance', '', 1798374000000, 'completed', 0, 2, 4960),
-	(60000, '', '', 1798374000000, 'completed', 0, 2, 4960),
-	(1800000, 'conformance', 'conformance', 1798372800000, 'completed', 400, 1, 401),
-	(1800000, 'conformance', '', 1798372800000, 'completed', 0, 4, 13014),
-	(1800000, '', '', 1798372800000, 'completed', 0, 4, 13014),
-	(60000, 'conformance', 'conformance', 1798374000000, 'completed', 4000, 1, 4559),
-	(1800000, 'conformance', 'conformance', 1798372800000, 'completed', 4000, 2, 8861),
-	(60000, 'conformance', 'conformance', 1798374000000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798374000000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798374000000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798372800000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798372800000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798372800000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798374000000, 'started', 0, 12, 0),
-	(60000, 'conformance', '', 1798374000000, 'started', 0, 12, 0),
-	(60000, '', '', 1798374000000, 'started', 0, 12, 0),
-	(1800000, 'conformance', 'conformance', 1798372800000, 'started', 0, 19, 0),
-	(1800000, 'conformance', '', 1798372800000, 'started', 0, 19, 0),
-	(1800000, '', '', 1798372800000, 'started', 0, 20, 0),
-	(60000, 'conformance', 'conformance', 1798374060000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', '', 1798374060000, 'cancelled', 0, 1, 0),
-	(60000, '', '', 1798374060000, 'cancelled', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798372800000, 'cancelled', 0, 1, 0),
-	(1800000, 'conformance', '', 1798372800000, 'cancelled', 0, 1, 0),
-	(1800000, '', '', 1798372800000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798374060000, 'completed', 3000, 1, 3752),
-	(60000, 'conformance', '', 1798374060000, 'completed', 0, 2, 8054),
-	(60000, '', '', 1798374060000, 'completed', 0, 2, 8054),
-	(1800000, 'conformance', 'conformance', 1798372800000, 'completed', 3000, 1, 3752),
-	(60000, 'conformance', 'conformance', 1798374060000, 'completed', 4000, 1, 4302),
-	(60000, 'conformance', 'conformance', 1798374060000, 'started', 0, 7, 0),
-	(60000, 'conformance', '', 1798374060000, 'started', 0, 7, 0),
-	(60000, '', '', 1798374060000, 'started', 0, 8, 0),
-	(60000, 'dumped', 'conformance', 1798374060000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798374060000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798372800000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798372800000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798374060000, 'waiting', 0, 8, 0),
-	(60000, 'dumped', '', 1798374060000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798374060000, 'waiting', 0, 9, 0),
-	(1800000, 'conformance', '', 1798372800000, 'waiting', 0, 8, 0),
-	(1800000, 'dumped', '', 1798372800000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798372800000, 'waiting', 0, 9, 0);
+	(60000, 'conformance', 'conformance', 1798376160000, 'cancelled', 0, 1, 0),
+	(60000, 'conformance', '', 1798376160000, 'cancelled', 0, 1, 0),
+	(60000, '', '', 1798376160000, 'cancelled', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798374600000, 'cancelled', 0, 1, 0),
+	(1800000, 'conformance', '', 1798374600000, 'cancelled', 0, 1, 0),
+	(1800000, '', '', 1798374600000, 'cancelled', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798376160000, 'completed', 100, 1, 178),
+	(60000, 'conformance', '', 1798376160000, 'completed', 0, 4, 4124),
+	(60000, '', '', 1798376160000, 'completed', 0, 4, 4124),
+	(1800000, 'conformance', 'conformance', 1798374600000, 'completed', 100, 1, 178),
+	(1800000, 'conformance', '', 1798374600000, 'completed', 0, 4, 4124),
+	(1800000, '', '', 1798374600000, 'completed', 0, 4, 4124),
+	(60000, 'conformance', 'conformance', 1798376160000, 'completed', 1000, 3, 3946),
+	(1800000, 'conformance', 'conformance', 1798374600000, 'completed', 1000, 3, 3946),
+	(60000, 'conformance', 'conformance', 1798376160000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798376160000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798376160000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798374600000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798374600000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798374600000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798376160000, 'started', 0, 19, 0),
+	(60000, 'conformance', '', 1798376160000, 'started', 0, 19, 0),
+	(60000, '', '', 1798376160000, 'started', 0, 20, 0),
+	(1800000, 'conformance', 'conformance', 1798374600000, 'started', 0, 19, 0),
+	(1800000, 'conformance', '', 1798374600000, 'started', 0, 19, 0),
+	(1800000, '', '', 1798374600000, 'started', 0, 20, 0),
+	(60000, 'dumped', 'conformance', 1798376160000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798376160000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798374600000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798374600000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798376160000, 'waiting', 0, 8, 0),
+	(60000, 'dumped', '', 1798376160000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798376160000, 'waiting', 0, 9, 0),
+	(1800000, 'conformance', '', 1798374600000, 'waiting', 0, 8, 0),
+	(1800000, 'dumped', '', 1798374600000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798374600000, 'waiting', 0, 9, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798374099488, '{"conformance": 8, "dumped": 1, "": 9}', '2e4cae381251ab34');
+	(true, 1798376208424, '{"conformance": 8, "dumped": 1, "": 9}', '9b944f153ccde8ed');
 INSERT INTO event_store.troubles VALUES
-	(11, 6771125786081538886, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798374057696, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 8913774752692883991, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798376199150, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-76d7e60d8992', 'conformance', '0', 1798374026047),
-	('dumped', 'q', 'conformance', '0', 1798374086494);
+	('conformance', 'queue-6a5ae2069115', 'conformance', '0', 1798376189000),
+	('dumped', 'q', 'conformance', '0', 1798376205459);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-27 12:20:05.651268+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-27 12:20:05.696166+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-27 12:20:05.716662+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-27 12:20:05.73189+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-27 12:20:05.751741+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-27 12:20:05.768+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-27 12:20:05.774792+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-27 12:20:05.777811+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-27 12:20:05.786912+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-27 12:20:05.8191+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-27 12:20:05.848701+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-27 12:20:05.866597+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-27 12:20:05.892941+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-27 12:20:05.902719+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-27 12:20:05.936449+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-27 12:20:05.984707+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-27 12:20:06.007729+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-27 12:20:06.021162+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-27 12:20:06.11909+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-27 12:20:06.14779+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-27 12:20:06.168298+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-27 12:20:06.232453+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-27 12:20:06.26778+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-27 12:20:06.291857+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-27 12:20:06.345244+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-27 12:20:06.371838+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-27 12:20:06.385363+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-27 12:20:06.419828+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-27 12:20:06.451323+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-27 12:20:06.507668+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-27 12:20:06.531604+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-27 12:20:06.534534+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-27 12:20:06.557045+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-27 12:20:06.580433+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-27 12:56:24.704164+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-27 12:56:24.71779+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-27 12:56:24.721869+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-27 12:56:24.725545+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-27 12:56:24.730715+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-27 12:56:24.734123+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-27 12:56:24.735601+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-27 12:56:24.736915+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-27 12:56:24.739458+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-27 12:56:24.7453+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-27 12:56:24.749375+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-27 12:56:24.753565+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-27 12:56:24.758752+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-27 12:56:24.761773+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-27 12:56:24.768229+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-27 12:56:24.775886+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-27 12:56:24.780532+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-27 12:56:24.784513+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-27 12:56:24.798925+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-27 12:56:24.804512+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-27 12:56:24.809985+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-27 12:56:24.822192+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-27 12:56:24.827334+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-27 12:56:24.832649+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-27 12:56:24.848016+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-27 12:56:24.851756+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-27 12:56:24.855434+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-27 12:56:24.86084+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-27 12:56:24.866646+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-27 12:56:24.877267+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-27 12:56:24.882659+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-27 12:56:24.885516+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-27 12:56:24.8905+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-27 12:56:24.894698+00');
 INSERT INTO retention.archives VALUES
 	(7, 'n', 'e', 3, 2, '{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst","offset":0,"more_frames":[],"log_digest":null,"location":null}', 'n/batch');
 INSERT INTO retention.new_batches VALUES
@@ -3799,8 +3793,8 @@ INSERT INTO retention.policies VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798374099697, 0, NULL, 0, NULL, 1798374099697),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798374099689, 0, 'claim', 1798374100700, NULL, 1798374099689);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798376208481, 0, NULL, 0, NULL, 1798376208481),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798376208479, 0, 'claim', 1798376209483, NULL, 1798376208479);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 22, true);

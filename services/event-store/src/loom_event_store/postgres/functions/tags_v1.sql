@@ -18,6 +18,7 @@ RETURNS TABLE (item integer)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
 BEGIN
+    PERFORM check_isolation();
     IF replay_rules() < 7 THEN
         RETURN;
     END IF;
@@ -33,6 +34,7 @@ RETURNS TABLE (item integer, first_seq bigint, messages boolean, outcomes boolea
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
 BEGIN
+    PERFORM check_isolation();
     IF replay_rules() < 7 THEN
         RETURN;
     END IF;

@@ -39,9 +39,9 @@ class Start(Call[Started]):
     Without a `code_version`, the execution gets the newest version: the one that appeared last among the workers of
     this queue. A version for which no worker has polled for ten minutes only counts if there is no other.
 
-    `debounce_ms`: with `again`, the run begins so long after the last of these starts, and at most `debounce_max_ms`
-    after the first. Each later one adds an EXECUTION_DEBOUNCED, and the last input counts. Starts that come after a
-    worker has claimed the run share the next one.
+    `debounce_ms`: with `again`, the run begins so long after the last of these starts. Each later one adds an
+    EXECUTION_DEBOUNCED, and the last input counts. Starts that come after a worker has claimed the run share the next
+    one. `debounce_max_ms`: the run begins at most so long after the first of them.
 
     `types`: notes on the types of the values in `input`. The store only keeps them, with the first event.
 
