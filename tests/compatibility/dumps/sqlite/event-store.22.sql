@@ -20,7 +20,7 @@ CREATE TABLE approvals (
     decided_by   TEXT,
     batch_id     TEXT -- of the decision
 ) STRICT;
-INSERT INTO "approvals" VALUES(1,19,'conformance','dump-515d1d9eae65',23767864364512732,23767864364512732,'conformance','refund','null','{}','[]',NULL,'open',1798376212660,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "approvals" VALUES(1,19,'conformance','dump-3546b4164990',5598074467277765935,5598074467277765935,'conformance','refund','null','{}','[]',NULL,'open',1798374106889,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE audit_cursors (
     lane TEXT PRIMARY KEY,
     head INTEGER NOT NULL -- the last one that the continuous audit has visited
@@ -38,9 +38,9 @@ CREATE TABLE audits (
     findings    TEXT, -- JSON: the open ones; null if there are none
     accepted    TEXT  -- JSON: the evidence of suspect findings that an operator has accepted
 ) STRICT;
-INSERT INTO "audits" VALUES(1,1,8767760443680311826,1,1,'5fa53991ccf44fcde21323c6178e4d25595fc508206f9eb88dc756566debd88c','{"port_version":12,"fold":{"last_seq":1},"digest":"5fa53991ccf44fcde21323c6178e4d25595fc508206f9eb88dc756566debd88c","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(2,1,388463188792742924,1,1,'1f919b6cd52cb9784c364118761c182b84dc0c5e1317d9fa485a46dd06c4f784','{"port_version":12,"fold":{"last_seq":1},"digest":"1f919b6cd52cb9784c364118761c182b84dc0c5e1317d9fa485a46dd06c4f784","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(20,1,3873033284858623915,1,2,'c4e9ea31280ce0edafde1848fafe9f336a84d85eac4044eac503a899162f326c','{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"c4e9ea31280ce0edafde1848fafe9f336a84d85eac4044eac503a899162f326c","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798376212648,"delay_ms":null}}]',NULL,NULL);
+INSERT INTO "audits" VALUES(1,1,6739988592477970554,1,1,'8571dc091735e6e1a972403f43d78c7d30c0cb5134e235f531ecff1ca9c11283','{"port_version":12,"fold":{"last_seq":1},"digest":"8571dc091735e6e1a972403f43d78c7d30c0cb5134e235f531ecff1ca9c11283","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(2,1,4170965433582870162,1,1,'4e1673592821f278bb52cfc01e3514a2c5142dc646e97193f2f83abdde9c6a36','{"port_version":12,"fold":{"last_seq":1},"digest":"4e1673592821f278bb52cfc01e3514a2c5142dc646e97193f2f83abdde9c6a36","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(20,1,4035711397592755844,1,2,'5dc24f21d9deeda5f7ce554146188ea126a1c2388eb408105879951c57c371ab','{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"5dc24f21d9deeda5f7ce554146188ea126a1c2388eb408105879951c57c371ab","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798374106878,"delay_ms":null}}]',NULL,NULL);
 CREATE TABLE blobs (
     head   INTEGER NOT NULL,
     ref    TEXT    NOT NULL,
@@ -51,7 +51,7 @@ CREATE TABLE blobs (
 ) STRICT;
 INSERT INTO "blobs" VALUES(5,'turns/1',4294967297,'40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880',X'000102030405060708090A0B0C0D0E0F101112131415161718191A1B1C1D1E1F202122232425262728292A2B2C2D2E2F303132333435363738393A3B3C3D3E3F404142434445464748494A4B4C4D4E4F505152535455565758595A5B5C5D5E5F606162636465666768696A6B6C6D6E6F707172737475767778797A7B7C7D7E7F808182838485868788898A8B8C8D8E8F909192939495969798999A9B9C9D9E9FA0A1A2A3A4A5A6A7A8A9AAABACADAEAFB0B1B2B3B4B5B6B7B8B9BABBBCBDBEBFC0C1C2C3C4C5C6C7C8C9CACBCCCDCECFD0D1D2D3D4D5D6D7D8D9DADBDCDDDEDFE0E1E2E3E4E5E6E7E8E9EAEBECEDEEEFF0F1F2F3F4F5F6F7F8F9FAFBFCFDFEFF');
 CREATE TABLE clock (only INTEGER PRIMARY KEY CHECK (only = 1), seen_at INTEGER NOT NULL);
-INSERT INTO "clock" VALUES(1,1798376212745);
+INSERT INTO "clock" VALUES(1,1798374107007);
 CREATE TABLE descriptions (
     namespace     TEXT NOT NULL,
     queue         TEXT NOT NULL,
@@ -83,9 +83,9 @@ CREATE TABLE edges (
     orphaned           INTEGER NOT NULL DEFAULT 0, types TEXT, awaited INTEGER, -- the parent ended first, and the child must be ended too
     UNIQUE (parent_head, parent_incarnation, child_key)
 ) STRICT;
-INSERT INTO "edges" VALUES(1,5,3753633498390014712,'done','conformance','dump-32837828ba84~cf5zta7ug6otdhfj6moi6jpf4yb',6880532177936765227,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(2,5,3753633498390014712,'open','conformance','dump-32837828ba84~cq7vdv5agfrssotouvaexin6beq',7838277520967587808,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(3,17,7200808424200906023,'kept','conformance','dump-d682b9a17059~ckdh7nue2rmpcnbykt2txx4x6di',1672362012630206036,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(1,5,2289289056173475894,'done','conformance','dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n',3953574814054289273,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(2,5,2289289056173475894,'open','conformance','dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5',7868093769105776445,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(3,17,507506720709526387,'kept','conformance','dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j',3927784191289294047,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
 CREATE TABLE events (
     head         INTEGER NOT NULL,
     seq          INTEGER NOT NULL,
@@ -102,46 +102,46 @@ CREATE TABLE events (
     recorded_at  INTEGER NOT NULL, types TEXT,
     PRIMARY KEY (head, seq)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-6a90c50d9d23','e1524572b47f445486f761d9356d07b59e8e21f6ab6f8876e9110933062f0249',NULL,1798376212215,NULL);
-INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-6c994ef0b01c','9a6fbcf8eeeadb72e98a38b4434116132fe112c2710ecddb5e46b7b97d90da8c',NULL,1798376212227,NULL);
-INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3270bc6d87","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-43d84701d178','3a9ac97132eb19d99d9f232a18537f9ca85c84e33773135476e0bf0f5a4b0e99',NULL,1798376212243,NULL);
-INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3270bc6d87","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-53e822011397','fc26cbc2b5a4713ffece59f171c459a69d9ec4546ec072d4435a7df12df8e775',NULL,1798376212267,NULL);
-INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-ca8d6d498eea','a4673797cec2bd9ce65fb5ca20dbe41d63db2e71d958aac142555a61eec7948f',NULL,1798376212273,NULL);
-INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-e4f2dcfc19c3','e6995e71e1407f9b14ff54d4fbe0870c96d4d5364736c5cc2f034b8098b87d64',NULL,1798376212300,NULL);
-INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-32837828ba84~cf5zta7ug6otdhfj6moi6jpf4yb","incarnation":"6880532177936765227"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-b6c950b94649','b503d301011cef96158a488ec6f07a43cc557338c05738ee71cedd611654d014',NULL,1798376212311,NULL);
-INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-32837828ba84~cq7vdv5agfrssotouvaexin6beq","incarnation":"7838277520967587808"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-0aeede4e381d','c4438eee136021938af3c6ff9dfaa369de6bab0d2f68bfb527a777d3b42c628e',NULL,1798376212322,NULL);
-INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-922e94300162','d7e9b66e5fc439eec6c777b0efcdd90a05408243f1a0e1995ed8598c70db7201',NULL,1798376212351,NULL);
-INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":{"namespace":"conformance","execution_id":"dump-32837828ba84","incarnation":"3753633498390014712","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798376212311,NULL);
-INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-7e16a54d0966','fbd37e849270789abf20fbc8554414f248322e17e65ff5343d76895cb29488f6',NULL,1798376212344,NULL);
-INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":{"namespace":"conformance","execution_id":"dump-32837828ba84","incarnation":"3753633498390014712","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798376212322,NULL);
-INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-8045e898af52','0f361e8e2ed36ad0d6448cdcd32394386d311146a4bd47fe9316d9afdea2ea2a',NULL,1798376212363,NULL);
-INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-bfd8754f48db','d0587a07097aa10650d8222a10553a98db95e619c0be27ee6b0b579cee9e169c',NULL,1798376212375,NULL);
-INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-3992e4b8abe4","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798376212379,NULL);
-INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798376212379,NULL);
-INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-2ac70ddb2af3','5508f0d6f18f1a76edb02fa09cd742cc35daf383ee3cb1cfeca6bfabbac195af',NULL,1798376212383,NULL);
-INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798379812391,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-f94ea4281a8a','8b76b26c26127573ae566801215482c0be73b8627ba5b92f13a4d17f6b49940e',NULL,1798376212391,NULL);
-INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798376212395,NULL);
-INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798376212395,NULL);
-INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-37d1212be3da','df220ca55dcf7c5face71df3b769f325e4c324769f3af86b46b16f5af934e2aa',NULL,1798376212399,NULL);
-INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-e03c44bc32c9','3bfdfe2fc4d740b2254cf847b7a1e12d148bdf830dc26324909d9ae2b49033e5',NULL,1798376212416,NULL);
-INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-ebf19e52096f','5f9c0b5c82a4796bd9d854af40141ec0a0f6b4289b00600ec3645105352c4420',NULL,1798376212424,NULL);
-INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-43f7e88dd4c7','95a954a27c1731d376153be8cd4212428f3903060b6b606c212bd0c8858e4bbf',NULL,1798376212439,NULL);
-INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-33ce3f1c8df1','928ee486ad944929e09bd76f6b54e4b4954fc9812ed61fefccfc76d1e2f7166e',NULL,1798376212448,NULL);
-INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798376212460,NULL);
-INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-4733ec0cc6a3','03180568716e6eb4882546c7664c672ad9e0cabd4c61868fa1305c074777b0ec',NULL,1798376212468,NULL);
-INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-aca3c731e995','674d68f7b8720ac6c295f0c1117d2c3f4d26201a6e45950a19dd185ae42499ac',NULL,1798376212476,NULL);
-INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-bf48e7cb8703','5a8ae243a4f43085f96db3bd3aecc7515f1f9e1f579d2a6ae330575fef1ffa1b',NULL,1798376212493,NULL);
-INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-fc35e2ada854','94f32f059f2686c29e801e5237858d386804121443557c68fa0ce31372ce9b4c',NULL,1798376212531,NULL);
-INSERT INTO "events" VALUES(15,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-d682b9a17059~ckdh7nue2rmpcnbykt2txx4x6di","incarnation":"1672362012630206036"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-7dbf0419b408','e14574fe2ce2167be2be0f57fd1e36c5c539e45851e78bc44be2b9326f0a1ae4',NULL,1798376212552,NULL);
-INSERT INTO "events" VALUES(15,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-d682b9a17059","incarnation":"7200808424200906023"}}',NULL,4294967297,1,NULL,NULL,'key-284d4c72f4ab','4702054c35ae5ae339b4edbf225511764e12fdc0739ebc58e62f795797a2b72e',NULL,1798376212568,NULL);
-INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":{"namespace":"conformance","execution_id":"dump-d682b9a17059","incarnation":"2738514937701703630","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798376212552,NULL);
-INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798376212568,NULL);
-INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-903a9e4bd65e','461dc7327251cd9a0796463108e27c8714ef4ec624566f641d773560c68d7fbf',NULL,1798376212576,NULL);
-INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-8a9e843650f8','76283e18afcb573d59c23aacc268527df29855b51c0c0d42a510dced13f2c6c2',NULL,1798376212609,NULL);
-INSERT INTO "events" VALUES(19,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-e0bb49833cec','7621fa1cc5bac8f6474784a2e99722b6554bd1ed3c2149156c282bef7294af6f',NULL,1798376212660,NULL);
-INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-0cbec7a0cf23","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-4438ff30787d','c941374d5d691b2d1c05307f79fc31145e8285e4a1571122346cf8bd8e59e1b7',NULL,1798376212624,NULL);
-INSERT INTO "events" VALUES(20,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798376212648,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-e6b9ff54a234','2ed8c87f7c0863395c9b1c3643f6bfd120fde6681b0516959c5757f8111290c8',NULL,1798376212648,NULL);
-INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798376212000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798376212684,NULL);
+INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-eee7cd696991','f8083a7285c38a8f43913cd6a16e6a5cc948fdfc2b74c4d446d3d5aa444c191e',NULL,1798374105943,NULL);
+INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-4ef26861a431','bcb3ecdd9d80ed94507a57d651abec17a14e1690587cdda01b5b081fb02b3a57',NULL,1798374105967,NULL);
+INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-108844eb261e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-ef39b14b7f10','9f144a4d9d74db1acc16e2351b2936215e0cf7508a175e6474c09ca859013074',NULL,1798374105996,NULL);
+INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-108844eb261e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-e00845866eaf','5fa4b3277481b9b2a29e8ba4649af0ad53989dc2a13086978796961cc2c12fdb',NULL,1798374106052,NULL);
+INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-d56cdd65426c','71d2bc383e439f16e01dbb312479e2dd70621694080f7a1a6149da4719b951be',NULL,1798374106067,NULL);
+INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-e9e8f0e208a8','68055ec090fbfca3de12d6d8c36a80a0cc8304bc27524d1c1dba7700fc7dcef2',NULL,1798374106133,NULL);
+INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n","incarnation":"3953574814054289273"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-9e16d4de348c','48e09ad75d4372d0ce42c526ace9f670081148020e10823cde098834b58a4be5',NULL,1798374106147,NULL);
+INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5","incarnation":"7868093769105776445"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-d6485eb08da7','5df73914770e8837c70a8ee76b33637164bed93d3dca6ce1444473eb1c9cec16',NULL,1798374106163,NULL);
+INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-829b9cf14fb4','0d2c6718adaf46b607da567808a79bd36c0cd824cf80986c1b9d3c0b95ba6892',NULL,1798374106206,NULL);
+INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":{"namespace":"conformance","execution_id":"dump-b60755ca38f0","incarnation":"2289289056173475894","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106147,NULL);
+INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-fde6175a2ced','1a806f617e71d8e4e3602a9d60b9daf629f7204930fc255c115f1b763c24be70',NULL,1798374106192,NULL);
+INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":{"namespace":"conformance","execution_id":"dump-b60755ca38f0","incarnation":"2289289056173475894","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106163,NULL);
+INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-7c22e5ea5859','bfecedad22fdc646a1afe900698da7870ad8b4be01a5665900a31895340c474e',NULL,1798374106229,NULL);
+INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-6b6d16ec8b9d','e5041cb33819498230a22ddbf10ca94556b3eed3b3cd81e7e2b78744a97b3db6',NULL,1798374106252,NULL);
+INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-6df5cc6f8ddb","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798374106259,NULL);
+INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798374106259,NULL);
+INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-a2208fad3159','6dba826b9bf07fab06b1719059d7178604344f9b301f15df1b1fe031c025757e',NULL,1798374106272,NULL);
+INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798377706297,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-0b56a2886aa9','c6176438c33670b06edfc1a17b0cb488ecbeb4c975ce71f5e0014569a7a332d6',NULL,1798374106297,NULL);
+INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798374106318,NULL);
+INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798374106318,NULL);
+INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-50fc31449b70','b6f95ce0a689eae1d0b027c924c5dffa27036a4890e6a1b2d223d190d1552d5a',NULL,1798374106326,NULL);
+INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-0ebbb1cde4f0','736f5b749143a351f58fb0fabd2e9d3920847fe9dc063019c21ad1e6993e68e4',NULL,1798374106357,NULL);
+INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-483e1203e6b2','d76d14cfe911b7a776137a0246e0b3e85c0c950ca8f5906500bce7b324b30b3d',NULL,1798374106364,NULL);
+INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-e1ba60a51835','1646139219aa66fc07d996b7cd91e2601c91ce4ae7cd9b5a7408988d69399297',NULL,1798374106388,NULL);
+INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-92a41f8d0029','23796654c8a7ad659f634c2269cc68786c8fbc094c47efc8eb535dd866803478',NULL,1798374106407,NULL);
+INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798374106429,NULL);
+INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-410cef687f1d','1eaa93cd16ee5cc858eeb5de62fe0640074c87bf19160a7226d5974e948203d7',NULL,1798374106441,NULL);
+INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-a8584bb1b893','afefd612fd19584c643ca8bc6bbff923861e863f63ba13c326b28ffa18805e03',NULL,1798374106448,NULL);
+INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-7d63f83fb2d9','8ddc3afd10a488bebe2a3dab59140989c9f2c51bc01695ca4b840004c0531ab8',NULL,1798374106481,NULL);
+INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-6f48f96f3e20','de57bde4f0d9689ee5785e732295cd835406da9ad006d7d18f9e24113b8cdbcd',NULL,1798374106640,NULL);
+INSERT INTO "events" VALUES(15,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j","incarnation":"3927784191289294047"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-17f74f464230','19251c59d8ea334ff7644f5aa891c61ca1f0b9892946681de0c3e6ec0ea104f4',NULL,1798374106670,NULL);
+INSERT INTO "events" VALUES(15,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-56489826c1ec","incarnation":"507506720709526387"}}',NULL,4294967297,1,NULL,NULL,'key-4588ba8c6977','af964d2bca8b06c5b12d7d8b42d995ed9975e9a9b6085a2ff7c09bce83a406a1',NULL,1798374106705,NULL);
+INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":{"namespace":"conformance","execution_id":"dump-56489826c1ec","incarnation":"7400403702085803729","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106670,NULL);
+INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798374106705,NULL);
+INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-174550f69e98','2c56faeb2e59195da721d50728e097a467114912cefac99bf1bee5f867b08588',NULL,1798374106724,NULL);
+INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-95667c653b36','4e3089031a353bab95a9587ce6c2f4d4391ee9d68dcce48a087e8ec5a40c7ae4',NULL,1798374106797,NULL);
+INSERT INTO "events" VALUES(19,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-3813ff0c1f3d','a0f63b8045213ec0f3d664467d49f359b29ccd1eb4f67349a41338165695b859',NULL,1798374106889,NULL);
+INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-f32748f07501','0d9708753f21a8e420955720475a6c393157d35f25db032e26071a44d223fdf6',NULL,1798374106828,NULL);
+INSERT INTO "events" VALUES(20,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798374106878,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-9200e7d9745d','7719c8688823a6a4c16b1984552b31843cc796f7a11a61fa96d37f5835e2a482',NULL,1798374106878,NULL);
+INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798374106000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106914,NULL);
 CREATE TABLE firings (
     schedule     INTEGER NOT NULL, -- its incarnation
     number       INTEGER NOT NULL,
@@ -154,7 +154,7 @@ CREATE TABLE firings (
     found        TEXT,
     PRIMARY KEY (schedule, number)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "firings" VALUES(832035182127288694,1,1798376212000,NULL,1798376212684,'run','started','nightly~run-4129fab5219e',NULL);
+INSERT INTO "firings" VALUES(7283226594734887053,1,1798374106000,NULL,1798374106914,'run','started','nightly~run-fae0b550510d',NULL);
 CREATE TABLE grants (
     head  INTEGER NOT NULL,
     token INTEGER NOT NULL,
@@ -163,19 +163,19 @@ CREATE TABLE grants (
     at    INTEGER NOT NULL,
     PRIMARY KEY (head, token)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-472c8a0e6cf1',1798376212282);
-INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-07c0208f7d98',1798376212333);
-INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-e0c4b758cc5b',1798376212370);
-INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-4a9f3b7ec283',1798376212388);
-INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-3aaee7f12cc4',1798376212409);
-INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-74d842905cda',1798376212428);
-INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-f76547787a3a',1798376212452);
-INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-3154bb872b35',1798376212485);
-INSERT INTO "grants" VALUES(15,4294967297,'claim','owner-b021c31c9339',1798376212545);
-INSERT INTO "grants" VALUES(18,4294967297,'claim','owner-ca95bf63496a',1798376212585);
-INSERT INTO "grants" VALUES(18,4294967298,'claim','owner-bd21a0bd7437',1798376212597);
-INSERT INTO "grants" VALUES(19,4294967297,'claim','owner-4f3dec58b0f6',1798376212617);
-INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-557102a609c2',1798376212633);
+INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-5a5c2b045ab8',1798374106083);
+INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-dc4a6a1e3878',1798374106182);
+INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-70a9e6ed1619',1798374106241);
+INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-6ad363c4ded3',1798374106282);
+INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-9e1ce8b052e0',1798374106341);
+INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-dbbc023252e0',1798374106379);
+INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-f703dd74e9f1',1798374106423);
+INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-118e0aa1120b',1798374106461);
+INSERT INTO "grants" VALUES(15,4294967297,'claim','owner-8cbe035b91c1',1798374106656);
+INSERT INTO "grants" VALUES(18,4294967297,'claim','owner-a0fcbcebc938',1798374106746);
+INSERT INTO "grants" VALUES(18,4294967298,'claim','owner-8caf3f2a738b',1798374106768);
+INSERT INTO "grants" VALUES(19,4294967297,'claim','owner-ed298955b298',1798374106816);
+INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-c5347904e1d9',1798374106843);
 CREATE TABLE heads (
     head                INTEGER PRIMARY KEY,
     namespace           TEXT    NOT NULL,
@@ -225,27 +225,27 @@ CREATE TABLE heads (
     delay_ms            INTEGER, rules INTEGER, subject TEXT, postponed_until INTEGER, deletion TEXT, rerun_of TEXT, rerun_as INTEGER, "group" TEXT, priority INTEGER, shares_slot INTEGER, successor INTEGER, inbox_mark TEXT,
     UNIQUE (namespace, execution_id)
 ) STRICT;
-INSERT INTO "heads" VALUES(1,'conformance','dump-a47302b418dd',8767760443680311826,8767760443680311826,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,8767760443680311826,NULL,NULL,NULL,0,NULL,116,1798376212215,1798376212215,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(2,'conformance','dump-3b126b36d097',388463188792742924,388463188792742924,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798379812227,NULL,NULL,NULL,388463188792742924,NULL,NULL,NULL,0,NULL,100,1798376212227,1798376212227,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(3,'conformance','lanes-2bf6bcb596b7',5331501784719619823,5331501784719619823,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3270bc6d87',NULL,NULL,NULL,NULL,NULL,5331501784719619823,NULL,NULL,NULL,0,NULL,116,1798376212243,1798376212243,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(4,'conformance','lanes-2ccab2fb21ab',4839225343916107653,4839225343916107653,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3270bc6d87',NULL,NULL,NULL,NULL,NULL,4839225343916107653,NULL,NULL,NULL,0,NULL,116,1798376212267,1798376212267,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(5,'conformance','dump-32837828ba84',3753633498390014712,3753633498390014712,1,0,4294967297,'75ad87ff706bfcf960b62112483cd6ce51b5babc57058c0345666d2c1ac22e2b',NULL,1798376272282,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,3753633498390014712,NULL,NULL,NULL,0,NULL,710,1798376212273,1798376212351,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(6,'conformance','dump-32837828ba84~cf5zta7ug6otdhfj6moi6jpf4yb',6880532177936765227,6880532177936765227,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,5,3753633498390014712,'done',3753633498390014712,NULL,NULL,NULL,0,NULL,233,1798376212311,1798376212344,1798376212344,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(7,'conformance','dump-32837828ba84~cq7vdv5agfrssotouvaexin6beq',7838277520967587808,7838277520967587808,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,5,3753633498390014712,'open',3753633498390014712,NULL,NULL,NULL,0,NULL,223,1798376212322,1798376212322,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(8,'conformance','dump-cde92ffd34b1',6479213908972043943,6479213908972043943,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,6479213908972043943,NULL,NULL,NULL,0,NULL,347,1798376212363,1798376212379,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(9,'conformance','dump-de4860177dad',4103708031516870472,4103708031516870472,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,4103708031516870472,1798376212395,3,1798376812395,0,NULL,284,1798376212383,1798376212395,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(10,'conformance','dump-e94ac553f2f3',1710191197810302162,1710191197810302162,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,1710191197810302162,NULL,NULL,NULL,0,NULL,120,1798376212399,1798376212416,1798376212416,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(11,'conformance','dump-8707dcdaa39e',8038336402903181166,8038336402903181166,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,8038336402903181166,NULL,NULL,NULL,0,NULL,120,1798376212424,1798376212439,1798376212439,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(12,'conformance','dump-99df1bbd19ba',3960157882604755267,3960157882604755267,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,3960157882604755267,1798376212460,2,NULL,0,NULL,190,1798376212448,1798376212468,1798376212468,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(13,'conformance','dump-0cd8e7674aeb',3724021750008253877,3724021750008253877,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,3724021750008253877,NULL,NULL,NULL,0,NULL,120,1798376212476,1798376212493,1798376212493,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(14,'conformance','dump-ed5ddaec3f2e',2884341402680103887,2884341402680103887,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,2884341402680103887,NULL,NULL,NULL,0,NULL,0,1798376212502,1798376212525,1798376212520,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(15,'conformance','dump-d682b9a17059~2738514937701703630',2738514937701703630,2738514937701703630,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,2738514937701703630,NULL,NULL,NULL,0,NULL,414,1798376212531,1798376212568,1798376212568,'continued','90986921b5ded0215843d25fb8edc3e7ae15967abb70e218c214038ab2bcfa60',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(16,'conformance','dump-d682b9a17059~ckdh7nue2rmpcnbykt2txx4x6di',1672362012630206036,1672362012630206036,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,15,2738514937701703630,'kept',2738514937701703630,NULL,NULL,NULL,0,NULL,223,1798376212552,1798376212552,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(17,'conformance','dump-d682b9a17059',7200808424200906023,2738514937701703630,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,2738514937701703630,NULL,NULL,NULL,0,NULL,116,1798376212568,1798376212568,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(18,'conformance','dump-5feb51631933',8915234241547573977,8915234241547573977,1,0,4294967298,'95417ba146c2939ac64b5cbeb69a2ceb47aa8c9a0885323785f185718e5b4e92','owner-bd21a0bd7437',1798376272597,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,8915234241547573977,NULL,NULL,NULL,1,NULL,116,1798376212576,1798376212585,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(19,'conformance','dump-515d1d9eae65',23767864364512732,23767864364512732,1,0,4294967297,'4f0d15efe824fe8aa0a1e0fbce69fc6a53e171979649cb50a5170959bb6cd52b','owner-4f3dec58b0f6',1798376272617,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,23767864364512732,NULL,NULL,NULL,0,NULL,132,1798376212609,1798376212617,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(20,'conformance','dump-edc3bebb24ec',3873033284858623915,3873033284858623915,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798376212648,"delay_ms":null}}]',1798376212648,0,'conformance','0','queue-0cbec7a0cf23',NULL,NULL,NULL,NULL,NULL,3873033284858623915,NULL,NULL,NULL,0,NULL,215,1798376212624,1798376212648,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(21,'dumped','nightly~run-4129fab5219e',3172679821078758076,3172679821078758076,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,3172679821078758076,NULL,NULL,NULL,0,NULL,1140,1798376212684,1798376212684,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(1,'conformance','dump-57805fc8039d',6739988592477970554,6739988592477970554,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,6739988592477970554,NULL,NULL,NULL,0,NULL,116,1798374105943,1798374105943,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(2,'conformance','dump-938ccf62ebb9',4170965433582870162,4170965433582870162,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798377705967,NULL,NULL,NULL,4170965433582870162,NULL,NULL,NULL,0,NULL,100,1798374105967,1798374105967,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(3,'conformance','lanes-be87dba4f37c',5162600849005037837,5162600849005037837,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-108844eb261e',NULL,NULL,NULL,NULL,NULL,5162600849005037837,NULL,NULL,NULL,0,NULL,116,1798374105996,1798374105996,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(4,'conformance','lanes-3ea76a4cf832',1055007754788970096,1055007754788970096,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-108844eb261e',NULL,NULL,NULL,NULL,NULL,1055007754788970096,NULL,NULL,NULL,0,NULL,116,1798374106052,1798374106052,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(5,'conformance','dump-b60755ca38f0',2289289056173475894,2289289056173475894,1,0,4294967297,'97feae12800ff25b93fca03bad3f1d45f6c1f8e34f047beeb52c8bba37fb5735',NULL,1798374166083,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,2289289056173475894,NULL,NULL,NULL,0,NULL,710,1798374106067,1798374106206,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(6,'conformance','dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n',3953574814054289273,3953574814054289273,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,5,2289289056173475894,'done',2289289056173475894,NULL,NULL,NULL,0,NULL,233,1798374106147,1798374106192,1798374106192,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(7,'conformance','dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5',7868093769105776445,7868093769105776445,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,5,2289289056173475894,'open',2289289056173475894,NULL,NULL,NULL,0,NULL,223,1798374106163,1798374106163,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(8,'conformance','dump-53c786508594',730559343458876261,730559343458876261,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,730559343458876261,NULL,NULL,NULL,0,NULL,347,1798374106229,1798374106259,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(9,'conformance','dump-5d7c69132f56',6433658569375980901,6433658569375980901,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,6433658569375980901,1798374106318,3,1798374706318,0,NULL,284,1798374106272,1798374106318,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(10,'conformance','dump-5cfb75453ecb',5897111279925985880,5897111279925985880,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,5897111279925985880,NULL,NULL,NULL,0,NULL,120,1798374106326,1798374106357,1798374106357,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(11,'conformance','dump-f1b32d07bfad',8957095041113210124,8957095041113210124,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,8957095041113210124,NULL,NULL,NULL,0,NULL,120,1798374106364,1798374106388,1798374106388,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(12,'conformance','dump-c0c4b678bce1',5340209625811565702,5340209625811565702,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,5340209625811565702,1798374106429,2,NULL,0,NULL,190,1798374106407,1798374106441,1798374106441,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(13,'conformance','dump-7c6a603f616d',730747295543081947,730747295543081947,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,730747295543081947,NULL,NULL,NULL,0,NULL,120,1798374106448,1798374106481,1798374106481,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(14,'conformance','dump-531daece11fd',7683031516375962212,7683031516375962212,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,7683031516375962212,NULL,NULL,NULL,0,NULL,0,1798374106538,1798374106617,1798374106602,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(15,'conformance','dump-56489826c1ec~7400403702085803729',7400403702085803729,7400403702085803729,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,7400403702085803729,NULL,NULL,NULL,0,NULL,413,1798374106640,1798374106705,1798374106705,'continued','882e7b13bd15d5d182158a13f44e5e285b3298ca95e00d178e24eb2f31a6c1a4',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(16,'conformance','dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j',3927784191289294047,3927784191289294047,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,15,7400403702085803729,'kept',7400403702085803729,NULL,NULL,NULL,0,NULL,223,1798374106670,1798374106670,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(17,'conformance','dump-56489826c1ec',507506720709526387,7400403702085803729,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,7400403702085803729,NULL,NULL,NULL,0,NULL,116,1798374106705,1798374106705,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(18,'conformance','dump-ad7a6b04a045',3221965801129883709,3221965801129883709,1,0,4294967298,'5367a002b18a851f76f855dd1e2bcc769e049217dda2a4e9563c9155c4212dda','owner-8caf3f2a738b',1798374166768,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,3221965801129883709,NULL,NULL,NULL,1,NULL,116,1798374106724,1798374106746,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(19,'conformance','dump-3546b4164990',5598074467277765935,5598074467277765935,1,0,4294967297,'5739e92bd23c5a6f23fb05aab098b7a6782a9cd04996551ff9c7aaa376fa9743','owner-ed298955b298',1798374166816,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,5598074467277765935,NULL,NULL,NULL,0,NULL,132,1798374106797,1798374106816,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(20,'conformance','dump-f0b4e472b889',4035711397592755844,4035711397592755844,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798374106878,"delay_ms":null}}]',1798374106878,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,4035711397592755844,NULL,NULL,NULL,0,NULL,215,1798374106828,1798374106878,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(21,'dumped','nightly~run-fae0b550510d',3690423951464546224,3690423951464546224,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,3690423951464546224,NULL,NULL,NULL,0,NULL,1140,1798374106914,1798374106914,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE inbox (
     head            INTEGER NOT NULL,
     message_id      TEXT    NOT NULL,
@@ -260,9 +260,9 @@ CREATE TABLE inbox (
     consumed_at     INTEGER, types TEXT, reply_status TEXT, reply TEXT, reply_types TEXT, next_start TEXT,
     PRIMARY KEY (head, message_id)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "inbox" VALUES(5,'message-f9cb1b809e3e',1,'mail','other','{"x":1}',NULL,1798376212360,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(8,'message-3992e4b8abe4',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798376212379,1,3,1798376212379,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(17,'message-2a3c1d2bff3a',1,'mail',NULL,'null',NULL,1798376212561,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(5,'message-f9b5448b5e21',1,'mail','other','{"x":1}',NULL,1798374106216,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(8,'message-6df5cc6f8ddb',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798374106259,1,3,1798374106259,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(17,'message-1c5e1f1709bb',1,'mail',NULL,'null',NULL,1798374106683,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE lane_changes (
     id       INTEGER PRIMARY KEY,
     place    TEXT NOT NULL,
@@ -270,7 +270,7 @@ CREATE TABLE lane_changes (
     priority INTEGER NOT NULL, -- the highest of the executions that it may concern
     freed_at INTEGER -- when a slot became free, or a limit changed
 );
-INSERT INTO "lane_changes" VALUES(1,'conformance/queue-2b3270bc6d87','globex',0,NULL);
+INSERT INTO "lane_changes" VALUES(1,'conformance/queue-108844eb261e','globex',0,NULL);
 CREATE TABLE lanes (
     place       TEXT NOT NULL, -- namespace/queue
     "group"     TEXT NOT NULL, -- empty for executions that only have a priority
@@ -285,7 +285,7 @@ CREATE TABLE lanes (
     served      INTEGER NOT NULL, -- executions in this turn
     PRIMARY KEY (place, "group", track)
 );
-INSERT INTO "lanes" VALUES('conformance/queue-2b3270bc6d87','acme','7 1 2 conformance@0','conformance@0',7,0,1,1,NULL,1,0);
+INSERT INTO "lanes" VALUES('conformance/queue-108844eb261e','acme','7 1 2 conformance@0','conformance@0',7,0,1,1,NULL,1,0);
 CREATE TABLE large_values (
     namespace    TEXT NOT NULL,
     digest       TEXT NOT NULL,
@@ -302,7 +302,7 @@ CREATE TABLE leader_leases (
     last_run INTEGER,
     ttl_ms   INTEGER
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798376213744,NULL,1000);
+INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798374108006,NULL,1000);
 CREATE TABLE limits (
     id        INTEGER PRIMARY KEY,
     namespace TEXT NOT NULL,
@@ -315,7 +315,7 @@ CREATE TABLE limits (
     set_by    TEXT,
     set_at    INTEGER NOT NULL
 );
-INSERT INTO "limits" VALUES(1,'conformance','queue-2b3270bc6d87','*',NULL,0,NULL,NULL,NULL,1798376212232);
+INSERT INTO "limits" VALUES(1,'conformance','queue-108844eb261e','*',NULL,0,NULL,NULL,NULL,1798374105982);
 CREATE TABLE metas (
     head    INTEGER PRIMARY KEY,
     version INTEGER NOT NULL,
@@ -339,7 +339,7 @@ CREATE TABLE nodes (
     features TEXT    NOT NULL, -- a JSON array of the feature gates that it knows
     seen_at  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798376212745);
+INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798374107007);
 CREATE TABLE outbox (
     id          INTEGER PRIMARY KEY AUTOINCREMENT, -- never reused, so a late acknowledgement deletes no newer row
     head        INTEGER NOT NULL,
@@ -351,39 +351,39 @@ CREATE TABLE outbox (
     attempts    INTEGER NOT NULL DEFAULT 0,
     dead_at     INTEGER
 ) STRICT;
-INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-a47302b418dd','{"namespace":"conformance","execution":"dump-a47302b418dd","incarnation":"8767760443680311826","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212215,0,NULL);
-INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-2bf6bcb596b7','{"namespace":"conformance","execution":"lanes-2bf6bcb596b7","incarnation":"5331501784719619823","queue":"queue-2b3270bc6d87","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212243,0,NULL);
-INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-2ccab2fb21ab','{"namespace":"conformance","execution":"lanes-2ccab2fb21ab","incarnation":"4839225343916107653","queue":"queue-2b3270bc6d87","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212267,0,NULL);
-INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-32837828ba84','{"namespace":"conformance","execution":"dump-32837828ba84","incarnation":"3753633498390014712","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212273,0,NULL);
-INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-32837828ba84~cf5zta7ug6otdhfj6moi6jpf4yb','{"namespace":"conformance","execution":"dump-32837828ba84~cf5zta7ug6otdhfj6moi6jpf4yb","incarnation":"6880532177936765227","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212311,0,NULL);
-INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-32837828ba84~cq7vdv5agfrssotouvaexin6beq','{"namespace":"conformance","execution":"dump-32837828ba84~cq7vdv5agfrssotouvaexin6beq","incarnation":"7838277520967587808","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212322,0,NULL);
-INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-32837828ba84','{"namespace":"conformance","parent":"dump-32837828ba84","parent_incarnation":"3753633498390014712","child_key":"done","child":"dump-32837828ba84~cf5zta7ug6otdhfj6moi6jpf4yb","child_incarnation":"6880532177936765227","status":"completed","sequence":2}',NULL,1798376212344,0,NULL);
-INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-32837828ba84','{"namespace":"conformance","execution":"dump-32837828ba84","incarnation":"3753633498390014712","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798376212351,0,NULL);
-INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-cde92ffd34b1','{"namespace":"conformance","execution":"dump-cde92ffd34b1","incarnation":"6479213908972043943","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212363,0,NULL);
-INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-cde92ffd34b1','{"namespace":"conformance","execution":"dump-cde92ffd34b1","incarnation":"6479213908972043943","park_seq":2,"wait_kinds":["message"]}',NULL,1798376212375,0,NULL);
-INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-cde92ffd34b1','{"namespace":"conformance","execution":"dump-cde92ffd34b1","incarnation":"6479213908972043943","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"send","sequence":4}',NULL,1798376212379,0,NULL);
-INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-de4860177dad','{"namespace":"conformance","execution":"dump-de4860177dad","incarnation":"4103708031516870472","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212383,0,NULL);
-INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-de4860177dad','{"namespace":"conformance","execution":"dump-de4860177dad","incarnation":"4103708031516870472","park_seq":2,"wait_kinds":["timer"]}',NULL,1798376212391,0,NULL);
-INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-de4860177dad','{"namespace":"conformance","execution":"dump-de4860177dad","incarnation":"4103708031516870472","park_seq":2,"wait_kinds":[]}',NULL,1798376212395,0,NULL);
-INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-de4860177dad','{"namespace":"conformance","execution":"dump-de4860177dad","incarnation":"4103708031516870472","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798376212395,0,NULL);
-INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-e94ac553f2f3','{"namespace":"conformance","execution":"dump-e94ac553f2f3","incarnation":"1710191197810302162","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212399,0,NULL);
-INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-8707dcdaa39e','{"namespace":"conformance","execution":"dump-8707dcdaa39e","incarnation":"8038336402903181166","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212424,0,NULL);
-INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-99df1bbd19ba','{"namespace":"conformance","execution":"dump-99df1bbd19ba","incarnation":"3960157882604755267","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212448,0,NULL);
-INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-99df1bbd19ba','{"namespace":"conformance","execution":"dump-99df1bbd19ba","incarnation":"3960157882604755267","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798376212460,0,NULL);
-INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-0cd8e7674aeb','{"namespace":"conformance","execution":"dump-0cd8e7674aeb","incarnation":"3724021750008253877","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212476,0,NULL);
-INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-ed5ddaec3f2e','{"namespace":"conformance","execution":"dump-ed5ddaec3f2e","incarnation":"2884341402680103887","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212502,0,NULL);
-INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/dump-d682b9a17059','{"namespace":"conformance","execution":"dump-d682b9a17059","incarnation":"2738514937701703630","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212531,0,NULL);
-INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/dump-d682b9a17059~ckdh7nue2rmpcnbykt2txx4x6di','{"namespace":"conformance","execution":"dump-d682b9a17059~ckdh7nue2rmpcnbykt2txx4x6di","incarnation":"1672362012630206036","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212552,0,NULL);
-INSERT INTO "outbox" VALUES(24,15,'loom.notify-resume.v1','conformance/dump-d682b9a17059','{"namespace":"conformance","execution":"dump-d682b9a17059","incarnation":"2738514937701703630","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798376212561,0,NULL);
-INSERT INTO "outbox" VALUES(25,17,'loom.notify-resume.v1','conformance/dump-d682b9a17059','{"namespace":"conformance","execution":"dump-d682b9a17059","incarnation":"7200808424200906023","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798376212568,0,NULL);
-INSERT INTO "outbox" VALUES(26,18,'loom.notify-resume.v1','conformance/dump-5feb51631933','{"namespace":"conformance","execution":"dump-5feb51631933","incarnation":"8915234241547573977","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212576,0,NULL);
-INSERT INTO "outbox" VALUES(27,18,'loom.notify-resume.v1','conformance/dump-5feb51631933','{"namespace":"conformance","execution":"dump-5feb51631933","incarnation":"8915234241547573977","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"released","sequence":1}',NULL,1798376212588,0,NULL);
-INSERT INTO "outbox" VALUES(28,19,'loom.notify-resume.v1','conformance/dump-515d1d9eae65','{"namespace":"conformance","execution":"dump-515d1d9eae65","incarnation":"23767864364512732","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212609,0,NULL);
-INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-edc3bebb24ec','{"namespace":"conformance","execution":"dump-edc3bebb24ec","incarnation":"3873033284858623915","queue":"queue-0cbec7a0cf23","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212624,0,NULL);
-INSERT INTO "outbox" VALUES(30,20,'loom.execution-parked.v1','conformance/dump-edc3bebb24ec','{"namespace":"conformance","execution":"dump-edc3bebb24ec","incarnation":"3873033284858623915","park_seq":2,"wait_kinds":["timer"]}',NULL,1798376212648,0,NULL);
-INSERT INTO "outbox" VALUES(31,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798376212676,0,NULL);
-INSERT INTO "outbox" VALUES(32,21,'loom.notify-resume.v1','dumped/nightly~run-4129fab5219e','{"namespace":"dumped","execution":"nightly~run-4129fab5219e","incarnation":"3172679821078758076","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798376212684,0,NULL);
-INSERT INTO "outbox" VALUES(33,20,'loom.execution-parked.v1','conformance/dump-edc3bebb24ec','{"namespace":"conformance","execution":"dump-edc3bebb24ec","incarnation":"3873033284858623915","park_seq":2,"wait_kinds":["timer"]}',NULL,1798376212715,0,NULL);
+INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-57805fc8039d','{"namespace":"conformance","execution":"dump-57805fc8039d","incarnation":"6739988592477970554","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374105943,0,NULL);
+INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-be87dba4f37c','{"namespace":"conformance","execution":"lanes-be87dba4f37c","incarnation":"5162600849005037837","queue":"queue-108844eb261e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374105996,0,NULL);
+INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-3ea76a4cf832','{"namespace":"conformance","execution":"lanes-3ea76a4cf832","incarnation":"1055007754788970096","queue":"queue-108844eb261e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106052,0,NULL);
+INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-b60755ca38f0','{"namespace":"conformance","execution":"dump-b60755ca38f0","incarnation":"2289289056173475894","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106067,0,NULL);
+INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n','{"namespace":"conformance","execution":"dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n","incarnation":"3953574814054289273","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106147,0,NULL);
+INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5','{"namespace":"conformance","execution":"dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5","incarnation":"7868093769105776445","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106163,0,NULL);
+INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-b60755ca38f0','{"namespace":"conformance","parent":"dump-b60755ca38f0","parent_incarnation":"2289289056173475894","child_key":"done","child":"dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n","child_incarnation":"3953574814054289273","status":"completed","sequence":2}',NULL,1798374106192,0,NULL);
+INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-b60755ca38f0','{"namespace":"conformance","execution":"dump-b60755ca38f0","incarnation":"2289289056173475894","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798374106206,0,NULL);
+INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-53c786508594','{"namespace":"conformance","execution":"dump-53c786508594","incarnation":"730559343458876261","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106229,0,NULL);
+INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-53c786508594','{"namespace":"conformance","execution":"dump-53c786508594","incarnation":"730559343458876261","park_seq":2,"wait_kinds":["message"]}',NULL,1798374106252,0,NULL);
+INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-53c786508594','{"namespace":"conformance","execution":"dump-53c786508594","incarnation":"730559343458876261","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"send","sequence":4}',NULL,1798374106259,0,NULL);
+INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106272,0,NULL);
+INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","park_seq":2,"wait_kinds":["timer"]}',NULL,1798374106297,0,NULL);
+INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","park_seq":2,"wait_kinds":[]}',NULL,1798374106318,0,NULL);
+INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798374106318,0,NULL);
+INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-5cfb75453ecb','{"namespace":"conformance","execution":"dump-5cfb75453ecb","incarnation":"5897111279925985880","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106326,0,NULL);
+INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-f1b32d07bfad','{"namespace":"conformance","execution":"dump-f1b32d07bfad","incarnation":"8957095041113210124","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106364,0,NULL);
+INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-c0c4b678bce1','{"namespace":"conformance","execution":"dump-c0c4b678bce1","incarnation":"5340209625811565702","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106407,0,NULL);
+INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-c0c4b678bce1','{"namespace":"conformance","execution":"dump-c0c4b678bce1","incarnation":"5340209625811565702","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798374106429,0,NULL);
+INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-7c6a603f616d','{"namespace":"conformance","execution":"dump-7c6a603f616d","incarnation":"730747295543081947","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106448,0,NULL);
+INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-531daece11fd','{"namespace":"conformance","execution":"dump-531daece11fd","incarnation":"7683031516375962212","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106538,0,NULL);
+INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/dump-56489826c1ec','{"namespace":"conformance","execution":"dump-56489826c1ec","incarnation":"7400403702085803729","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106640,0,NULL);
+INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j','{"namespace":"conformance","execution":"dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j","incarnation":"3927784191289294047","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106670,0,NULL);
+INSERT INTO "outbox" VALUES(24,15,'loom.notify-resume.v1','conformance/dump-56489826c1ec','{"namespace":"conformance","execution":"dump-56489826c1ec","incarnation":"7400403702085803729","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798374106683,0,NULL);
+INSERT INTO "outbox" VALUES(25,17,'loom.notify-resume.v1','conformance/dump-56489826c1ec','{"namespace":"conformance","execution":"dump-56489826c1ec","incarnation":"507506720709526387","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798374106705,0,NULL);
+INSERT INTO "outbox" VALUES(26,18,'loom.notify-resume.v1','conformance/dump-ad7a6b04a045','{"namespace":"conformance","execution":"dump-ad7a6b04a045","incarnation":"3221965801129883709","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106724,0,NULL);
+INSERT INTO "outbox" VALUES(27,18,'loom.notify-resume.v1','conformance/dump-ad7a6b04a045','{"namespace":"conformance","execution":"dump-ad7a6b04a045","incarnation":"3221965801129883709","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"released","sequence":1}',NULL,1798374106756,0,NULL);
+INSERT INTO "outbox" VALUES(28,19,'loom.notify-resume.v1','conformance/dump-3546b4164990','{"namespace":"conformance","execution":"dump-3546b4164990","incarnation":"5598074467277765935","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106797,0,NULL);
+INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-f0b4e472b889','{"namespace":"conformance","execution":"dump-f0b4e472b889","incarnation":"4035711397592755844","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106828,0,NULL);
+INSERT INTO "outbox" VALUES(30,20,'loom.execution-parked.v1','conformance/dump-f0b4e472b889','{"namespace":"conformance","execution":"dump-f0b4e472b889","incarnation":"4035711397592755844","park_seq":2,"wait_kinds":["timer"]}',NULL,1798374106878,0,NULL);
+INSERT INTO "outbox" VALUES(31,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798374106908,0,NULL);
+INSERT INTO "outbox" VALUES(32,21,'loom.notify-resume.v1','dumped/nightly~run-fae0b550510d','{"namespace":"dumped","execution":"nightly~run-fae0b550510d","incarnation":"3690423951464546224","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106914,0,NULL);
+INSERT INTO "outbox" VALUES(33,20,'loom.execution-parked.v1','conformance/dump-f0b4e472b889','{"namespace":"conformance","execution":"dump-f0b4e472b889","incarnation":"4035711397592755844","park_seq":2,"wait_kinds":["timer"]}',NULL,1798374106952,0,NULL);
 CREATE TABLE pins (
     head   INTEGER NOT NULL,
     owner  TEXT    NOT NULL,
@@ -402,15 +402,15 @@ CREATE TABLE polls (
     quarantine_seen_at INTEGER, -- when the worker last asked for quarantined executions
     PRIMARY KEY (namespace, queue, workflow, worker)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "polls" VALUES('conformance','queue-2b3270bc6d87','conformance@0','owner-1a1943c72aa7',1798376212262,NULL,NULL);
-INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798376212608,NULL,NULL);
+INSERT INTO "polls" VALUES('conformance','queue-108844eb261e','conformance@0','owner-a6c2f12c8b9f',1798374106044,NULL,NULL);
+INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798374106795,NULL,NULL);
 CREATE TABLE queues (
     namespace TEXT    NOT NULL,
     name      TEXT    NOT NULL,
     paused    INTEGER NOT NULL DEFAULT 0, paused_at INTEGER, paused_by TEXT, turn INTEGER NOT NULL DEFAULT 0, last_turn INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (namespace, name)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "queues" VALUES('conformance','queue-2b3270bc6d87',1,1798376212272,NULL,0,1);
+INSERT INTO "queues" VALUES('conformance','queue-108844eb261e',1,1798374106060,NULL,0,1);
 CREATE TABLE rates (
     namespace   TEXT NOT NULL,
     rate        TEXT NOT NULL,
@@ -422,7 +422,7 @@ CREATE TABLE rates (
     expires_at  INTEGER NOT NULL, ends_us TEXT, extra_us INTEGER,
     PRIMARY KEY (namespace, rate, key)
 ) STRICT;
-INSERT INTO "rates" VALUES('conformance','rate-9af6bdde9584','',1798376212666000,1000000000000000,0,1798376212666,2798376240000,'{}',0);
+INSERT INTO "rates" VALUES('conformance','rate-fe0f0eea5236','',1798374106896000,1000000000000000,0,1798374106896,2798374140000,'{}',0);
 CREATE TABLE refusals (
     head          INTEGER NOT NULL,
     token         INTEGER NOT NULL,
@@ -434,7 +434,7 @@ CREATE TABLE refusals (
     last_at       INTEGER NOT NULL,
     PRIMARY KEY (head, token, surface) -- each refusal gets a new rowid, which orders them
 ) STRICT;
-INSERT INTO "refusals" VALUES(18,4294967297,'events','stale',4294967298,1,1798376212604,1798376212604);
+INSERT INTO "refusals" VALUES(18,4294967297,'events','stale',4294967298,1,1798374106779,1798374106779);
 CREATE TABLE repairs (
     repair     INTEGER PRIMARY KEY,
     head       INTEGER NOT NULL,
@@ -444,7 +444,7 @@ CREATE TABLE repairs (
     old_values TEXT, -- JSON; null for an acceptance
     reason     TEXT  -- of an acceptance
 ) STRICT;
-INSERT INTO "repairs" VALUES(1,20,1798376212715,NULL,'["head-behind: wake_at is 1 in the head, but 1798376212648 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
+INSERT INTO "repairs" VALUES(1,20,1798374106952,NULL,'["head-behind: wake_at is 1 in the head, but 1798374106878 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
 CREATE TABLE reports (
     number INTEGER PRIMARY KEY AUTOINCREMENT,
     head   INTEGER NOT NULL,
@@ -453,7 +453,7 @@ CREATE TABLE reports (
     "values" TEXT  NOT NULL, -- a JSON array
     fence  INTEGER NOT NULL -- the token of the writer
 , reported_at INTEGER) STRICT;
-INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798376212308);
+INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798374106140);
 CREATE TABLE schedules (
     namespace         TEXT NOT NULL,
     name              TEXT NOT NULL,
@@ -491,7 +491,7 @@ CREATE TABLE schedules (
     types             TEXT, start_within_ms INTEGER, next_offset_s INTEGER, yielded_id TEXT,
     PRIMARY KEY (namespace, name)
 ) STRICT;
-INSERT INTO "schedules" VALUES('dumped','nightly',832035182127288694,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798376212676,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798376212692,NULL,1,'nightly~run-4129fab5219e',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL);
+INSERT INTO "schedules" VALUES('dumped','nightly',7283226594734887053,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798374106908,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798374106933,NULL,1,'nightly~run-fae0b550510d',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL);
 CREATE TABLE seen_keys (
     namespace    TEXT NOT NULL,
     execution_id TEXT NOT NULL,
@@ -519,49 +519,51 @@ CREATE TABLE tallies (
     total_ms  INTEGER NOT NULL,
     PRIMARY KEY (width, namespace, workflow, at, measure, least_ms)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "tallies" VALUES(60000,'','',1798376160000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798376160000,'completed',0,4,85);
-INSERT INTO "tallies" VALUES(60000,'','',1798376160000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798376160000,'started',0,20,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798376160000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798376160000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798376160000,'completed',0,4,85);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798376160000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798376160000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798376160000,'waiting',0,8,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798376160000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798376160000,'completed',10,3,52);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798376160000,'completed',30,1,33);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798376160000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798376160000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798376160000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798376160000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798376160000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798374600000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798374600000,'completed',0,4,85);
-INSERT INTO "tallies" VALUES(1800000,'','',1798374600000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798374600000,'started',0,20,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798374600000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798374600000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798374600000,'completed',0,4,85);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798374600000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798374600000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798374600000,'waiting',0,8,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798374600000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798374600000,'completed',10,3,52);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798374600000,'completed',30,1,33);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798374600000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798374600000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798374600000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798374600000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798374600000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'cancelled',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'completed',0,4,173);
+INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'started',0,20,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'cancelled',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'completed',0,4,173);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'started',0,19,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'waiting',0,8,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'cancelled',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'completed',30,2,64);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'completed',40,1,45);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'completed',60,1,64);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'started',0,19,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798374060000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798374060000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798374060000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'cancelled',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'completed',0,4,173);
+INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'started',0,20,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'cancelled',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'completed',0,4,173);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'started',0,19,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'waiting',0,8,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'cancelled',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'completed',30,2,64);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'completed',40,1,45);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'completed',60,1,64);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'started',0,19,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798372800000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798372800000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798372800000,'started',0,1,0);
 CREATE TABLE tally_cursor (
     one           INTEGER PRIMARY KEY CHECK (one = 1),
     counted_until INTEGER NOT NULL,
     backlogs      TEXT   NOT NULL, -- JSON: by namespace, at that time
     round         TEXT   NOT NULL -- the id of the round that wrote this row
 ) STRICT;
-INSERT INTO "tally_cursor" VALUES(1,1798376212739,'{"conformance": 8, "dumped": 1, "": 9}','6b6c935202531c96');
+INSERT INTO "tally_cursor" VALUES(1,1798374106993,'{"conformance": 8, "dumped": 1, "": 9}','6cd9189cd78e8c2f');
 CREATE TABLE troubles (
     head        INTEGER PRIMARY KEY,
     incarnation INTEGER NOT NULL,
@@ -574,7 +576,7 @@ CREATE TABLE troubles (
     is_child    INTEGER,
     origin      TEXT -- JSON
 ) STRICT;
-INSERT INTO "troubles" VALUES(11,8038336402903181166,0,'conformance','f05de1efbe7cca16','conformance','failed',1798376212439,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+INSERT INTO "troubles" VALUES(11,8957095041113210124,0,'conformance','f05de1efbe7cca16','conformance','failed',1798374106388,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 CREATE TABLE value_uses (
     head      INTEGER NOT NULL,
     namespace TEXT NOT NULL,
@@ -590,8 +592,8 @@ CREATE TABLE versions (
     first_seen_at INTEGER NOT NULL,
     PRIMARY KEY (namespace, queue, workflow, code_version)
 ) STRICT;
-INSERT INTO "versions" VALUES('conformance','queue-2b3270bc6d87','conformance','0',1798376212262);
-INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798376212608);
+INSERT INTO "versions" VALUES('conformance','queue-108844eb261e','conformance','0',1798374106044);
+INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798374106795);
 CREATE INDEX heads_listed ON heads (namespace, head);
 CREATE INDEX heads_by_status ON heads (namespace, status);
 CREATE INDEX heads_runnable ON heads (namespace, queue, status_at, head)

@@ -9,7 +9,7 @@ CREATE TABLE archives (
 , batch text);
 INSERT INTO "archives" VALUES(7,'n','e',3,2,'{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst","offset":0,"more_frames":[],"log_digest":null,"location":null}','n/batch');
 CREATE TABLE clock (only INTEGER PRIMARY KEY CHECK (only = 1), seen_at INTEGER NOT NULL);
-INSERT INTO "clock" VALUES(1,1798376212912);
+INSERT INTO "clock" VALUES(1,1798330211921);
 CREATE TABLE new_batches (
     batch    text    PRIMARY KEY,
     objects  integer NOT NULL,
