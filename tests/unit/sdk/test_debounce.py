@@ -218,7 +218,7 @@ async def test_why_the_timeline_and_the_console_show_the_wait_and_the_last_argum
     [
         ({"debounce": 1}, "needs an id"),
         ({"id": "w", "debounce_max": 1}, "set debounce, too"),
-        ({"id": "w", "debounce": 5, "timeout": 5}, "make it longer than the debounce"),
+        ({"id": "w", "debounce": 5, "timeout": 5}, "longer than its debounce"),
         ({"id": "w", "debounce": 1, "delay": 1}, "can't have a delay"),
         ({"id": "w", "debounce": 1, "if_exists": "replace"}, "again"),
         ({"id": "w", "debounce": 1, "queue": None}, "needs a queue"),

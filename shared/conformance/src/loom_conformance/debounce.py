@@ -38,7 +38,7 @@ async def _list_inputs(execution: Execution) -> list[Any]:
 @SUITE.case
 async def each_start_moves_the_beginning(harness: Harness) -> None:
     """I71: a start before the beginning appends its input to the same run, and sets its beginning and its deadline."""
-    first = _first(harness, timeout_ms=HOUR_MS)
+    first = _first(harness, timeout_ms=2 * HOUR_MS)
     execution = await _start(harness, first)
     check_equal((await execution.head()).not_before, (await execution.log())[0].recorded_at + HOUR_MS)
 
@@ -144,9 +144,9 @@ async def starts_and_a_claim_exclude_each_other(harness: Harness) -> None:
 
 @SUITE.case
 async def a_debounced_start_needs_fitting_members_and_its_gate(harness: Harness) -> None:
-    """It needs `again` and a queue, and can't have a delay. Older servers would let an outdated input count."""
+    """It needs `again`, a queue and time to begin, but no delay. Older servers would let an outdated input count."""
     first = _first(harness)
-    wrong = ({"if_exists": "raise"}, {"if_exists": "replace"}, {"queue": None}, {"delay_ms": 1})
+    wrong = ({"if_exists": "raise"}, {"if_exists": "replace"}, {"queue": None}, {"delay_ms": 1}, {"timeout_ms": 1})
     for members in (*wrong, {"debounce_ms": None, "debounce_max_ms": 1}):
         await check_refused(Invalid, harness.store.ask(_next(first, 1, **members)))
     async with harness.gate_off(REPLAY_7):

@@ -31,7 +31,7 @@ def check_debounce(call: c.Start, *, has_id: bool = True) -> None:
     elif call.delay_ms is not None:
         raise Invalid("a debounced start can't have a delay, because the debounce sets its beginning: leave it out")
     elif call.timeout_ms is not None and call.timeout_ms <= min(call.debounce_ms, call.debounce_max_ms or LAST):
-        raise Invalid("the timeout would pass before the debounced run begins: make it longer than the debounce")
+        raise Invalid("a debounced start needs a timeout that is longer than its debounce: raise the timeout")
     elif call.queue is None:
         raise Invalid("a debounced start needs a queue, because only a worker's claim ends its wait: set one")
 
