@@ -10,6 +10,7 @@ from tests.fixtures.paths import ROOT
 from tools.drills.simulation import programs, stories
 from tools.drills.simulation.__main__ import explain
 from tools.drills.simulation.drawing import draw_story
+from tools.drills.simulation.errands import Errand
 from tools.drills.simulation.laws import LAWS, judge
 from tools.drills.simulation.mutants import MUTANTS
 from tools.drills.simulation.programs import Child, Saga, Sleep, Step
@@ -17,6 +18,7 @@ from tools.drills.simulation.shrinking import format_story, shrink
 from tools.drills.simulation.stories import Cancel, Deploy, Start, Story
 
 SEEDS = sorted({*range(40), *(mutant.seed for mutant in MUTANTS.values())})
+ERRANDS = (Errand(after=3), Errand())  # their calls set the times of the worker's renewals
 PRINT_LOGS = """
 from tools.drills.simulation.drawing import draw_story
 from tools.drills.simulation.trials import play
@@ -30,6 +32,13 @@ def test_laws_hold(seed):
     """A failure prints the shortest story that was found, and the command that repeats it."""
     if broken := judge(draw_story(seed)):
         pytest.fail(explain(seed, next(iter(broken))), pytrace=False)
+
+
+def test_a_cleanup_waits_for_a_commit_that_the_cancel_has_met():
+    """The worker hears of the cancel after the step has sent its commit, and before the database has carried it out."""
+    story = Story((Start((Saga((Step(takes=8),)),)), Cancel(after=6)), transactions=True, errands=ERRANDS)
+
+    assert judge(story) == {}
 
 
 @pytest.mark.parametrize("name", MUTANTS)

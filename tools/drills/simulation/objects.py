@@ -19,6 +19,11 @@ def store_all_apart() -> AbstractContextManager[object]:
     return patch("loom.client.values.INLINE_BYTES", 0)
 
 
+def steady_buckets() -> AbstractContextManager[object]:
+    """Let no request to a bucket fail."""
+    return patch.object(FlakyBucket, "_check")
+
+
 class FlakyBucket(MemoryBucket):
     """A worker's way to the objects of another bucket, on which some requests fail."""
 

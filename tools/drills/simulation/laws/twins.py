@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tools.drills.simulation.ledger import Applied, Ledger
+from tools.drills.simulation.objects import steady_buckets
 from tools.drills.simulation.trials import Trial, play
 
 FOR_EVER_S = 10**6  # the twin has a retention service too, or its other loops would draw other random pauses
@@ -18,7 +19,10 @@ FOR_EVER_S = 10**6  # the twin has a retention service too, or its other loops w
 def warm_is_as_cold(trial: Trial) -> Iterator[str]:
     """Workers that keep executions warm have the same effects and ends as those that replay them each time."""
     if trial.story.warm and not trial.story.embedded:
-        yield from _compare(trial.ledger, play(replace(trial.story, warm=False)).ledger, "cold")
+        with steady_buckets():  # cold workers read more, so other requests would fail and delay them
+            warm = play(trial.story) if trial.story.bucket else trial
+            cold = play(replace(trial.story, warm=False))
+        yield from _compare(warm.ledger, cold.ledger, "cold")
 
 
 def retention_changes_nothing(trial: Trial) -> Iterator[str]:

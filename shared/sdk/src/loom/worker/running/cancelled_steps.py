@@ -33,7 +33,8 @@ class CancelledSteps:
         """Return how much longer to wait for them. When a cancel's time is over, also end the steps that it spared."""
         if (count := self._instance.cancels.timeouts + self._instance.commands.cleanups) != self._interruptions:
             self._interruptions, self._go_on_at = count, Instant(self._now() + WAIT_MAX_MS)
-        if not self._attempts.has_cancelled and not self._instance.routed.leaving:
+        # a commit outlives a cancelled attempt, so a step with a transaction counts until its receipt is closed
+        if not (self._attempts.has_cancelled or self._instance.routed.leaving or self._instance.receipts.unwanted):
             return 0
         if self._instance.seen_cancel_seq is None:
             return max(0, self._go_on_at - self._now())
