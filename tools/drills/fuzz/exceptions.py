@@ -29,12 +29,22 @@ INEXPRESSIBLE_RULES = (
     InexpressibleRule(
         "a `delay`, `debounce` or `timeout` of more than 100 years",
         "a pattern can't add up the parts of a duration",
-        r"/workflows/\S+: (delay|timeout|debounce|debounce_max)_ms: must be 0 to",
+        r"/(workflows|send|ask)/\S+: (start\.)?(delay|timeout|debounce|debounce_max)_ms: must be 0 to",
     ),
     InexpressibleRule(
         "a debounced start with options that contradict it",
         "OpenAPI can't relate the parameters of a query",
         r": (a debounced start (needs|can't have)|debounce_max only limits)",
+    ),
+    InexpressibleRule(
+        "a message with options of a start, but without `start`",
+        "OpenAPI can't relate the parameters of a query",
+        r": is for the workflow to start: add `start`",
+    ),
+    InexpressibleRule(
+        "a message whose `args` aren't JSON",
+        "the schema of a parameter only describes its text",
+        r"pass JSON in `args`",
     ),
     InexpressibleRule(
         "waits of a park with the same id",
@@ -69,7 +79,7 @@ INEXPRESSIBLE_RULES = (
     InexpressibleRule(
         "a message or claim that starts an execution under a derived id",
         "the id is in the path, and what to start is in the body",
-        r"/(messages|claim): execution_id: .*~ is reserved for derived ids",
+        r"/(messages|claim|send/\S+|ask/\S+): execution_id: .*~ is reserved for derived ids",
     ),
     InexpressibleRule(
         "a claim or a schedule whose start has `if_exists`",

@@ -115,6 +115,7 @@ _RULES: Mapping[type, Callable[[Limits], Rule]] = {
     c.AppendItem: _append_rule,
     c.AppendBatch: _batch_rule,
     c.DescribeWorkflows: lambda limits: {"properties": {"items": {"maxItems": c.DESCRIPTIONS_MAX}}},
+    c.SetLimit: lambda limits: {"anyOf": [_require(**{name: "integer"}) for name in ("running", "open", "weight")]},
     c.DeclareSchedules: lambda limits: {"properties": {"items": {"maxItems": c.DECLARATIONS_MAX}}},
     c.ReadNews: _news_rule,
     c.RenewBatch: _renewal_rule,
