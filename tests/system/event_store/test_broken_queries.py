@@ -26,7 +26,7 @@ def _to_positional(text: str, statement: Statement) -> str:
         ("lost", "lease_until <= :now", "lease_until <= 0"),
         ("event_of_batch", "batch_id = :batch_id", "batch_id = :batch_id || 'x'"),
         ("move_edge", "incarnation = :to", "incarnation = :parent_incarnation"),
-        ("move_messages", "consumed_at IS NULL OR ", ""),
+        ("move_messages", "consumed_at IS NULL AND", "0 AND"),
         ("orphan_edges", "close <> 'abandon'", "close = 'cancel'"),
         ("terminal_event", "SELECT *", "SELECT 'null' AS payload, *"),
         ("write_event", ":traceparent", "NULL"),
