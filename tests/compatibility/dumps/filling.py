@@ -55,6 +55,9 @@ async def fill_store(store: Any) -> None:
     pinned = await harness.start_ended()
     await store.ask(c.SetPin(**pinned.seen, owner="operator", reason="to be looked at"))
     await harness.start_deleted()
+    serial: dict[str, Any] = {"namespace": harness.namespace, "execution_id": "serial", "workflow": WORKFLOW}
+    for key in ("first", "replacement"):
+        await store.ask(c.Start(**serial, batch_id=key, queue="serial", if_exists="replace"))
     chain = await harness.start_owned()
     await chain.start_child("kept", scope="chain")
     await chain.send("mail")

@@ -268,7 +268,7 @@ async def test_only_some_queues_get_a_series(store: MeasuredStore, monkeypatch: 
 
     assert await read_waiting() == {"other": 0}
     await start_in("gpu")
-    assert await read_waiting() == {"shop/gpu": 1, "other": 0}
+    assert await read_waiting() == {"gpu": 1, "other": 0}
     await store.ask(
         c.Claim(
             namespace=SHOP,
@@ -282,9 +282,9 @@ async def test_only_some_queues_get_a_series(store: MeasuredStore, monkeypatch: 
     )
     await start_in("a")
     await start_in("b")
-    assert await read_waiting() == {"shop/gpu": 0, "other": 2}
-    assert metrics.QUEUE_EXECUTIONS.series()["shop/gpu", "running"] == 1
+    assert await read_waiting() == {"gpu": 0, "other": 2}
+    assert metrics.QUEUE_EXECUTIONS.series()["gpu", "running"] == 1
     await store.ask(c.Terminate(namespace=SHOP, execution_id="gpu", incarnation="*"))
-    assert await read_waiting() == {"shop/gpu": 0, "other": 2}
+    assert await read_waiting() == {"gpu": 0, "other": 2}
     now_s += queue_gauge.IDLE_S
-    assert await read_waiting() == {"shop/a": 1, "other": 1}
+    assert await read_waiting() == {"a": 1, "other": 1}

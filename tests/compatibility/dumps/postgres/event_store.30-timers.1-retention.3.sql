@@ -3534,256 +3534,272 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 19, 'conformance', 'dump-44d720d8999c', 765265038767019481, 765265038767019481, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798376208205, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-87c63d70b935', 5542903308027517218, 5542903308027517218, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798379406083, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 2359204904778145806, true, 1, '06986f387465455f728f8b900811b4b8d2e4325f9abca8ddf9825902b8c0d32c', '{"port_version":12,"fold":{"last_seq":1},"digest":"06986f387465455f728f8b900811b4b8d2e4325f9abca8ddf9825902b8c0d32c","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 3346135206625800834, true, 1, 'f97384ada15a347e870be38811d043cc9f8ae71f9c38dc5be125671afe0ea7fa', '{"port_version":12,"fold":{"last_seq":1},"digest":"f97384ada15a347e870be38811d043cc9f8ae71f9c38dc5be125671afe0ea7fa","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(20, 1, 15419172635851458, true, 2, '9b4e2da3248bece81fcb8c1e3ad20e60cbda6bf08d78b04de8ebe227dda3016c', '{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"9b4e2da3248bece81fcb8c1e3ad20e60cbda6bf08d78b04de8ebe227dda3016c","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798376208202,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 4140142387649273171, true, 1, '5492c30aafedbd1424da910370156074412c1fec3e5978ddaa322d9f997c36d1', '{"port_version":12,"fold":{"last_seq":1},"digest":"5492c30aafedbd1424da910370156074412c1fec3e5978ddaa322d9f997c36d1","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 7841896392098108199, true, 1, 'eb4733428482726f2b548db7b6871ddd2845648cf04fa54913456ddffe4c1edc', '{"port_version":12,"fold":{"last_seq":1},"digest":"eb4733428482726f2b548db7b6871ddd2845648cf04fa54913456ddffe4c1edc","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 1542913731559667246, true, 2, '803979e10ec4442465683eff27e9d732586a0474fb4139da0a43e56e7011d31b', '{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"803979e10ec4442465683eff27e9d732586a0474fb4139da0a43e56e7011d31b","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798379406067,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 6383061771945498921, 'open', 'conformance', 'dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7', 5980697128002681124, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 6383061771945498921, 'done', 'conformance', 'dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu', 5259766533977040891, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 17, 5645809648911515572, 'kept', 'conformance', 'dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph', 7284491992431981263, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 2786548286548308153, 'open', 'conformance', 'dump-56914ddfef1c~cdv5rdybefpdi7uit2scoxzkywt', 8564040842831812791, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 2786548286548308153, 'done', 'conformance', 'dump-56914ddfef1c~cl4m5kinnmnlf3jb2pvtsdlgrsx', 4964062347227298841, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 6596808726177379154, 'kept', 'conformance', 'dump-9e52771bfd36~ckglazsuubucp5bomnc2xenu2fj', 7929131578512380277, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e1b6a947147f', 'd24d4dd25b97d38fc3af8a918c87170f3f1447a040b20745fcac53c5f498dfb9', NULL, 1798376185231, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8a820d258188', 'd6619d577017339abc90548682afdd47de0c2185be1d78701469a1ce83c51c2e', NULL, 1798376186343, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6a5ae2069115","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-aad61c336530', '9c263072db7d77377c9c190ecc1270ee4d2496909f4ca7841fe1827a8c0d309b', NULL, 1798376187460, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6a5ae2069115","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c81b8f7f0829', '1a4760f488995643864e83116ce978b4fee2eb87f43fee7e9e23f57ae2d0afd6', NULL, 1798376189054, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a245b5f10e60', '0abfa0637b355b832b5d308d0da632f065fc498ab15b33b1829653dac66bcd8d', NULL, 1798376190612, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-84a6ed676cd0', '6b59756352b70c7175c6ae64ae21594813d1aeb453e1a7ec2ee4ba880bda68f8', NULL, 1798376192119, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1","incarnation":"6383061771945498921","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376192158, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu","incarnation":"5259766533977040891"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-9c4d2e12be89', '855dbe34ff9623bdff2f8c366778a397e8194ba7d6821552cd0be32d9c214393', NULL, 1798376192158, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1","incarnation":"6383061771945498921","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376192182, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7","incarnation":"5980697128002681124"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ba2d2938e540', 'ad5d480bc4876df185846ee30fa8c04cfad139e7ffdc9bd8314d6268f2651be1', NULL, 1798376192182, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-2744bf033a32', '9b96e2b727752eb27fd64cb0bb3beceb21fd46721351ebc093f75dc405514308', NULL, 1798376192336, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-706979e33314', '169681218feaa1423fd82cf30a815b94bd7b2c19842057c31f8c191364ec1ad1', NULL, 1798376192413, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9830fe00bf14', '3893ca50ff5a0ac17b76529dc285cc74536b66d8f24550f5f0406828ba729a51', NULL, 1798376192554, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-068c8d30ceae', 'b6f3ce3fe8615771e7403431dc9027c36d67ec7fd79491887efd65d65354fa57', NULL, 1798376194272, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-a940a39c8e0e","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798376194320, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798376194320, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-967b10687ae6', 'a7102f36cdfea8851837742999a59d7bd09981b4fc2e8d68799670dfdb332bd5', NULL, 1798376194380, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798379795978,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-30d2323cad6a', '30713d76ee397b0c2f041954653ba3ed1bc43b162b22aa7eafa11b646671d4ee', NULL, 1798376195978, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798376195982, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798376195982, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6192c6b84471', 'a14940aadfb49af6fca284f84ec9d79a0bebb981f57b34ed4e37b6651a4a6b23', NULL, 1798376196036, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c739e388b7fd', '7e46423764f6463b1a70587b7bc2c6b38a87360c8c334d98cd538f6ccd41d5eb', NULL, 1798376197649, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0e4b59250942', 'eb79cbcccf2d4dcc2aab7aaabc6140503fcc094c8f7c73619a06cd1f2ac8c4ce', NULL, 1798376197687, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-dac83fc2d00e', '024523e4e9291869c41cdf48794a1165d6b36557ea7e911421ef9ab7a60df6a7', NULL, 1798376199150, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-07d5ebfd9739', '368bd08b4953525fe99566d4d921320985ac13a0922b2bfc447aebe2e1dce286', NULL, 1798376199188, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798376200429, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-e0ee61c892f6', '785664fa146e03051e07f71285e88f07a5d6e5fc3671a88e9b43d9ae092d3f4f', NULL, 1798376200433, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-160a7638b06a', '1f644e4894f4dae8233c886393119cc7007b6f27b2777f28c9b4e232d4bd6e32', NULL, 1798376200494, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-6a81b3bb37bb', '1186da7421c0e437f1921e027332273b216e0dacc873e0842d0dd418650be57c', NULL, 1798376201750, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-41a9a2c242c9', 'ccc4a993a38d51038c9260b9a1ce6e191cba3dc6422409202dcfe70581567491', NULL, 1798376202935, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-d6b448831a56","incarnation":"4233458898500492336","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376204094, NULL),
-	(15, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph","incarnation":"7284491992431981263"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-b9cf5e5821cd', 'a235e35d81d2836a5975480352832ddc5a2dcc3c1e08566d2b59aed651bc49ad', NULL, 1798376204094, NULL),
-	(15, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-d6b448831a56","incarnation":"5645809648911515572"}}', NULL, 4294967297, true, NULL, NULL, 'key-4ee19206317e', 'a356b99fd32c3dfd314e41805e8a072e5c7509e590b49f145f983eefef4b67dc', NULL, 1798376204147, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798376204147, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-52fc6e2e9206', 'a336ba730c5698b080d9ba3ba3c0360f4b26ede52cc194a14b24f7bdf80dfcbd', NULL, 1798376204187, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0af27d813dc8', 'cbd1a66a1dff11572a0db1061c4747288800f6c11150d4e62decd7930af6572d', NULL, 1798376205507, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a14b5ce301bd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9f6200eaa560', '3bd347431368e2d404b048d8af8aaf07d93e9fb8e30312abb6e519a6b2d5518b', NULL, 1798376206671, NULL),
-	(20, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798376208202,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ebc290167be9', '8b118a9d6c54a1fe8819b7ff3b1993a68ac54aec0e44939e9fbea6ad4d0ad839', NULL, 1798376208202, NULL),
-	(19, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-5b70d09801d6', '9f16a0d7a2a4ced020f09548470ff6bb8f675551afe1887ce0e387324bd6983e', NULL, 1798376208205, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798376208000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798376208323, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-38738f21a2c4', '40dad494be4d46c9c50e31326de7c74f3522e6450f5f051f5fda9eb0f79d154b', NULL, 1798379365821, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c236d2fd2405', 'cae1448d646075c11a4f2889f96a573793f7228aea49ab047466f8cebd2208f0', NULL, 1798379368550, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-cc600bf1c44d","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b263f0875b5c', 'a5800cea77f4101a3c54ce6896c7caaa902240471debcebce73726909fd9b2fd', NULL, 1798379371272, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-cc600bf1c44d","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-62b1dff61375', '9529c3a7ef25094f739f42c41d6a25fa0d51f308bd1319b955bf44fec7d2827b', NULL, 1798379373553, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-350ee0b6f76b', '3c1ab000da688b1a14f82f239272b3309e931fc652c403e2fb6e1a581bfb6dab', NULL, 1798379375461, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-c92b6b1d04df', '91c5887e0b5a1451852de3082b4d0fb48bacb6c831159a40f549a365ff22be9a', NULL, 1798379378399, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-56914ddfef1c","incarnation":"2786548286548308153","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798379378455, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-56914ddfef1c~cl4m5kinnmnlf3jb2pvtsdlgrsx","incarnation":"4964062347227298841"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8bb8074b8f3e', 'de29ac632a2904805724d8a6adc09e137b98e2b2e05f2c0831428803fa04efa0', NULL, 1798379378455, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-56914ddfef1c","incarnation":"2786548286548308153","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798379378487, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-56914ddfef1c~cdv5rdybefpdi7uit2scoxzkywt","incarnation":"8564040842831812791"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-74421395d55e', 'd81537c8864be84a14c582ddba6e9e7738c43efbbe4d3c2fdc427b40187db65a', NULL, 1798379378487, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-5b2a23154ad1', '2afe37afef5f9d4e5ebfa9f6e34ca099869b1619f8d971a224e0c59756e3cf60', NULL, 1798379378686, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-9f99e9b26a56', '1ead6a624c741564b602cb8ea2d9ae9f6c2887c989558255fb1206f26986f56c', NULL, 1798379378832, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e2c94cce77be', '2842fdb81bbb240179560f0b0a7936cbcc7b7955e39e3f2c45dacc043aec6399', NULL, 1798379379048, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-8e15df7dbcf1', 'bc6d7aa366d43140bbbba7a686d986685b45cd01c4e9602c0d13f21bcca4da81', NULL, 1798379381614, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-bd380103cb86","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798379381688, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798379381688, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9615a1330e6e', '606c4d078128a69b4b071d4b7ec1289f4aa2e8525b7730ff9dfbe19784c8441a', NULL, 1798379381735, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798382984078,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-1599f1a5fb26', 'fcc991e8f8005c685611a76d0aa3107fdb90dd098cf057e40ad0ac0c26578dfc', NULL, 1798379384078, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798379384082, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798379384082, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-68fd65eeada8', 'f29f383736ba7730968c91192214414091e4afed1f57869a435f76bf6dec20f5', NULL, 1798379384140, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-bad77c4e5663', '688e34ff3834a7a4e7dc82eb1f218c383f035737ae46477a65facfa19035bd5b', NULL, 1798379385989, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a019ca4837de', '51fdb82bd8d70bf7b524104d1c849806d0fc890e1b86bc514b4fedb5b3b54610', NULL, 1798379386050, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-00af2dccfd0c', '893d59c29885c3f7cf7b47c20caf516b253d67cf2151becb14eab0df088782bc', NULL, 1798379388552, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3c306c7aec64', 'ba1be0be20826cbbf675de34da8546280c4f3d701f0f5fb286c413c224544783', NULL, 1798379388619, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798379390364, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-33d19cff7616', 'eefbf1a6d908aa783e255dfe71ba7f4006894311a5640d5ded84a7e43922979d', NULL, 1798379390367, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-912355d8e85e', '29a47315a37cb7f05013b8b3f98bdf22589536b571e06653ae1a1da86ec2d3d9', NULL, 1798379390440, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-b2618f5dde7e', '4ec376183ecaf78d8be144b10343840aa90aa0d2d84e611ae408b551614cc578', NULL, 1798379392914, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798379395625, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798379395638, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798379395638, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7ac228ad0fa9', '0ecf5f8a6b4923788cdc9409fe489089063a69f96e15c99ca1b5bc238a32e792', NULL, 1798379395717, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9e52771bfd36","incarnation":"3596430823170748062","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798379397782, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-9e52771bfd36~ckglazsuubucp5bomnc2xenu2fj","incarnation":"7929131578512380277"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-3fb5791d3dae', 'a99fd13d172329c239dcfa2960a9fc8561a7acbb87b6b5f4fdeb7b913c7684b9', NULL, 1798379397782, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-9e52771bfd36","incarnation":"6596808726177379154"}}', NULL, 4294967297, true, NULL, NULL, 'key-ae82b3444bc1', '84f598536715da4be149ddbf7fc3e74a7b9ec9c354c6a2bdd779f3005ad7e0ee', NULL, 1798379397889, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798379397889, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7eb5f159395e', 'd4df32ed1755bb7dd0e3b3074aa144821a151e9948fe63fe463f089a0d724df9', NULL, 1798379397989, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ec1e5db5efe3', '93e20d368595bc143bfac3662f3e38ddf5227fb72071e8e0de89edf1cac6f4eb', NULL, 1798379400565, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-1daa7a0cc75e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d79f55d535c5', 'd6901b4d8873fecc3966aaf29ce65659b4d97b19d1a76842df097ad16e45ec53', NULL, 1798379403626, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798379406067,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-1bf395f8ab49', '68cd2033d0d8ac2e55d2e72111a4e279b0600610005130005e198586365e88ab', NULL, 1798379406067, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-36e397d7c1dc', '7b08331b9c9da9710a82fa201e4e52e5e7159f914773d7b4ae8dc5529fc42fea', NULL, 1798379406083, NULL),
+	(24, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798379406000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798379406367, NULL);
 INSERT INTO event_store.firings VALUES
-	(3021393914600477967, 1, 1798376208000, NULL, 1798376208323, 'run', 'started', 'nightly~run-a8467075a21c', NULL);
+	(7056107517172444446, 1, 1798379406000, NULL, 1798379406367, 'run', 'started', 'nightly~run-351b0bc16924', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-e904df663d81', 1798376192093),
-	(6, 4294967297, 'claim', 'owner-f9860e273b69', 1798376192262),
-	(8, 4294967297, 'claim', 'owner-af458abce7bd', 1798376194118),
-	(9, 4294967297, 'claim', 'owner-8cad90eb33bb', 1798376195922),
-	(10, 4294967297, 'claim', 'owner-a6d38b62d611', 1798376197606),
-	(11, 4294967297, 'claim', 'owner-6489847a5fa9', 1798376199111),
-	(12, 4294967297, 'claim', 'owner-679bd8d02bfd', 1798376200424),
-	(13, 4294967297, 'claim', 'owner-602f2f242e9b', 1798376201711),
-	(15, 4294967297, 'claim', 'owner-0614f0056352', 1798376204087),
-	(18, 4294967297, 'claim', 'owner-b717a0570d51', 1798376205247),
-	(18, 4294967298, 'claim', 'owner-78d361b6b8c9', 1798376205349),
-	(19, 4294967297, 'claim', 'owner-fd7118004fb6', 1798376206630),
-	(20, 4294967297, 'claim', 'owner-e6c5bca1277c', 1798376208163);
+	(5, 4294967297, 'claim', 'owner-d2e8d4def3b2', 1798379378365),
+	(6, 4294967297, 'claim', 'owner-a6ba6236a927', 1798379378570),
+	(8, 4294967297, 'claim', 'owner-7dea3fefb48a', 1798379381554),
+	(9, 4294967297, 'claim', 'owner-b83bd0f66181', 1798379384019),
+	(10, 4294967297, 'claim', 'owner-04a9b3e96c0c', 1798379385927),
+	(11, 4294967297, 'claim', 'owner-0fd54826a705', 1798379388487),
+	(12, 4294967297, 'claim', 'owner-c799093eb5a4', 1798379390360),
+	(13, 4294967297, 'claim', 'owner-7776b78b8e88', 1798379392835),
+	(17, 4294967297, 'claim', 'owner-5d5558234bbe', 1798379397772),
+	(20, 4294967297, 'claim', 'owner-70deceb7d8c0', 1798379400066),
+	(20, 4294967298, 'claim', 'owner-8f692995c225', 1798379400240),
+	(21, 4294967297, 'claim', 'owner-6066889ca6d8', 1798379403556),
+	(22, 4294967297, 'claim', 'owner-1b9a51e1338a', 1798379405959);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-4fa9f8cfa1f0', 2359204904778145806, 2359204904778145806, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 2359204904778145806, NULL, NULL, NULL, 0, NULL, 116, 1798376185231, 1798376185231, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-8d4cebe8ca60', 3346135206625800834, 3346135206625800834, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798379786343, NULL, NULL, NULL, 3346135206625800834, NULL, NULL, NULL, 0, NULL, 100, 1798376186343, 1798376186343, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-70be7531d641', 1110632921075912910, 1110632921075912910, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6a5ae2069115', NULL, NULL, NULL, NULL, NULL, 1110632921075912910, NULL, NULL, NULL, 0, NULL, 116, 1798376187460, 1798376187460, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-f5e18711df36', 2032816397267450858, 2032816397267450858, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6a5ae2069115', NULL, NULL, NULL, NULL, NULL, 2032816397267450858, NULL, NULL, NULL, 0, NULL, 116, 1798376189054, 1798376189054, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7', 5980697128002681124, 5980697128002681124, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, 5, 6383061771945498921, 'open', 6383061771945498921, NULL, NULL, NULL, 0, NULL, 223, 1798376192182, 1798376192182, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu', 5259766533977040891, 5259766533977040891, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, 5, 6383061771945498921, 'done', 6383061771945498921, NULL, NULL, NULL, 0, NULL, 233, 1798376192158, 1798376192336, 1798376192336, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-7ad86606f9d1', 6383061771945498921, 6383061771945498921, 1, false, 4294967297, 'be3a0c272ffe27e68bcfa2e616380cf63d43dcd60a78665375bbae5848f8a688', NULL, 1798376252093, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 6383061771945498921, NULL, NULL, NULL, 0, NULL, 710, 1798376190612, 1798376192413, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-19a67705b70f', 3835601697532932652, 3835601697532932652, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 3835601697532932652, NULL, NULL, NULL, 0, NULL, 347, 1798376192554, 1798376194320, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-b44c4b8de02e', 3233177690682038120, 3233177690682038120, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 3233177690682038120, 1798376195982, 3, 1798376795982, 0, NULL, 284, 1798376194380, 1798376195982, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-18acf6df03e2', 8037108512305014524, 8037108512305014524, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 8037108512305014524, NULL, NULL, NULL, 0, NULL, 120, 1798376196036, 1798376197649, 1798376197649, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-275ea17d570c', 8913774752692883991, 8913774752692883991, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 8913774752692883991, NULL, NULL, NULL, 0, NULL, 120, 1798376197687, 1798376199150, 1798376199150, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-6768d64bc120', 5530181925491981416, 5530181925491981416, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 5530181925491981416, 1798376200429, 2, NULL, 0, NULL, 190, 1798376199188, 1798376200433, 1798376200433, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-c8cec508e11d', 8674339867103992090, 8674339867103992090, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 8674339867103992090, NULL, NULL, NULL, 0, NULL, 120, 1798376200494, 1798376201750, 1798376201750, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-2cfd8bff52fa', 3284751919178169071, 3284751919178169071, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 3284751919178169071, NULL, NULL, NULL, 0, NULL, 0, 1798376201797, 1798376202879, 1798376202874, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph', 7284491992431981263, 7284491992431981263, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, 15, 4233458898500492336, 'kept', 4233458898500492336, NULL, NULL, NULL, 0, NULL, 223, 1798376204094, 1798376204094, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'dump-d6b448831a56~4233458898500492336', 4233458898500492336, 4233458898500492336, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 4233458898500492336, NULL, NULL, NULL, 0, NULL, 414, 1798376202935, 1798376204147, 1798376204147, 'continued', 'ab51863ab5d13d7599e544f5b74b10bd657f019841acc9cb9ee9391e4836148e', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-d6b448831a56', 5645809648911515572, 4233458898500492336, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 4233458898500492336, NULL, NULL, NULL, 0, NULL, 116, 1798376204147, 1798376204147, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-3390c0784fae', 358024469820002205, 358024469820002205, 1, false, 4294967298, '24e34bdad3e95e091c5c3e23399c9b4a527165405f58c321c718bb377da27772', 'owner-78d361b6b8c9', 1798376265349, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 358024469820002205, NULL, NULL, NULL, 1, NULL, 116, 1798376204187, 1798376205247, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-44d720d8999c', 765265038767019481, 765265038767019481, 1, false, 4294967297, 'd4a890ea07f525aeadcf45dc36583e141a16f02393376065d787432dd2e05f3e', 'owner-fd7118004fb6', 1798376266630, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 765265038767019481, NULL, NULL, NULL, 0, NULL, 132, 1798376205507, 1798376206630, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'dumped', 'nightly~run-a8467075a21c', 4884408218231486143, 4884408218231486143, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 4884408218231486143, NULL, NULL, NULL, 0, NULL, 1140, 1798376208323, 1798376208323, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-4458e150e5da', 15419172635851458, 15419172635851458, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798376208202, "delay_ms": null}}]', 1798376208202, false, 'conformance', '0', 'queue-a14b5ce301bd', NULL, NULL, NULL, NULL, NULL, 15419172635851458, NULL, NULL, NULL, 0, NULL, 215, 1798376206671, 1798376208202, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-7eeb4acfce9a', 4140142387649273171, 4140142387649273171, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 4140142387649273171, NULL, NULL, NULL, 0, NULL, 116, 1798379365821, 1798379365821, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-ab5f5855bd5c', 7841896392098108199, 7841896392098108199, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798382968550, NULL, NULL, NULL, 7841896392098108199, NULL, NULL, NULL, 0, NULL, 100, 1798379368550, 1798379368550, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-7edeadd40472', 2928915477247502114, 2928915477247502114, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-cc600bf1c44d', NULL, NULL, NULL, NULL, NULL, 2928915477247502114, NULL, NULL, NULL, 0, NULL, 116, 1798379371272, 1798379371272, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-c7e8adc3537d', 3278486365379809990, 3278486365379809990, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-cc600bf1c44d', NULL, NULL, NULL, NULL, NULL, 3278486365379809990, NULL, NULL, NULL, 0, NULL, 116, 1798379373553, 1798379373553, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-56914ddfef1c~cdv5rdybefpdi7uit2scoxzkywt', 8564040842831812791, 8564040842831812791, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, 5, 2786548286548308153, 'open', 2786548286548308153, NULL, NULL, NULL, 0, NULL, 223, 1798379378487, 1798379378487, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-56914ddfef1c~cl4m5kinnmnlf3jb2pvtsdlgrsx', 4964062347227298841, 4964062347227298841, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, 5, 2786548286548308153, 'done', 2786548286548308153, NULL, NULL, NULL, 0, NULL, 233, 1798379378455, 1798379378686, 1798379378686, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-56914ddfef1c', 2786548286548308153, 2786548286548308153, 1, false, 4294967297, 'b9baeef700bca54927c29da692751fefe3b85b1cf07881f2c9fd1a734139b223', NULL, 1798379438365, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 2786548286548308153, NULL, NULL, NULL, 0, NULL, 710, 1798379375461, 1798379378832, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-0d958e1462be', 3540507536755736980, 3540507536755736980, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 3540507536755736980, NULL, NULL, NULL, 0, NULL, 347, 1798379379048, 1798379381688, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-ada3f6a5ef3d', 5337530034308847986, 5337530034308847986, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 5337530034308847986, 1798379384082, 3, 1798379984082, 0, NULL, 284, 1798379381735, 1798379384082, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-2327b384a18c', 8758488878580186510, 8758488878580186510, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 8758488878580186510, NULL, NULL, NULL, 0, NULL, 120, 1798379384140, 1798379385989, 1798379385989, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-77bdc46c4999', 8152743381531043384, 8152743381531043384, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 8152743381531043384, NULL, NULL, NULL, 0, NULL, 120, 1798379386050, 1798379388552, 1798379388552, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-dce5edfb9e82', 5431984902298657208, 5431984902298657208, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 5431984902298657208, 1798379390364, 2, NULL, 0, NULL, 190, 1798379388619, 1798379390367, 1798379390367, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-c20c697b7376', 6408977676626597948, 6408977676626597948, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 6408977676626597948, NULL, NULL, NULL, 0, NULL, 120, 1798379390440, 1798379392914, 1798379392914, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-3d76673d6bf1', 7376925587689982248, 7376925587689982248, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 7376925587689982248, NULL, NULL, NULL, 0, NULL, 0, 1798379393006, 1798379395609, 1798379395607, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~1931704750879005034', 1931704750879005034, 1931704750879005034, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 1931704750879005034, NULL, NULL, NULL, 0, NULL, 175, 1798379395625, 1798379395638, 1798379395638, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 8358703600847629331, ''),
+	(16, 'conformance', 'serial', 8358703600847629331, 8358703600847629331, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 8358703600847629331, NULL, NULL, NULL, 0, NULL, 104, 1798379395638, 1798379395638, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, ''),
+	(18, 'conformance', 'dump-9e52771bfd36~ckglazsuubucp5bomnc2xenu2fj', 7929131578512380277, 7929131578512380277, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, 17, 3596430823170748062, 'kept', 3596430823170748062, NULL, NULL, NULL, 0, NULL, 223, 1798379397782, 1798379397782, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-87c63d70b935', 5542903308027517218, 5542903308027517218, 1, false, 4294967297, 'aa3dff92e3363a63121d86b949269d2e062028733a360f420be7f747077a4a44', 'owner-6066889ca6d8', 1798379463556, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 5542903308027517218, NULL, NULL, NULL, 0, NULL, 132, 1798379400565, 1798379403556, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-9e52771bfd36~3596430823170748062', 3596430823170748062, 3596430823170748062, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 3596430823170748062, NULL, NULL, NULL, 0, NULL, 414, 1798379395717, 1798379397889, 1798379397889, 'continued', '058f65212dfd61115d1156f6e9da76c0bee126a65f1c130a98834230f81e178f', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-9e52771bfd36', 6596808726177379154, 3596430823170748062, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 3596430823170748062, NULL, NULL, NULL, 0, NULL, 116, 1798379397889, 1798379397889, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-fcdc269ff111', 7116698113380170623, 7116698113380170623, 1, false, 4294967298, '49f73610285f6310f9358ca74ad55fbaf36779282ccb1fe19bcda0bfb6dd9a77', 'owner-8f692995c225', 1798379460240, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 7116698113380170623, NULL, NULL, NULL, 1, NULL, 116, 1798379397989, 1798379400066, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(24, 'dumped', 'nightly~run-351b0bc16924', 3832537548974896347, 3832537548974896347, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3832537548974896347, NULL, NULL, NULL, 0, NULL, 1140, 1798379406367, 1798379406367, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-4dbce8cf1e10', 1542913731559667246, 1542913731559667246, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798379406067, "delay_ms": null}}]', 1798379406067, false, 'conformance', '0', 'queue-1daa7a0cc75e', NULL, NULL, NULL, NULL, NULL, 1542913731559667246, NULL, NULL, NULL, 0, NULL, 215, 1798379403626, 1798379406067, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-00bde86a4ecc', 1, 'mail', 'other', '{"x":1}', NULL, 1798376192498, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-a940a39c8e0e', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798376194320, true, 3, 1798376194320, NULL, NULL, NULL, NULL, NULL),
-	(17, 'message-0d0010d6591d', 1, 'mail', NULL, 'null', NULL, 1798376204136, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-aa43d174a40a', 1, 'mail', 'other', '{"x":1}', NULL, 1798379378960, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-bd380103cb86', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798379381688, true, 3, 1798379381688, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-20a0c7358501', 1, 'mail', NULL, 'null', NULL, 1798379397868, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-6a5ae2069115', 'globex', 0, NULL);
+	(2, 'conformance/queue-cc600bf1c44d', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-6a5ae2069115', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
+	('conformance/queue-cc600bf1c44d', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798376209436, NULL, 1000);
+	('dumped', 'somebody', 1, 1798379407701, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-6a5ae2069115', '*', NULL, 0, NULL, NULL, NULL, 1798376187410);
+	(1, 'conformance', 'queue-cc600bf1c44d', '*', NULL, 0, NULL, NULL, NULL, 1798379371171);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798376208439);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798379406708);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-4fa9f8cfa1f0', '{"namespace" : "conformance", "execution" : "dump-4fa9f8cfa1f0", "incarnation" : "2359204904778145806", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376185231, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-70be7531d641', '{"namespace" : "conformance", "execution" : "lanes-70be7531d641", "incarnation" : "1110632921075912910", "queue" : "queue-6a5ae2069115", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376187460, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-f5e18711df36', '{"namespace" : "conformance", "execution" : "lanes-f5e18711df36", "incarnation" : "2032816397267450858", "queue" : "queue-6a5ae2069115", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376189054, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-7ad86606f9d1', '{"namespace" : "conformance", "execution" : "dump-7ad86606f9d1", "incarnation" : "6383061771945498921", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376190612, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu', '{"namespace":"conformance","execution":"dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu","incarnation":"5259766533977040891","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376192158, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7', '{"namespace":"conformance","execution":"dump-7ad86606f9d1~cgxuuz2gi7rflxwxrhz7pzq2py7","incarnation":"5980697128002681124","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376192182, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-7ad86606f9d1', '{"namespace" : "conformance", "parent" : "dump-7ad86606f9d1", "parent_incarnation" : "6383061771945498921", "child_key" : "done", "child" : "dump-7ad86606f9d1~co7qqexpjpaiphssfrk5dofp5pu", "child_incarnation" : "5259766533977040891", "status" : "completed", "sequence" : 2}', NULL, 1798376192336, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-7ad86606f9d1', '{"namespace" : "conformance", "execution" : "dump-7ad86606f9d1", "incarnation" : "6383061771945498921", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798376192413, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-19a67705b70f', '{"namespace" : "conformance", "execution" : "dump-19a67705b70f", "incarnation" : "3835601697532932652", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376192554, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-19a67705b70f', '{"namespace" : "conformance", "execution" : "dump-19a67705b70f", "incarnation" : "3835601697532932652", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798376194272, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-19a67705b70f', '{"namespace" : "conformance", "execution" : "dump-19a67705b70f", "incarnation" : "3835601697532932652", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798376194320, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-b44c4b8de02e', '{"namespace" : "conformance", "execution" : "dump-b44c4b8de02e", "incarnation" : "3233177690682038120", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376194380, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-b44c4b8de02e', '{"namespace" : "conformance", "execution" : "dump-b44c4b8de02e", "incarnation" : "3233177690682038120", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798376195978, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-b44c4b8de02e', '{"namespace":"conformance","execution":"dump-b44c4b8de02e","incarnation":"3233177690682038120","park_seq":2,"wait_kinds":[]}', NULL, 1798376195982, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-b44c4b8de02e', '{"namespace":"conformance","execution":"dump-b44c4b8de02e","incarnation":"3233177690682038120","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798376195982, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-18acf6df03e2', '{"namespace" : "conformance", "execution" : "dump-18acf6df03e2", "incarnation" : "8037108512305014524", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376196036, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-275ea17d570c', '{"namespace" : "conformance", "execution" : "dump-275ea17d570c", "incarnation" : "8913774752692883991", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376197687, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-6768d64bc120', '{"namespace" : "conformance", "execution" : "dump-6768d64bc120", "incarnation" : "5530181925491981416", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376199188, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-6768d64bc120', '{"namespace":"conformance","execution":"dump-6768d64bc120","incarnation":"5530181925491981416","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798376200429, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-c8cec508e11d', '{"namespace" : "conformance", "execution" : "dump-c8cec508e11d", "incarnation" : "8674339867103992090", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376200494, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-2cfd8bff52fa', '{"namespace" : "conformance", "execution" : "dump-2cfd8bff52fa", "incarnation" : "3284751919178169071", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376201797, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56', '{"namespace" : "conformance", "execution" : "dump-d6b448831a56", "incarnation" : "4233458898500492336", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376202935, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph', '{"namespace":"conformance","execution":"dump-d6b448831a56~c5xfvcog2lchqaqvwyisifzquph","incarnation":"7284491992431981263","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376204094, 0, NULL),
-	(24, 15, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56', '{"namespace" : "conformance", "execution" : "dump-d6b448831a56", "incarnation" : "4233458898500492336", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798376204136, 0, NULL),
-	(25, 17, 'loom.notify-resume.v1', 'conformance/dump-d6b448831a56', '{"namespace":"conformance","execution":"dump-d6b448831a56","incarnation":"5645809648911515572","queue":"queue-a14b5ce301bd","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798376204147, 0, NULL),
-	(26, 18, 'loom.notify-resume.v1', 'conformance/dump-3390c0784fae', '{"namespace" : "conformance", "execution" : "dump-3390c0784fae", "incarnation" : "358024469820002205", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376204187, 0, NULL),
-	(27, 18, 'loom.notify-resume.v1', 'conformance/dump-3390c0784fae', '{"namespace" : "conformance", "execution" : "dump-3390c0784fae", "incarnation" : "358024469820002205", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798376205301, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-44d720d8999c', '{"namespace" : "conformance", "execution" : "dump-44d720d8999c", "incarnation" : "765265038767019481", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376205507, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-4458e150e5da', '{"namespace" : "conformance", "execution" : "dump-4458e150e5da", "incarnation" : "15419172635851458", "queue" : "queue-a14b5ce301bd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798376206671, 0, NULL),
-	(30, 20, 'loom.execution-parked.v1', 'conformance/dump-4458e150e5da', '{"namespace" : "conformance", "execution" : "dump-4458e150e5da", "incarnation" : "15419172635851458", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798376208202, 0, NULL),
-	(31, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798376208302, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'dumped/nightly~run-a8467075a21c', '{"namespace":"dumped","execution":"nightly~run-a8467075a21c","incarnation":"4884408218231486143","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798376208323, 0, NULL),
-	(33, 20, 'loom.execution-parked.v1', 'conformance/dump-4458e150e5da', '{"namespace":"conformance","execution":"dump-4458e150e5da","incarnation":"15419172635851458","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798376208400, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-7eeb4acfce9a', '{"namespace" : "conformance", "execution" : "dump-7eeb4acfce9a", "incarnation" : "4140142387649273171", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379365821, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-7edeadd40472', '{"namespace" : "conformance", "execution" : "lanes-7edeadd40472", "incarnation" : "2928915477247502114", "queue" : "queue-cc600bf1c44d", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379371272, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-c7e8adc3537d', '{"namespace" : "conformance", "execution" : "lanes-c7e8adc3537d", "incarnation" : "3278486365379809990", "queue" : "queue-cc600bf1c44d", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379373553, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-56914ddfef1c', '{"namespace" : "conformance", "execution" : "dump-56914ddfef1c", "incarnation" : "2786548286548308153", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379375461, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-56914ddfef1c~cl4m5kinnmnlf3jb2pvtsdlgrsx', '{"namespace":"conformance","execution":"dump-56914ddfef1c~cl4m5kinnmnlf3jb2pvtsdlgrsx","incarnation":"4964062347227298841","queue":"queue-1daa7a0cc75e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798379378455, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-56914ddfef1c~cdv5rdybefpdi7uit2scoxzkywt', '{"namespace":"conformance","execution":"dump-56914ddfef1c~cdv5rdybefpdi7uit2scoxzkywt","incarnation":"8564040842831812791","queue":"queue-1daa7a0cc75e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798379378487, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-56914ddfef1c', '{"namespace" : "conformance", "parent" : "dump-56914ddfef1c", "parent_incarnation" : "2786548286548308153", "child_key" : "done", "child" : "dump-56914ddfef1c~cl4m5kinnmnlf3jb2pvtsdlgrsx", "child_incarnation" : "4964062347227298841", "status" : "completed", "sequence" : 2}', NULL, 1798379378686, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-56914ddfef1c', '{"namespace" : "conformance", "execution" : "dump-56914ddfef1c", "incarnation" : "2786548286548308153", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798379378832, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-0d958e1462be', '{"namespace" : "conformance", "execution" : "dump-0d958e1462be", "incarnation" : "3540507536755736980", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379379048, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-0d958e1462be', '{"namespace" : "conformance", "execution" : "dump-0d958e1462be", "incarnation" : "3540507536755736980", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798379381614, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-0d958e1462be', '{"namespace" : "conformance", "execution" : "dump-0d958e1462be", "incarnation" : "3540507536755736980", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798379381688, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-ada3f6a5ef3d', '{"namespace" : "conformance", "execution" : "dump-ada3f6a5ef3d", "incarnation" : "5337530034308847986", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379381735, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-ada3f6a5ef3d', '{"namespace" : "conformance", "execution" : "dump-ada3f6a5ef3d", "incarnation" : "5337530034308847986", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798379384078, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-ada3f6a5ef3d', '{"namespace":"conformance","execution":"dump-ada3f6a5ef3d","incarnation":"5337530034308847986","park_seq":2,"wait_kinds":[]}', NULL, 1798379384082, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-ada3f6a5ef3d', '{"namespace":"conformance","execution":"dump-ada3f6a5ef3d","incarnation":"5337530034308847986","queue":"queue-1daa7a0cc75e","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798379384082, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-2327b384a18c', '{"namespace" : "conformance", "execution" : "dump-2327b384a18c", "incarnation" : "8758488878580186510", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379384140, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-77bdc46c4999', '{"namespace" : "conformance", "execution" : "dump-77bdc46c4999", "incarnation" : "8152743381531043384", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379386050, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-dce5edfb9e82', '{"namespace" : "conformance", "execution" : "dump-dce5edfb9e82", "incarnation" : "5431984902298657208", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379388619, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-dce5edfb9e82', '{"namespace":"conformance","execution":"dump-dce5edfb9e82","incarnation":"5431984902298657208","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798379390364, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-c20c697b7376', '{"namespace" : "conformance", "execution" : "dump-c20c697b7376", "incarnation" : "6408977676626597948", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379390440, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-3d76673d6bf1', '{"namespace" : "conformance", "execution" : "dump-3d76673d6bf1", "incarnation" : "7376925587689982248", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379393006, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"1931704750879005034","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798379395625, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"8358703600847629331","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798379395638, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-9e52771bfd36', '{"namespace" : "conformance", "execution" : "dump-9e52771bfd36", "incarnation" : "3596430823170748062", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379395717, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-9e52771bfd36~ckglazsuubucp5bomnc2xenu2fj', '{"namespace":"conformance","execution":"dump-9e52771bfd36~ckglazsuubucp5bomnc2xenu2fj","incarnation":"7929131578512380277","queue":"queue-1daa7a0cc75e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798379397782, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-9e52771bfd36', '{"namespace" : "conformance", "execution" : "dump-9e52771bfd36", "incarnation" : "3596430823170748062", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798379397868, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-9e52771bfd36', '{"namespace":"conformance","execution":"dump-9e52771bfd36","incarnation":"6596808726177379154","queue":"queue-1daa7a0cc75e","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798379397889, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-fcdc269ff111', '{"namespace" : "conformance", "execution" : "dump-fcdc269ff111", "incarnation" : "7116698113380170623", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379397989, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-fcdc269ff111', '{"namespace" : "conformance", "execution" : "dump-fcdc269ff111", "incarnation" : "7116698113380170623", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798379400154, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-87c63d70b935', '{"namespace" : "conformance", "execution" : "dump-87c63d70b935", "incarnation" : "5542903308027517218", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379400565, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-4dbce8cf1e10', '{"namespace" : "conformance", "execution" : "dump-4dbce8cf1e10", "incarnation" : "1542913731559667246", "queue" : "queue-1daa7a0cc75e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798379403626, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-4dbce8cf1e10', '{"namespace" : "conformance", "execution" : "dump-4dbce8cf1e10", "incarnation" : "1542913731559667246", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798379406067, 0, NULL),
+	(33, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798379406330, 0, NULL),
+	(34, 24, 'loom.notify-resume.v1', 'dumped/nightly~run-351b0bc16924', '{"namespace":"dumped","execution":"nightly~run-351b0bc16924","incarnation":"3832537548974896347","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798379406367, 0, NULL),
+	(35, 22, 'loom.execution-parked.v1', 'conformance/dump-4dbce8cf1e10', '{"namespace":"conformance","execution":"dump-4dbce8cf1e10","incarnation":"1542913731559667246","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798379406617, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-6a5ae2069115', 'conformance@0', 'owner-80e3d14ea03a', 1798376188998, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798376205458, NULL, NULL);
+	('conformance', 'queue-cc600bf1c44d', 'conformance@0', 'owner-501f7ad0dfc1', 1798379373482, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798379400460, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-6a5ae2069115', true, 1798376190560, NULL, 0);
+	('conformance', 'queue-cc600bf1c44d', true, 1798379375390, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-405845e4342a', '', 1798376208289000, 1000000000000000, 0, 1798376208289, 2798376240000, '{}', 0);
+	('conformance', 'rate-b9a0632c6e59', '', 1798379406308000, 1000000000000000, 0, 1798379406308, 2798379420000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 18, 4294967297, 'events', 'stale', 4294967298, 1, 1798376205408, 1798376205408);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798379400336, 1798379400336);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 20, 1798376208400, NULL, '["head-behind: wake_at is 1 in the head, but 1798376208202 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798379406617, NULL, '["head-behind: wake_at is 1 in the head, but 1798379406067 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798376192137);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798379378421);
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798376208544);
+	(2, 'dumped', 'postgres', 1798379406868);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 3021393914600477967, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798376208302, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798376208337, NULL, 1, 'nightly~run-a8467075a21c', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 7056107517172444446, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798379406330, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798379406399, NULL, 1, 'nightly~run-351b0bc16924', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
+INSERT INTO event_store.seen_keys VALUES
+	('conformance', 'serial', 'call first', 1931704750879005034, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"1931704750879005034"},"chain":"1931704750879005034","token":"0","status":"pending","created":true}', 1798379395625),
+	('conformance', 'serial', 'chain 1931704750879005034', 1931704750879005034, NULL, NULL, 1798379395638),
+	('conformance', 'serial', 'call replacement', 8358703600847629331, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8358703600847629331"},"chain":"8358703600847629331","token":"0","status":"pending","created":true}', 1798379395638);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7723966894309002705, 1, '2026-12-27 12:56:24.464602+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7723980544694330180, 1, '2026-12-27 13:49:23.857593+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798376160000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', '', 1798376160000, 'cancelled', 0, 1, 0),
-	(60000, '', '', 1798376160000, 'cancelled', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798374600000, 'cancelled', 0, 1, 0),
-	(1800000, 'conformance', '', 1798374600000, 'cancelled', 0, 1, 0),
-	(1800000, '', '', 1798374600000, 'cancelled', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798376160000, 'completed', 100, 1, 178),
-	(60000, 'conformance', '', 1798376160000, 'completed', 0, 4, 4124),
-	(60000, '', '', 1798376160000, 'completed', 0, 4, 4124),
-	(1800000, 'conformance', 'conformance', 1798374600000, 'completed', 100, 1, 178),
-	(1800000, 'conformance', '', 1798374600000, 'completed', 0, 4, 4124),
-	(1800000, '', '', 1798374600000, 'completed', 0, 4, 4124),
-	(60000, 'conformance', 'conformance', 1798376160000, 'completed', 1000, 3, 3946),
-	(1800000, 'conformance', 'conformance', 1798374600000, 'completed', 1000, 3, 3946),
-	(60000, 'conformance', 'conformance', 1798376160000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798376160000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798376160000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798374600000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798374600000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798374600000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798376160000, 'started', 0, 19, 0),
-	(60000, 'conformance', '', 1798376160000, 'started', 0, 19, 0),
-	(60000, '', '', 1798376160000, 'started', 0, 20, 0),
-	(1800000, 'conformance', 'conformance', 1798374600000, 'started', 0, 19, 0),
-	(1800000, 'conformance', '', 1798374600000, 'started', 0, 19, 0),
-	(1800000, '', '', 1798374600000, 'started', 0, 20, 0),
-	(60000, 'dumped', 'conformance', 1798376160000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798376160000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798374600000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798374600000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798376160000, 'waiting', 0, 8, 0),
-	(60000, 'dumped', '', 1798376160000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798376160000, 'waiting', 0, 9, 0),
-	(1800000, 'conformance', '', 1798374600000, 'waiting', 0, 8, 0),
-	(1800000, 'dumped', '', 1798374600000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798374600000, 'waiting', 0, 9, 0);
+	(60000, 'conformance', 'conformance', 1798379340000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798379340000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798379340000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798378200000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798378200000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798378200000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798379340000, 'completed', 1000, 1, 1849),
+	(60000, 'conformance', '', 1798379340000, 'completed', 0, 4, 7155),
+	(60000, '', '', 1798379340000, 'completed', 0, 4, 7155),
+	(1800000, 'conformance', 'conformance', 1798378200000, 'completed', 1000, 1, 1849),
+	(1800000, 'conformance', '', 1798378200000, 'completed', 0, 4, 7155),
+	(1800000, '', '', 1798378200000, 'completed', 0, 4, 7155),
+	(60000, 'conformance', 'conformance', 1798379340000, 'completed', 200, 1, 231),
+	(1800000, 'conformance', 'conformance', 1798378200000, 'completed', 200, 1, 231),
+	(60000, 'conformance', 'conformance', 1798379340000, 'completed', 2000, 2, 5075),
+	(1800000, 'conformance', 'conformance', 1798378200000, 'completed', 2000, 2, 5075),
+	(60000, 'conformance', 'conformance', 1798379340000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798379340000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798379340000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798378200000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798378200000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798378200000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798379340000, 'started', 0, 19, 0),
+	(60000, 'conformance', '', 1798379340000, 'started', 0, 19, 0),
+	(60000, '', '', 1798379340000, 'started', 0, 19, 0),
+	(1800000, 'conformance', 'conformance', 1798378200000, 'started', 0, 21, 0),
+	(1800000, 'conformance', '', 1798378200000, 'started', 0, 21, 0),
+	(1800000, '', '', 1798378200000, 'started', 0, 22, 0),
+	(60000, 'conformance', 'conformance', 1798379400000, 'started', 0, 2, 0),
+	(60000, 'conformance', '', 1798379400000, 'started', 0, 2, 0),
+	(60000, '', '', 1798379400000, 'started', 0, 3, 0),
+	(60000, 'dumped', 'conformance', 1798379400000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798379400000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798378200000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798378200000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798379400000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798379400000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798379400000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798378200000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798378200000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798378200000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798376208424, '{"conformance": 8, "dumped": 1, "": 9}', '9b944f153ccde8ed');
+	(true, 1798379406672, '{"conformance": 9, "dumped": 1, "": 10}', '9da069d392d5c29e');
 INSERT INTO event_store.troubles VALUES
-	(11, 8913774752692883991, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798376199150, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 8152743381531043384, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798379388552, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-6a5ae2069115', 'conformance', '0', 1798376189000),
-	('dumped', 'q', 'conformance', '0', 1798376205459);
+	('conformance', 'queue-cc600bf1c44d', 'conformance', '0', 1798379373484),
+	('dumped', 'q', 'conformance', '0', 1798379400460);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-27 12:56:24.704164+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-27 12:56:24.71779+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-27 12:56:24.721869+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-27 12:56:24.725545+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-27 12:56:24.730715+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-27 12:56:24.734123+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-27 12:56:24.735601+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-27 12:56:24.736915+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-27 12:56:24.739458+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-27 12:56:24.7453+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-27 12:56:24.749375+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-27 12:56:24.753565+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-27 12:56:24.758752+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-27 12:56:24.761773+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-27 12:56:24.768229+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-27 12:56:24.775886+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-27 12:56:24.780532+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-27 12:56:24.784513+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-27 12:56:24.798925+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-27 12:56:24.804512+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-27 12:56:24.809985+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-27 12:56:24.822192+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-27 12:56:24.827334+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-27 12:56:24.832649+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-27 12:56:24.848016+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-27 12:56:24.851756+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-27 12:56:24.855434+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-27 12:56:24.86084+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-27 12:56:24.866646+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-27 12:56:24.877267+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-27 12:56:24.882659+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-27 12:56:24.885516+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-27 12:56:24.8905+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-27 12:56:24.894698+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-27 13:49:24.175899+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-27 13:49:24.259693+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-27 13:49:24.302782+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-27 13:49:24.320236+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-27 13:49:24.339257+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-27 13:49:24.355553+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-27 13:49:24.359515+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-27 13:49:24.365657+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-27 13:49:24.372467+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-27 13:49:24.407518+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-27 13:49:24.422887+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-27 13:49:24.440484+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-27 13:49:24.455756+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-27 13:49:24.464737+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-27 13:49:24.527343+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-27 13:49:24.565242+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-27 13:49:24.613398+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-27 13:49:24.638466+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-27 13:49:24.725391+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-27 13:49:24.752034+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-27 13:49:24.773361+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-27 13:49:24.818237+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-27 13:49:24.839988+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-27 13:49:24.864028+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-27 13:49:24.892157+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-27 13:49:24.904369+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-27 13:49:24.917662+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-27 13:49:24.928054+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-27 13:49:24.939391+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-27 13:49:24.955235+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-27 13:49:24.962373+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-27 13:49:24.965546+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-27 13:49:24.973542+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-27 13:49:24.985582+00');
 INSERT INTO retention.archives VALUES
 	(7, 'n', 'e', 3, 2, '{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst","offset":0,"more_frames":[],"log_digest":null,"location":null}', 'n/batch');
 INSERT INTO retention.new_batches VALUES
@@ -3793,14 +3809,14 @@ INSERT INTO retention.policies VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798376208481, 0, NULL, 0, NULL, 1798376208481),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798376208479, 0, 'claim', 1798376209483, NULL, 1798376208479);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798379406780, 0, NULL, 0, NULL, 1798379406780),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798379406775, 0, 'claim', 1798379407784, NULL, 1798379406775);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
-SELECT pg_catalog.setval('event_store.heads_head_seq', 22, true);
+SELECT pg_catalog.setval('event_store.heads_head_seq', 24, true);
 SELECT pg_catalog.setval('event_store.lane_changes_id_seq', 2, true);
 SELECT pg_catalog.setval('event_store.limits_id_seq', 1, true);
-SELECT pg_catalog.setval('event_store.outbox_id_seq', 33, true);
+SELECT pg_catalog.setval('event_store.outbox_id_seq', 35, true);
 SELECT pg_catalog.setval('event_store.refusals_refusal_seq', 1, true);
 SELECT pg_catalog.setval('event_store.repairs_repair_seq', 1, true);
 SELECT pg_catalog.setval('event_store.reports_number_seq', 1, true);

@@ -20,7 +20,7 @@ CREATE TABLE approvals (
     decided_by   TEXT,
     batch_id     TEXT -- of the decision
 ) STRICT;
-INSERT INTO "approvals" VALUES(1,19,'conformance','dump-3546b4164990',5598074467277765935,5598074467277765935,'conformance','refund','null','{}','[]',NULL,'open',1798374106889,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "approvals" VALUES(1,21,'conformance','dump-6da3b11882ee',2614937614553320801,2614937614553320801,'conformance','refund','null','{}','[]',NULL,'open',1798379412075,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE audit_cursors (
     lane TEXT PRIMARY KEY,
     head INTEGER NOT NULL -- the last one that the continuous audit has visited
@@ -38,9 +38,9 @@ CREATE TABLE audits (
     findings    TEXT, -- JSON: the open ones; null if there are none
     accepted    TEXT  -- JSON: the evidence of suspect findings that an operator has accepted
 ) STRICT;
-INSERT INTO "audits" VALUES(1,1,6739988592477970554,1,1,'8571dc091735e6e1a972403f43d78c7d30c0cb5134e235f531ecff1ca9c11283','{"port_version":12,"fold":{"last_seq":1},"digest":"8571dc091735e6e1a972403f43d78c7d30c0cb5134e235f531ecff1ca9c11283","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(2,1,4170965433582870162,1,1,'4e1673592821f278bb52cfc01e3514a2c5142dc646e97193f2f83abdde9c6a36','{"port_version":12,"fold":{"last_seq":1},"digest":"4e1673592821f278bb52cfc01e3514a2c5142dc646e97193f2f83abdde9c6a36","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(20,1,4035711397592755844,1,2,'5dc24f21d9deeda5f7ce554146188ea126a1c2388eb408105879951c57c371ab','{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"5dc24f21d9deeda5f7ce554146188ea126a1c2388eb408105879951c57c371ab","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798374106878,"delay_ms":null}}]',NULL,NULL);
+INSERT INTO "audits" VALUES(1,1,2253086547228045989,1,1,'c7d080e880aeb3a32e049a56627904c829b41b5bc9c9e5d314f87c86b067faea','{"port_version":12,"fold":{"last_seq":1},"digest":"c7d080e880aeb3a32e049a56627904c829b41b5bc9c9e5d314f87c86b067faea","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(2,1,6320745105769001301,1,1,'e07c64eb555a1e39968a530804349643abfd0bcae92cdb35ff93d6dda3a46cb1','{"port_version":12,"fold":{"last_seq":1},"digest":"e07c64eb555a1e39968a530804349643abfd0bcae92cdb35ff93d6dda3a46cb1","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(22,1,1307642339733783749,1,2,'6e2bf55acfe69b6ed05f7921cbd4557d624ddaab9c0a64e2429125c527d40963','{"port_version":12,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"6e2bf55acfe69b6ed05f7921cbd4557d624ddaab9c0a64e2429125c527d40963","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798379412063,"delay_ms":null}}]',NULL,NULL);
 CREATE TABLE blobs (
     head   INTEGER NOT NULL,
     ref    TEXT    NOT NULL,
@@ -51,7 +51,7 @@ CREATE TABLE blobs (
 ) STRICT;
 INSERT INTO "blobs" VALUES(5,'turns/1',4294967297,'40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880',X'000102030405060708090A0B0C0D0E0F101112131415161718191A1B1C1D1E1F202122232425262728292A2B2C2D2E2F303132333435363738393A3B3C3D3E3F404142434445464748494A4B4C4D4E4F505152535455565758595A5B5C5D5E5F606162636465666768696A6B6C6D6E6F707172737475767778797A7B7C7D7E7F808182838485868788898A8B8C8D8E8F909192939495969798999A9B9C9D9E9FA0A1A2A3A4A5A6A7A8A9AAABACADAEAFB0B1B2B3B4B5B6B7B8B9BABBBCBDBEBFC0C1C2C3C4C5C6C7C8C9CACBCCCDCECFD0D1D2D3D4D5D6D7D8D9DADBDCDDDEDFE0E1E2E3E4E5E6E7E8E9EAEBECEDEEEFF0F1F2F3F4F5F6F7F8F9FAFBFCFDFEFF');
 CREATE TABLE clock (only INTEGER PRIMARY KEY CHECK (only = 1), seen_at INTEGER NOT NULL);
-INSERT INTO "clock" VALUES(1,1798374107007);
+INSERT INTO "clock" VALUES(1,1798379412170);
 CREATE TABLE descriptions (
     namespace     TEXT NOT NULL,
     queue         TEXT NOT NULL,
@@ -83,9 +83,9 @@ CREATE TABLE edges (
     orphaned           INTEGER NOT NULL DEFAULT 0, types TEXT, awaited INTEGER, -- the parent ended first, and the child must be ended too
     UNIQUE (parent_head, parent_incarnation, child_key)
 ) STRICT;
-INSERT INTO "edges" VALUES(1,5,2289289056173475894,'done','conformance','dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n',3953574814054289273,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(2,5,2289289056173475894,'open','conformance','dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5',7868093769105776445,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(3,17,507506720709526387,'kept','conformance','dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j',3927784191289294047,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(1,5,6285543598041108494,'done','conformance','dump-27d34f9e5caf~clr7htudfv5huygqkmb2a5hen2i',3460026279462181583,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(2,5,6285543598041108494,'open','conformance','dump-27d34f9e5caf~cgljusex5ywclbzss3rvbxkiu35',6742589402769399616,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(3,19,1335058016383486804,'kept','conformance','dump-776e974f9106~chzkzeulh3zvph5p4m6zkugwt3l',4643844469493572967,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
 CREATE TABLE events (
     head         INTEGER NOT NULL,
     seq          INTEGER NOT NULL,
@@ -102,46 +102,49 @@ CREATE TABLE events (
     recorded_at  INTEGER NOT NULL, types TEXT,
     PRIMARY KEY (head, seq)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-eee7cd696991','f8083a7285c38a8f43913cd6a16e6a5cc948fdfc2b74c4d446d3d5aa444c191e',NULL,1798374105943,NULL);
-INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-4ef26861a431','bcb3ecdd9d80ed94507a57d651abec17a14e1690587cdda01b5b081fb02b3a57',NULL,1798374105967,NULL);
-INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-108844eb261e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-ef39b14b7f10','9f144a4d9d74db1acc16e2351b2936215e0cf7508a175e6474c09ca859013074',NULL,1798374105996,NULL);
-INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-108844eb261e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-e00845866eaf','5fa4b3277481b9b2a29e8ba4649af0ad53989dc2a13086978796961cc2c12fdb',NULL,1798374106052,NULL);
-INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-d56cdd65426c','71d2bc383e439f16e01dbb312479e2dd70621694080f7a1a6149da4719b951be',NULL,1798374106067,NULL);
-INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-e9e8f0e208a8','68055ec090fbfca3de12d6d8c36a80a0cc8304bc27524d1c1dba7700fc7dcef2',NULL,1798374106133,NULL);
-INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n","incarnation":"3953574814054289273"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-9e16d4de348c','48e09ad75d4372d0ce42c526ace9f670081148020e10823cde098834b58a4be5',NULL,1798374106147,NULL);
-INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5","incarnation":"7868093769105776445"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-d6485eb08da7','5df73914770e8837c70a8ee76b33637164bed93d3dca6ce1444473eb1c9cec16',NULL,1798374106163,NULL);
-INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-829b9cf14fb4','0d2c6718adaf46b607da567808a79bd36c0cd824cf80986c1b9d3c0b95ba6892',NULL,1798374106206,NULL);
-INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":{"namespace":"conformance","execution_id":"dump-b60755ca38f0","incarnation":"2289289056173475894","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106147,NULL);
-INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-fde6175a2ced','1a806f617e71d8e4e3602a9d60b9daf629f7204930fc255c115f1b763c24be70',NULL,1798374106192,NULL);
-INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":{"namespace":"conformance","execution_id":"dump-b60755ca38f0","incarnation":"2289289056173475894","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106163,NULL);
-INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-7c22e5ea5859','bfecedad22fdc646a1afe900698da7870ad8b4be01a5665900a31895340c474e',NULL,1798374106229,NULL);
-INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-6b6d16ec8b9d','e5041cb33819498230a22ddbf10ca94556b3eed3b3cd81e7e2b78744a97b3db6',NULL,1798374106252,NULL);
-INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-6df5cc6f8ddb","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798374106259,NULL);
-INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798374106259,NULL);
-INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-a2208fad3159','6dba826b9bf07fab06b1719059d7178604344f9b301f15df1b1fe031c025757e',NULL,1798374106272,NULL);
-INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798377706297,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-0b56a2886aa9','c6176438c33670b06edfc1a17b0cb488ecbeb4c975ce71f5e0014569a7a332d6',NULL,1798374106297,NULL);
-INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798374106318,NULL);
-INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798374106318,NULL);
-INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-50fc31449b70','b6f95ce0a689eae1d0b027c924c5dffa27036a4890e6a1b2d223d190d1552d5a',NULL,1798374106326,NULL);
-INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-0ebbb1cde4f0','736f5b749143a351f58fb0fabd2e9d3920847fe9dc063019c21ad1e6993e68e4',NULL,1798374106357,NULL);
-INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-483e1203e6b2','d76d14cfe911b7a776137a0246e0b3e85c0c950ca8f5906500bce7b324b30b3d',NULL,1798374106364,NULL);
-INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-e1ba60a51835','1646139219aa66fc07d996b7cd91e2601c91ce4ae7cd9b5a7408988d69399297',NULL,1798374106388,NULL);
-INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-92a41f8d0029','23796654c8a7ad659f634c2269cc68786c8fbc094c47efc8eb535dd866803478',NULL,1798374106407,NULL);
-INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798374106429,NULL);
-INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-410cef687f1d','1eaa93cd16ee5cc858eeb5de62fe0640074c87bf19160a7226d5974e948203d7',NULL,1798374106441,NULL);
-INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-a8584bb1b893','afefd612fd19584c643ca8bc6bbff923861e863f63ba13c326b28ffa18805e03',NULL,1798374106448,NULL);
-INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-7d63f83fb2d9','8ddc3afd10a488bebe2a3dab59140989c9f2c51bc01695ca4b840004c0531ab8',NULL,1798374106481,NULL);
-INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-6f48f96f3e20','de57bde4f0d9689ee5785e732295cd835406da9ad006d7d18f9e24113b8cdbcd',NULL,1798374106640,NULL);
-INSERT INTO "events" VALUES(15,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j","incarnation":"3927784191289294047"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-17f74f464230','19251c59d8ea334ff7644f5aa891c61ca1f0b9892946681de0c3e6ec0ea104f4',NULL,1798374106670,NULL);
-INSERT INTO "events" VALUES(15,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-56489826c1ec","incarnation":"507506720709526387"}}',NULL,4294967297,1,NULL,NULL,'key-4588ba8c6977','af964d2bca8b06c5b12d7d8b42d995ed9975e9a9b6085a2ff7c09bce83a406a1',NULL,1798374106705,NULL);
-INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":{"namespace":"conformance","execution_id":"dump-56489826c1ec","incarnation":"7400403702085803729","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106670,NULL);
-INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798374106705,NULL);
-INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-174550f69e98','2c56faeb2e59195da721d50728e097a467114912cefac99bf1bee5f867b08588',NULL,1798374106724,NULL);
-INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-95667c653b36','4e3089031a353bab95a9587ce6c2f4d4391ee9d68dcce48a087e8ec5a40c7ae4',NULL,1798374106797,NULL);
-INSERT INTO "events" VALUES(19,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-3813ff0c1f3d','a0f63b8045213ec0f3d664467d49f359b29ccd1eb4f67349a41338165695b859',NULL,1798374106889,NULL);
-INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-d911757c6d6c","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-f32748f07501','0d9708753f21a8e420955720475a6c393157d35f25db032e26071a44d223fdf6',NULL,1798374106828,NULL);
-INSERT INTO "events" VALUES(20,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798374106878,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-9200e7d9745d','7719c8688823a6a4c16b1984552b31843cc796f7a11a61fa96d37f5835e2a482',NULL,1798374106878,NULL);
-INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798374106000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798374106914,NULL);
+INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c9da7e3dbe6b','7910c486da15701c178cf8b67af793f31960f784a3c872c72ff359651193a507',NULL,1798379411643,NULL);
+INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-991aac76bac4','bd48ebe0b9bbbf5a1262edbbc74f63a7a6779ecbc2eed3d5109d7783e500f38f',NULL,1798379411651,NULL);
+INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-248053a44969","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-e56cbf02b65f','d2052901cf02c071cc588428a914dd2ce6c3a53d87860f2a23dcf0eb64ade0cb',NULL,1798379411659,NULL);
+INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-248053a44969","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-70d5752c60cb','3f7c91031b6c9c168ad140e1fb394dafd9bad0b9eb212e3668175b881fd9f190',NULL,1798379411676,NULL);
+INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-25cb5115d0ff','9efdf97da2874ab876e06dee7456e1de606e682c7009981d7a1453d4ee3f7c2f',NULL,1798379411684,NULL);
+INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-066ed697383a','7e328a7a2a268f158aa70e7b25fa3b5f08ba703036160ec244adc75e605564d6',NULL,1798379411708,NULL);
+INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-27d34f9e5caf~clr7htudfv5huygqkmb2a5hen2i","incarnation":"3460026279462181583"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-c959dd4b310d','bc6472cf593c7ce4c74d299a059c5c92337f58d760f540c7aed2c2b8a5976634',NULL,1798379411717,NULL);
+INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-27d34f9e5caf~cgljusex5ywclbzss3rvbxkiu35","incarnation":"6742589402769399616"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-f5099dd98a17','4895621b182653731265cd0f2ebf9af09b631f9fb19b159b4b2a5edde58a6159',NULL,1798379411727,NULL);
+INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-08e46471b96f','82af4ed101ce7a518ca0c394e56185bf1b1a18a2eb64025085e7607faba1c2d9',NULL,1798379411747,NULL);
+INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-27d34f9e5caf","incarnation":"6285543598041108494","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798379411717,NULL);
+INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-500c323a425b','ed78e74094ca37482253b2195402d01e79b7cfbb1c41d54ecab51ea902cbced0',NULL,1798379411739,NULL);
+INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-27d34f9e5caf","incarnation":"6285543598041108494","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798379411727,NULL);
+INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-d87a6ff3c3a8','233a3f8faac03b5e7363273ab54db540933b2ccb6f55695b65202a8350c4de7b',NULL,1798379411755,NULL);
+INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-d4332cd5862b','4786072af81c455d9ad4d38a22768589237769673c8003e821e3da2af110d7d3',NULL,1798379411767,NULL);
+INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-575b65d36af8","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798379411772,NULL);
+INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798379411772,NULL);
+INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-2e04a01de64b','dd9214dc6cee4a5cb53508e3df9dc9b46e4ce799fd86434cb8b08306f8dbcb20',NULL,1798379411777,NULL);
+INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798383011791,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-0e1fda34aa88','c4eb6767b07e72b4e1c6b44ac91cdb4ce13f454424cc0d4f08bbd18fe06469ae',NULL,1798379411791,NULL);
+INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798379411799,NULL);
+INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798379411799,NULL);
+INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-b01b649a2f23','b81cd50186904949f51fdbaa9d930ff100183f15de1ab28d664bb54d467b8f8a',NULL,1798379411803,NULL);
+INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-5607e97b74c8','e764789389a555b9b19ab2eac0e9a98c91442850719228f28bc0a09bdbbad597',NULL,1798379411812,NULL);
+INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-2d13a8a11ee7','6f99b529648ee10022412ca1c64a6be7da49ae80abff67459f1a29325944142d',NULL,1798379411816,NULL);
+INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-7d338b758ab9','e4c5f0cb1d1012aed4ff3bd4f6f0b78cb1acf7b85effbb4d5baab03c402cccce',NULL,1798379411829,NULL);
+INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-34781adb0972','c4a9f04acd29684e4620c1f3d36844c25fd1fb7e602e17da1dec7414351f8635',NULL,1798379411835,NULL);
+INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798379411849,NULL);
+INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-c62502ab1396','3402f20a9303bfbcc511ef8c6efa3786f4b4a38d9df4d418304005c848d164fa',NULL,1798379411853,NULL);
+INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-3c5e639bd493','e24dbcf1a6b9f3c167e781ef3c48e5979e2d3c0b33d9897d27f26d01b95aee18',NULL,1798379411861,NULL);
+INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-9d09e8b5d4fb','90c6cffbe9df7f4930a1979c338d6f25756f4317cae42755b141f4b206ea5267',NULL,1798379411875,NULL);
+INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'first','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798379411922,NULL);
+INSERT INTO "events" VALUES(15,2,'EXECUTION_CANCELLED','{"by":"request","reason":"a later start has replaced it","detail":null}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798379411931,NULL);
+INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'replacement','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798379411931,NULL);
+INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-07054b8fef99','3c8dff684ad8668c323d4775b33f90bc8e4fa1cf325b280cbe19ca1c0455b70a',NULL,1798379411941,NULL);
+INSERT INTO "events" VALUES(17,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-776e974f9106~chzkzeulh3zvph5p4m6zkugwt3l","incarnation":"4643844469493572967"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-6d44efc2a446','c1b1078bc2b42cbb6889064e4c675bcfcd71d54f4ee8f3441a0ba3859ca7025c',NULL,1798379411951,NULL);
+INSERT INTO "events" VALUES(17,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-776e974f9106","incarnation":"1335058016383486804"}}',NULL,4294967297,1,NULL,NULL,'key-5b942036ea29','fcaac2533b37163039fb7001e068d03be115f4f37933af30a098c81fc013e6c7',NULL,1798379411975,NULL);
+INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-776e974f9106","incarnation":"4662743275063060506","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798379411951,NULL);
+INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798379411975,NULL);
+INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-e32ffdb3f887','e5738c587e9623c4f5e392183b3aa3ea6cc220b436f7239ee1486e5c8230fcbe',NULL,1798379411982,NULL);
+INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-40a891eabd3f','ac9f67bf0bac50892108d3fe9f4f39488dca3448b781ad3bf404d9bd26a7430f',NULL,1798379412017,NULL);
+INSERT INTO "events" VALUES(21,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-131501d0812b','c18058940e91225d1f6cc5f9965a3bad827f8bfcc3a28827a16a2b3d1f36739e',NULL,1798379412075,NULL);
+INSERT INTO "events" VALUES(22,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-a0044f22d3fc","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-cc3815eb4501','d227aa1fc4b9c8e880ef36ec6c2e755a526f223772005bb67645e3ff59b134b2',NULL,1798379412046,NULL);
+INSERT INTO "events" VALUES(22,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798379412063,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-e6ced4850f2e','0f8141fad753fc309d37522456185067093238a8daea489039ce061252bba574',NULL,1798379412063,NULL);
+INSERT INTO "events" VALUES(23,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798379412000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798379412115,NULL);
 CREATE TABLE firings (
     schedule     INTEGER NOT NULL, -- its incarnation
     number       INTEGER NOT NULL,
@@ -154,7 +157,7 @@ CREATE TABLE firings (
     found        TEXT,
     PRIMARY KEY (schedule, number)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "firings" VALUES(7283226594734887053,1,1798374106000,NULL,1798374106914,'run','started','nightly~run-fae0b550510d',NULL);
+INSERT INTO "firings" VALUES(5013886306138959020,1,1798379412000,NULL,1798379412115,'run','started','nightly~run-e13d4b0ce3c4',NULL);
 CREATE TABLE grants (
     head  INTEGER NOT NULL,
     token INTEGER NOT NULL,
@@ -163,19 +166,19 @@ CREATE TABLE grants (
     at    INTEGER NOT NULL,
     PRIMARY KEY (head, token)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-5a5c2b045ab8',1798374106083);
-INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-dc4a6a1e3878',1798374106182);
-INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-70a9e6ed1619',1798374106241);
-INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-6ad363c4ded3',1798374106282);
-INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-9e1ce8b052e0',1798374106341);
-INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-dbbc023252e0',1798374106379);
-INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-f703dd74e9f1',1798374106423);
-INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-118e0aa1120b',1798374106461);
-INSERT INTO "grants" VALUES(15,4294967297,'claim','owner-8cbe035b91c1',1798374106656);
-INSERT INTO "grants" VALUES(18,4294967297,'claim','owner-a0fcbcebc938',1798374106746);
-INSERT INTO "grants" VALUES(18,4294967298,'claim','owner-8caf3f2a738b',1798374106768);
-INSERT INTO "grants" VALUES(19,4294967297,'claim','owner-ed298955b298',1798374106816);
-INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-c5347904e1d9',1798374106843);
+INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-6dcc4cd52520',1798379411692);
+INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-f300413cb611',1798379411735);
+INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-c2e8fe1edc4d',1798379411758);
+INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-ab41cc46a06e',1798379411784);
+INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-46d51446dc39',1798379411808);
+INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-673a0e051c87',1798379411824);
+INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-46dc1ea0a9d9',1798379411840);
+INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-add19e70383b',1798379411871);
+INSERT INTO "grants" VALUES(17,4294967297,'claim','owner-08b6b03eb0c2',1798379411947);
+INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-44e11d39b38f',1798379411992);
+INSERT INTO "grants" VALUES(20,4294967298,'claim','owner-0af8db1192d3',1798379412007);
+INSERT INTO "grants" VALUES(21,4294967297,'claim','owner-572af51116a5',1798379412035);
+INSERT INTO "grants" VALUES(22,4294967297,'claim','owner-04b2f04efba7',1798379412055);
 CREATE TABLE heads (
     head                INTEGER PRIMARY KEY,
     namespace           TEXT    NOT NULL,
@@ -225,27 +228,29 @@ CREATE TABLE heads (
     delay_ms            INTEGER, rules INTEGER, subject TEXT, postponed_until INTEGER, deletion TEXT, rerun_of TEXT, rerun_as INTEGER, "group" TEXT, priority INTEGER, shares_slot INTEGER, successor INTEGER, inbox_mark TEXT,
     UNIQUE (namespace, execution_id)
 ) STRICT;
-INSERT INTO "heads" VALUES(1,'conformance','dump-57805fc8039d',6739988592477970554,6739988592477970554,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,6739988592477970554,NULL,NULL,NULL,0,NULL,116,1798374105943,1798374105943,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(2,'conformance','dump-938ccf62ebb9',4170965433582870162,4170965433582870162,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798377705967,NULL,NULL,NULL,4170965433582870162,NULL,NULL,NULL,0,NULL,100,1798374105967,1798374105967,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(3,'conformance','lanes-be87dba4f37c',5162600849005037837,5162600849005037837,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-108844eb261e',NULL,NULL,NULL,NULL,NULL,5162600849005037837,NULL,NULL,NULL,0,NULL,116,1798374105996,1798374105996,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(4,'conformance','lanes-3ea76a4cf832',1055007754788970096,1055007754788970096,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-108844eb261e',NULL,NULL,NULL,NULL,NULL,1055007754788970096,NULL,NULL,NULL,0,NULL,116,1798374106052,1798374106052,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(5,'conformance','dump-b60755ca38f0',2289289056173475894,2289289056173475894,1,0,4294967297,'97feae12800ff25b93fca03bad3f1d45f6c1f8e34f047beeb52c8bba37fb5735',NULL,1798374166083,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,2289289056173475894,NULL,NULL,NULL,0,NULL,710,1798374106067,1798374106206,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(6,'conformance','dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n',3953574814054289273,3953574814054289273,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,5,2289289056173475894,'done',2289289056173475894,NULL,NULL,NULL,0,NULL,233,1798374106147,1798374106192,1798374106192,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(7,'conformance','dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5',7868093769105776445,7868093769105776445,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,5,2289289056173475894,'open',2289289056173475894,NULL,NULL,NULL,0,NULL,223,1798374106163,1798374106163,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(8,'conformance','dump-53c786508594',730559343458876261,730559343458876261,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,730559343458876261,NULL,NULL,NULL,0,NULL,347,1798374106229,1798374106259,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(9,'conformance','dump-5d7c69132f56',6433658569375980901,6433658569375980901,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,6433658569375980901,1798374106318,3,1798374706318,0,NULL,284,1798374106272,1798374106318,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(10,'conformance','dump-5cfb75453ecb',5897111279925985880,5897111279925985880,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,5897111279925985880,NULL,NULL,NULL,0,NULL,120,1798374106326,1798374106357,1798374106357,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(11,'conformance','dump-f1b32d07bfad',8957095041113210124,8957095041113210124,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,8957095041113210124,NULL,NULL,NULL,0,NULL,120,1798374106364,1798374106388,1798374106388,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(12,'conformance','dump-c0c4b678bce1',5340209625811565702,5340209625811565702,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,5340209625811565702,1798374106429,2,NULL,0,NULL,190,1798374106407,1798374106441,1798374106441,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(13,'conformance','dump-7c6a603f616d',730747295543081947,730747295543081947,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,730747295543081947,NULL,NULL,NULL,0,NULL,120,1798374106448,1798374106481,1798374106481,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(14,'conformance','dump-531daece11fd',7683031516375962212,7683031516375962212,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,7683031516375962212,NULL,NULL,NULL,0,NULL,0,1798374106538,1798374106617,1798374106602,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(15,'conformance','dump-56489826c1ec~7400403702085803729',7400403702085803729,7400403702085803729,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,7400403702085803729,NULL,NULL,NULL,0,NULL,413,1798374106640,1798374106705,1798374106705,'continued','882e7b13bd15d5d182158a13f44e5e285b3298ca95e00d178e24eb2f31a6c1a4',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(16,'conformance','dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j',3927784191289294047,3927784191289294047,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,15,7400403702085803729,'kept',7400403702085803729,NULL,NULL,NULL,0,NULL,223,1798374106670,1798374106670,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(17,'conformance','dump-56489826c1ec',507506720709526387,7400403702085803729,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,7400403702085803729,NULL,NULL,NULL,0,NULL,116,1798374106705,1798374106705,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(18,'conformance','dump-ad7a6b04a045',3221965801129883709,3221965801129883709,1,0,4294967298,'5367a002b18a851f76f855dd1e2bcc769e049217dda2a4e9563c9155c4212dda','owner-8caf3f2a738b',1798374166768,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,3221965801129883709,NULL,NULL,NULL,1,NULL,116,1798374106724,1798374106746,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(19,'conformance','dump-3546b4164990',5598074467277765935,5598074467277765935,1,0,4294967297,'5739e92bd23c5a6f23fb05aab098b7a6782a9cd04996551ff9c7aaa376fa9743','owner-ed298955b298',1798374166816,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,5598074467277765935,NULL,NULL,NULL,0,NULL,132,1798374106797,1798374106816,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(20,'conformance','dump-f0b4e472b889',4035711397592755844,4035711397592755844,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798374106878,"delay_ms":null}}]',1798374106878,0,'conformance','0','queue-d911757c6d6c',NULL,NULL,NULL,NULL,NULL,4035711397592755844,NULL,NULL,NULL,0,NULL,215,1798374106828,1798374106878,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(21,'dumped','nightly~run-fae0b550510d',3690423951464546224,3690423951464546224,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,3690423951464546224,NULL,NULL,NULL,0,NULL,1140,1798374106914,1798374106914,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(1,'conformance','dump-66d41d7b7b0e',2253086547228045989,2253086547228045989,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,2253086547228045989,NULL,NULL,NULL,0,NULL,116,1798379411643,1798379411643,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(2,'conformance','dump-50426e903a94',6320745105769001301,6320745105769001301,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798383011651,NULL,NULL,NULL,6320745105769001301,NULL,NULL,NULL,0,NULL,100,1798379411651,1798379411651,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(3,'conformance','lanes-2f1383db3331',539183359990936269,539183359990936269,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-248053a44969',NULL,NULL,NULL,NULL,NULL,539183359990936269,NULL,NULL,NULL,0,NULL,116,1798379411659,1798379411659,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(4,'conformance','lanes-aef86287670d',1719528357969105357,1719528357969105357,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-248053a44969',NULL,NULL,NULL,NULL,NULL,1719528357969105357,NULL,NULL,NULL,0,NULL,116,1798379411676,1798379411676,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(5,'conformance','dump-27d34f9e5caf',6285543598041108494,6285543598041108494,1,0,4294967297,'ef683fbeee5e7313597383cdeb1628c72ae812dafe5667b8f5263905f0f9fcf8',NULL,1798379471692,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,6285543598041108494,NULL,NULL,NULL,0,NULL,710,1798379411684,1798379411747,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(6,'conformance','dump-27d34f9e5caf~clr7htudfv5huygqkmb2a5hen2i',3460026279462181583,3460026279462181583,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,5,6285543598041108494,'done',6285543598041108494,NULL,NULL,NULL,0,NULL,233,1798379411717,1798379411739,1798379411739,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(7,'conformance','dump-27d34f9e5caf~cgljusex5ywclbzss3rvbxkiu35',6742589402769399616,6742589402769399616,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,5,6285543598041108494,'open',6285543598041108494,NULL,NULL,NULL,0,NULL,223,1798379411727,1798379411727,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(8,'conformance','dump-603d872c08dc',1387210989662886013,1387210989662886013,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,1387210989662886013,NULL,NULL,NULL,0,NULL,347,1798379411755,1798379411772,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(9,'conformance','dump-00736b25f182',94666874269803411,94666874269803411,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,94666874269803411,1798379411799,3,1798380011799,0,NULL,284,1798379411777,1798379411799,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(10,'conformance','dump-e781bfbddea2',2665368565511748025,2665368565511748025,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,2665368565511748025,NULL,NULL,NULL,0,NULL,120,1798379411803,1798379411812,1798379411812,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(11,'conformance','dump-28a5452a92d4',2537264218626529524,2537264218626529524,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,2537264218626529524,NULL,NULL,NULL,0,NULL,120,1798379411816,1798379411829,1798379411829,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(12,'conformance','dump-a45b40735374',3933350619878755785,3933350619878755785,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,3933350619878755785,1798379411849,2,NULL,0,NULL,190,1798379411835,1798379411853,1798379411853,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(13,'conformance','dump-087e1215cb48',6177010475924501133,6177010475924501133,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,6177010475924501133,NULL,NULL,NULL,0,NULL,120,1798379411861,1798379411875,1798379411875,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(14,'conformance','dump-6d2fc6b4895f',3279608613317197898,3279608613317197898,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,3279608613317197898,NULL,NULL,NULL,0,NULL,0,1798379411894,1798379411913,1798379411909,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(15,'conformance','serial~3275081703725992635',3275081703725992635,3275081703725992635,1,0,0,NULL,NULL,NULL,'cancelled',2,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,3275081703725992635,NULL,NULL,NULL,0,NULL,175,1798379411922,1798379411931,1798379411931,'cancelled','4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9',NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,3359146764382758344,'');
+INSERT INTO "heads" VALUES(16,'conformance','serial',3359146764382758344,3359146764382758344,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,3359146764382758344,NULL,NULL,NULL,0,NULL,104,1798379411931,1798379411931,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'');
+INSERT INTO "heads" VALUES(17,'conformance','dump-776e974f9106~4662743275063060506',4662743275063060506,4662743275063060506,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,4662743275063060506,NULL,NULL,NULL,0,NULL,414,1798379411941,1798379411975,1798379411975,'continued','45082b1abb38fa164d305b04644edafd4410fd5ab4074f6cd3b7b593dc8a8783',NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(18,'conformance','dump-776e974f9106~chzkzeulh3zvph5p4m6zkugwt3l',4643844469493572967,4643844469493572967,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,17,4662743275063060506,'kept',4662743275063060506,NULL,NULL,NULL,0,NULL,223,1798379411951,1798379411951,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(19,'conformance','dump-776e974f9106',1335058016383486804,4662743275063060506,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,4662743275063060506,NULL,NULL,NULL,0,NULL,116,1798379411975,1798379411975,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(20,'conformance','dump-52838b37fd8e',8686257432050606647,8686257432050606647,1,0,4294967298,'39c23e73bae1027a0fbd00c4da55ae010563df94c2450fb4ed6bc33cc4bf06bb','owner-0af8db1192d3',1798379472007,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,8686257432050606647,NULL,NULL,NULL,1,NULL,116,1798379411982,1798379411992,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(21,'conformance','dump-6da3b11882ee',2614937614553320801,2614937614553320801,1,0,4294967297,'02c731aca20b9bf040195d31bf81a74a8b46597567bf16a97dd477ebfeab1813','owner-572af51116a5',1798379472035,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,2614937614553320801,NULL,NULL,NULL,0,NULL,132,1798379412017,1798379412035,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(22,'conformance','dump-46d2d989dcda',1307642339733783749,1307642339733783749,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798379412063,"delay_ms":null}}]',1798379412063,0,'conformance','0','queue-a0044f22d3fc',NULL,NULL,NULL,NULL,NULL,1307642339733783749,NULL,NULL,NULL,0,NULL,215,1798379412046,1798379412063,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(23,'dumped','nightly~run-e13d4b0ce3c4',2333078620970154760,2333078620970154760,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,2333078620970154760,NULL,NULL,NULL,0,NULL,1140,1798379412115,1798379412115,NULL,NULL,NULL,NULL,7,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE inbox (
     head            INTEGER NOT NULL,
     message_id      TEXT    NOT NULL,
@@ -260,9 +265,9 @@ CREATE TABLE inbox (
     consumed_at     INTEGER, types TEXT, reply_status TEXT, reply TEXT, reply_types TEXT, next_start TEXT,
     PRIMARY KEY (head, message_id)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "inbox" VALUES(5,'message-f9b5448b5e21',1,'mail','other','{"x":1}',NULL,1798374106216,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(8,'message-6df5cc6f8ddb',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798374106259,1,3,1798374106259,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(17,'message-1c5e1f1709bb',1,'mail',NULL,'null',NULL,1798374106683,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(5,'message-9890f92f3bf7',1,'mail','other','{"x":1}',NULL,1798379411751,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(8,'message-575b65d36af8',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798379411772,1,3,1798379411772,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(19,'message-1a67621478c6',1,'mail',NULL,'null',NULL,1798379411967,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE lane_changes (
     id       INTEGER PRIMARY KEY,
     place    TEXT NOT NULL,
@@ -270,7 +275,7 @@ CREATE TABLE lane_changes (
     priority INTEGER NOT NULL, -- the highest of the executions that it may concern
     freed_at INTEGER -- when a slot became free, or a limit changed
 );
-INSERT INTO "lane_changes" VALUES(1,'conformance/queue-108844eb261e','globex',0,NULL);
+INSERT INTO "lane_changes" VALUES(1,'conformance/queue-248053a44969','globex',0,NULL);
 CREATE TABLE lanes (
     place       TEXT NOT NULL, -- namespace/queue
     "group"     TEXT NOT NULL, -- empty for executions that only have a priority
@@ -285,7 +290,7 @@ CREATE TABLE lanes (
     served      INTEGER NOT NULL, -- executions in this turn
     PRIMARY KEY (place, "group", track)
 );
-INSERT INTO "lanes" VALUES('conformance/queue-108844eb261e','acme','7 1 2 conformance@0','conformance@0',7,0,1,1,NULL,1,0);
+INSERT INTO "lanes" VALUES('conformance/queue-248053a44969','acme','7 1 2 conformance@0','conformance@0',7,0,1,1,NULL,1,0);
 CREATE TABLE large_values (
     namespace    TEXT NOT NULL,
     digest       TEXT NOT NULL,
@@ -302,7 +307,7 @@ CREATE TABLE leader_leases (
     last_run INTEGER,
     ttl_ms   INTEGER
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798374108006,NULL,1000);
+INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798379413169,NULL,1000);
 CREATE TABLE limits (
     id        INTEGER PRIMARY KEY,
     namespace TEXT NOT NULL,
@@ -315,7 +320,7 @@ CREATE TABLE limits (
     set_by    TEXT,
     set_at    INTEGER NOT NULL
 );
-INSERT INTO "limits" VALUES(1,'conformance','queue-108844eb261e','*',NULL,0,NULL,NULL,NULL,1798374105982);
+INSERT INTO "limits" VALUES(1,'conformance','queue-248053a44969','*',NULL,0,NULL,NULL,NULL,1798379411655);
 CREATE TABLE metas (
     head    INTEGER PRIMARY KEY,
     version INTEGER NOT NULL,
@@ -339,7 +344,7 @@ CREATE TABLE nodes (
     features TEXT    NOT NULL, -- a JSON array of the feature gates that it knows
     seen_at  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798374107007);
+INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798379412170);
 CREATE TABLE outbox (
     id          INTEGER PRIMARY KEY AUTOINCREMENT, -- never reused, so a late acknowledgement deletes no newer row
     head        INTEGER NOT NULL,
@@ -351,39 +356,41 @@ CREATE TABLE outbox (
     attempts    INTEGER NOT NULL DEFAULT 0,
     dead_at     INTEGER
 ) STRICT;
-INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-57805fc8039d','{"namespace":"conformance","execution":"dump-57805fc8039d","incarnation":"6739988592477970554","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374105943,0,NULL);
-INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-be87dba4f37c','{"namespace":"conformance","execution":"lanes-be87dba4f37c","incarnation":"5162600849005037837","queue":"queue-108844eb261e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374105996,0,NULL);
-INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-3ea76a4cf832','{"namespace":"conformance","execution":"lanes-3ea76a4cf832","incarnation":"1055007754788970096","queue":"queue-108844eb261e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106052,0,NULL);
-INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-b60755ca38f0','{"namespace":"conformance","execution":"dump-b60755ca38f0","incarnation":"2289289056173475894","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106067,0,NULL);
-INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n','{"namespace":"conformance","execution":"dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n","incarnation":"3953574814054289273","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106147,0,NULL);
-INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5','{"namespace":"conformance","execution":"dump-b60755ca38f0~chtvpbh4xhe7k3axib4wgivtov5","incarnation":"7868093769105776445","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106163,0,NULL);
-INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-b60755ca38f0','{"namespace":"conformance","parent":"dump-b60755ca38f0","parent_incarnation":"2289289056173475894","child_key":"done","child":"dump-b60755ca38f0~cesrd3lgbztc6krnvgtki3aoa6n","child_incarnation":"3953574814054289273","status":"completed","sequence":2}',NULL,1798374106192,0,NULL);
-INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-b60755ca38f0','{"namespace":"conformance","execution":"dump-b60755ca38f0","incarnation":"2289289056173475894","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798374106206,0,NULL);
-INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-53c786508594','{"namespace":"conformance","execution":"dump-53c786508594","incarnation":"730559343458876261","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106229,0,NULL);
-INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-53c786508594','{"namespace":"conformance","execution":"dump-53c786508594","incarnation":"730559343458876261","park_seq":2,"wait_kinds":["message"]}',NULL,1798374106252,0,NULL);
-INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-53c786508594','{"namespace":"conformance","execution":"dump-53c786508594","incarnation":"730559343458876261","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"send","sequence":4}',NULL,1798374106259,0,NULL);
-INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106272,0,NULL);
-INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","park_seq":2,"wait_kinds":["timer"]}',NULL,1798374106297,0,NULL);
-INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","park_seq":2,"wait_kinds":[]}',NULL,1798374106318,0,NULL);
-INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-5d7c69132f56','{"namespace":"conformance","execution":"dump-5d7c69132f56","incarnation":"6433658569375980901","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798374106318,0,NULL);
-INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-5cfb75453ecb','{"namespace":"conformance","execution":"dump-5cfb75453ecb","incarnation":"5897111279925985880","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106326,0,NULL);
-INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-f1b32d07bfad','{"namespace":"conformance","execution":"dump-f1b32d07bfad","incarnation":"8957095041113210124","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106364,0,NULL);
-INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-c0c4b678bce1','{"namespace":"conformance","execution":"dump-c0c4b678bce1","incarnation":"5340209625811565702","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106407,0,NULL);
-INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-c0c4b678bce1','{"namespace":"conformance","execution":"dump-c0c4b678bce1","incarnation":"5340209625811565702","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798374106429,0,NULL);
-INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-7c6a603f616d','{"namespace":"conformance","execution":"dump-7c6a603f616d","incarnation":"730747295543081947","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106448,0,NULL);
-INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-531daece11fd','{"namespace":"conformance","execution":"dump-531daece11fd","incarnation":"7683031516375962212","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106538,0,NULL);
-INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/dump-56489826c1ec','{"namespace":"conformance","execution":"dump-56489826c1ec","incarnation":"7400403702085803729","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106640,0,NULL);
-INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j','{"namespace":"conformance","execution":"dump-56489826c1ec~clbj27srkpgmjnv6qflcxlene3j","incarnation":"3927784191289294047","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106670,0,NULL);
-INSERT INTO "outbox" VALUES(24,15,'loom.notify-resume.v1','conformance/dump-56489826c1ec','{"namespace":"conformance","execution":"dump-56489826c1ec","incarnation":"7400403702085803729","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798374106683,0,NULL);
-INSERT INTO "outbox" VALUES(25,17,'loom.notify-resume.v1','conformance/dump-56489826c1ec','{"namespace":"conformance","execution":"dump-56489826c1ec","incarnation":"507506720709526387","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798374106705,0,NULL);
-INSERT INTO "outbox" VALUES(26,18,'loom.notify-resume.v1','conformance/dump-ad7a6b04a045','{"namespace":"conformance","execution":"dump-ad7a6b04a045","incarnation":"3221965801129883709","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106724,0,NULL);
-INSERT INTO "outbox" VALUES(27,18,'loom.notify-resume.v1','conformance/dump-ad7a6b04a045','{"namespace":"conformance","execution":"dump-ad7a6b04a045","incarnation":"3221965801129883709","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"released","sequence":1}',NULL,1798374106756,0,NULL);
-INSERT INTO "outbox" VALUES(28,19,'loom.notify-resume.v1','conformance/dump-3546b4164990','{"namespace":"conformance","execution":"dump-3546b4164990","incarnation":"5598074467277765935","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106797,0,NULL);
-INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-f0b4e472b889','{"namespace":"conformance","execution":"dump-f0b4e472b889","incarnation":"4035711397592755844","queue":"queue-d911757c6d6c","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106828,0,NULL);
-INSERT INTO "outbox" VALUES(30,20,'loom.execution-parked.v1','conformance/dump-f0b4e472b889','{"namespace":"conformance","execution":"dump-f0b4e472b889","incarnation":"4035711397592755844","park_seq":2,"wait_kinds":["timer"]}',NULL,1798374106878,0,NULL);
-INSERT INTO "outbox" VALUES(31,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798374106908,0,NULL);
-INSERT INTO "outbox" VALUES(32,21,'loom.notify-resume.v1','dumped/nightly~run-fae0b550510d','{"namespace":"dumped","execution":"nightly~run-fae0b550510d","incarnation":"3690423951464546224","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798374106914,0,NULL);
-INSERT INTO "outbox" VALUES(33,20,'loom.execution-parked.v1','conformance/dump-f0b4e472b889','{"namespace":"conformance","execution":"dump-f0b4e472b889","incarnation":"4035711397592755844","park_seq":2,"wait_kinds":["timer"]}',NULL,1798374106952,0,NULL);
+INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-66d41d7b7b0e','{"namespace":"conformance","execution":"dump-66d41d7b7b0e","incarnation":"2253086547228045989","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411643,0,NULL);
+INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-2f1383db3331','{"namespace":"conformance","execution":"lanes-2f1383db3331","incarnation":"539183359990936269","queue":"queue-248053a44969","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411659,0,NULL);
+INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-aef86287670d','{"namespace":"conformance","execution":"lanes-aef86287670d","incarnation":"1719528357969105357","queue":"queue-248053a44969","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411676,0,NULL);
+INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-27d34f9e5caf','{"namespace":"conformance","execution":"dump-27d34f9e5caf","incarnation":"6285543598041108494","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411684,0,NULL);
+INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-27d34f9e5caf~clr7htudfv5huygqkmb2a5hen2i','{"namespace":"conformance","execution":"dump-27d34f9e5caf~clr7htudfv5huygqkmb2a5hen2i","incarnation":"3460026279462181583","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411717,0,NULL);
+INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-27d34f9e5caf~cgljusex5ywclbzss3rvbxkiu35','{"namespace":"conformance","execution":"dump-27d34f9e5caf~cgljusex5ywclbzss3rvbxkiu35","incarnation":"6742589402769399616","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411727,0,NULL);
+INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-27d34f9e5caf','{"namespace":"conformance","parent":"dump-27d34f9e5caf","parent_incarnation":"6285543598041108494","child_key":"done","child":"dump-27d34f9e5caf~clr7htudfv5huygqkmb2a5hen2i","child_incarnation":"3460026279462181583","status":"completed","sequence":2}',NULL,1798379411739,0,NULL);
+INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-27d34f9e5caf','{"namespace":"conformance","execution":"dump-27d34f9e5caf","incarnation":"6285543598041108494","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798379411747,0,NULL);
+INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-603d872c08dc','{"namespace":"conformance","execution":"dump-603d872c08dc","incarnation":"1387210989662886013","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411755,0,NULL);
+INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-603d872c08dc','{"namespace":"conformance","execution":"dump-603d872c08dc","incarnation":"1387210989662886013","park_seq":2,"wait_kinds":["message"]}',NULL,1798379411767,0,NULL);
+INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-603d872c08dc','{"namespace":"conformance","execution":"dump-603d872c08dc","incarnation":"1387210989662886013","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"send","sequence":4}',NULL,1798379411772,0,NULL);
+INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-00736b25f182','{"namespace":"conformance","execution":"dump-00736b25f182","incarnation":"94666874269803411","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411777,0,NULL);
+INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-00736b25f182','{"namespace":"conformance","execution":"dump-00736b25f182","incarnation":"94666874269803411","park_seq":2,"wait_kinds":["timer"]}',NULL,1798379411791,0,NULL);
+INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-00736b25f182','{"namespace":"conformance","execution":"dump-00736b25f182","incarnation":"94666874269803411","park_seq":2,"wait_kinds":[]}',NULL,1798379411799,0,NULL);
+INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-00736b25f182','{"namespace":"conformance","execution":"dump-00736b25f182","incarnation":"94666874269803411","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798379411799,0,NULL);
+INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-e781bfbddea2','{"namespace":"conformance","execution":"dump-e781bfbddea2","incarnation":"2665368565511748025","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411803,0,NULL);
+INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-28a5452a92d4','{"namespace":"conformance","execution":"dump-28a5452a92d4","incarnation":"2537264218626529524","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411816,0,NULL);
+INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-a45b40735374','{"namespace":"conformance","execution":"dump-a45b40735374","incarnation":"3933350619878755785","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411835,0,NULL);
+INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-a45b40735374','{"namespace":"conformance","execution":"dump-a45b40735374","incarnation":"3933350619878755785","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798379411849,0,NULL);
+INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-087e1215cb48','{"namespace":"conformance","execution":"dump-087e1215cb48","incarnation":"6177010475924501133","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411861,0,NULL);
+INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-6d2fc6b4895f','{"namespace":"conformance","execution":"dump-6d2fc6b4895f","incarnation":"3279608613317197898","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411894,0,NULL);
+INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"3275081703725992635","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411922,0,NULL);
+INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"3359146764382758344","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411931,0,NULL);
+INSERT INTO "outbox" VALUES(24,17,'loom.notify-resume.v1','conformance/dump-776e974f9106','{"namespace":"conformance","execution":"dump-776e974f9106","incarnation":"4662743275063060506","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411941,0,NULL);
+INSERT INTO "outbox" VALUES(25,18,'loom.notify-resume.v1','conformance/dump-776e974f9106~chzkzeulh3zvph5p4m6zkugwt3l','{"namespace":"conformance","execution":"dump-776e974f9106~chzkzeulh3zvph5p4m6zkugwt3l","incarnation":"4643844469493572967","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411951,0,NULL);
+INSERT INTO "outbox" VALUES(26,17,'loom.notify-resume.v1','conformance/dump-776e974f9106','{"namespace":"conformance","execution":"dump-776e974f9106","incarnation":"4662743275063060506","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798379411967,0,NULL);
+INSERT INTO "outbox" VALUES(27,19,'loom.notify-resume.v1','conformance/dump-776e974f9106','{"namespace":"conformance","execution":"dump-776e974f9106","incarnation":"1335058016383486804","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798379411975,0,NULL);
+INSERT INTO "outbox" VALUES(28,20,'loom.notify-resume.v1','conformance/dump-52838b37fd8e','{"namespace":"conformance","execution":"dump-52838b37fd8e","incarnation":"8686257432050606647","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379411982,0,NULL);
+INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-52838b37fd8e','{"namespace":"conformance","execution":"dump-52838b37fd8e","incarnation":"8686257432050606647","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"released","sequence":1}',NULL,1798379412001,0,NULL);
+INSERT INTO "outbox" VALUES(30,21,'loom.notify-resume.v1','conformance/dump-6da3b11882ee','{"namespace":"conformance","execution":"dump-6da3b11882ee","incarnation":"2614937614553320801","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379412017,0,NULL);
+INSERT INTO "outbox" VALUES(31,22,'loom.notify-resume.v1','conformance/dump-46d2d989dcda','{"namespace":"conformance","execution":"dump-46d2d989dcda","incarnation":"1307642339733783749","queue":"queue-a0044f22d3fc","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379412046,0,NULL);
+INSERT INTO "outbox" VALUES(32,22,'loom.execution-parked.v1','conformance/dump-46d2d989dcda','{"namespace":"conformance","execution":"dump-46d2d989dcda","incarnation":"1307642339733783749","park_seq":2,"wait_kinds":["timer"]}',NULL,1798379412063,0,NULL);
+INSERT INTO "outbox" VALUES(33,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798379412103,0,NULL);
+INSERT INTO "outbox" VALUES(34,23,'loom.notify-resume.v1','dumped/nightly~run-e13d4b0ce3c4','{"namespace":"dumped","execution":"nightly~run-e13d4b0ce3c4","incarnation":"2333078620970154760","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798379412115,0,NULL);
+INSERT INTO "outbox" VALUES(35,22,'loom.execution-parked.v1','conformance/dump-46d2d989dcda','{"namespace":"conformance","execution":"dump-46d2d989dcda","incarnation":"1307642339733783749","park_seq":2,"wait_kinds":["timer"]}',NULL,1798379412147,0,NULL);
 CREATE TABLE pins (
     head   INTEGER NOT NULL,
     owner  TEXT    NOT NULL,
@@ -402,15 +409,15 @@ CREATE TABLE polls (
     quarantine_seen_at INTEGER, -- when the worker last asked for quarantined executions
     PRIMARY KEY (namespace, queue, workflow, worker)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "polls" VALUES('conformance','queue-108844eb261e','conformance@0','owner-a6c2f12c8b9f',1798374106044,NULL,NULL);
-INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798374106795,NULL,NULL);
+INSERT INTO "polls" VALUES('conformance','queue-248053a44969','conformance@0','owner-0044a45227bb',1798379411675,NULL,NULL);
+INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798379412017,NULL,NULL);
 CREATE TABLE queues (
     namespace TEXT    NOT NULL,
     name      TEXT    NOT NULL,
     paused    INTEGER NOT NULL DEFAULT 0, paused_at INTEGER, paused_by TEXT, turn INTEGER NOT NULL DEFAULT 0, last_turn INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (namespace, name)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "queues" VALUES('conformance','queue-108844eb261e',1,1798374106060,NULL,0,1);
+INSERT INTO "queues" VALUES('conformance','queue-248053a44969',1,1798379411679,NULL,0,1);
 CREATE TABLE rates (
     namespace   TEXT NOT NULL,
     rate        TEXT NOT NULL,
@@ -422,7 +429,7 @@ CREATE TABLE rates (
     expires_at  INTEGER NOT NULL, ends_us TEXT, extra_us INTEGER,
     PRIMARY KEY (namespace, rate, key)
 ) STRICT;
-INSERT INTO "rates" VALUES('conformance','rate-fe0f0eea5236','',1798374106896000,1000000000000000,0,1798374106896,2798374140000,'{}',0);
+INSERT INTO "rates" VALUES('conformance','rate-6e42d26d7920','',1798379412084000,1000000000000000,0,1798379412084,2798379420000,'{}',0);
 CREATE TABLE refusals (
     head          INTEGER NOT NULL,
     token         INTEGER NOT NULL,
@@ -434,7 +441,7 @@ CREATE TABLE refusals (
     last_at       INTEGER NOT NULL,
     PRIMARY KEY (head, token, surface) -- each refusal gets a new rowid, which orders them
 ) STRICT;
-INSERT INTO "refusals" VALUES(18,4294967297,'events','stale',4294967298,1,1798374106779,1798374106779);
+INSERT INTO "refusals" VALUES(20,4294967297,'events','stale',4294967298,1,1798379412009,1798379412009);
 CREATE TABLE repairs (
     repair     INTEGER PRIMARY KEY,
     head       INTEGER NOT NULL,
@@ -444,7 +451,7 @@ CREATE TABLE repairs (
     old_values TEXT, -- JSON; null for an acceptance
     reason     TEXT  -- of an acceptance
 ) STRICT;
-INSERT INTO "repairs" VALUES(1,20,1798374106952,NULL,'["head-behind: wake_at is 1 in the head, but 1798374106878 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
+INSERT INTO "repairs" VALUES(1,22,1798379412147,NULL,'["head-behind: wake_at is 1 in the head, but 1798379412063 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
 CREATE TABLE reports (
     number INTEGER PRIMARY KEY AUTOINCREMENT,
     head   INTEGER NOT NULL,
@@ -453,7 +460,7 @@ CREATE TABLE reports (
     "values" TEXT  NOT NULL, -- a JSON array
     fence  INTEGER NOT NULL -- the token of the writer
 , reported_at INTEGER) STRICT;
-INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798374106140);
+INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798379411715);
 CREATE TABLE schedules (
     namespace         TEXT NOT NULL,
     name              TEXT NOT NULL,
@@ -491,7 +498,7 @@ CREATE TABLE schedules (
     types             TEXT, start_within_ms INTEGER, next_offset_s INTEGER, yielded_id TEXT,
     PRIMARY KEY (namespace, name)
 ) STRICT;
-INSERT INTO "schedules" VALUES('dumped','nightly',7283226594734887053,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798374106908,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798374106933,NULL,1,'nightly~run-fae0b550510d',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL);
+INSERT INTO "schedules" VALUES('dumped','nightly',5013886306138959020,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798379412103,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798379412123,NULL,1,'nightly~run-e13d4b0ce3c4',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL);
 CREATE TABLE seen_keys (
     namespace    TEXT NOT NULL,
     execution_id TEXT NOT NULL,
@@ -502,6 +509,9 @@ CREATE TABLE seen_keys (
     seen_at      INTEGER NOT NULL,
     PRIMARY KEY (namespace, execution_id, key)
 ) STRICT;
+INSERT INTO "seen_keys" VALUES('conformance','serial','call first',3275081703725992635,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3275081703725992635"},"chain":"3275081703725992635","token":"0","status":"pending","created":true}',1798379411922);
+INSERT INTO "seen_keys" VALUES('conformance','serial','chain 3275081703725992635',3275081703725992635,NULL,NULL,1798379411931);
+INSERT INTO "seen_keys" VALUES('conformance','serial','call replacement',3359146764382758344,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3359146764382758344"},"chain":"3359146764382758344","token":"0","status":"pending","created":true}',1798379411931);
 CREATE TABLE store (
     only     INTEGER PRIMARY KEY CHECK (only = 1),
     epoch    INTEGER NOT NULL,
@@ -519,51 +529,51 @@ CREATE TABLE tallies (
     total_ms  INTEGER NOT NULL,
     PRIMARY KEY (width, namespace, workflow, at, measure, least_ms)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'completed',0,4,173);
-INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'started',0,20,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798374060000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'completed',0,4,173);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798374060000,'waiting',0,8,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'completed',30,2,64);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'completed',40,1,45);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'completed',60,1,64);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798374060000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798374060000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798374060000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798374060000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'completed',0,4,173);
-INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'started',0,20,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798372800000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'completed',0,4,173);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798372800000,'waiting',0,8,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'cancelled',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'completed',30,2,64);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'completed',40,1,45);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'completed',60,1,64);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798372800000,'started',0,19,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798372800000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798372800000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798372800000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798379400000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798379400000,'completed',0,4,60);
+INSERT INTO "tallies" VALUES(60000,'','',1798379400000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798379400000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798379400000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798379400000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798379400000,'completed',0,4,60);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798379400000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798379400000,'started',0,21,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798379400000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798379400000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798379400000,'completed',9,1,9);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798379400000,'completed',10,2,29);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798379400000,'completed',20,1,22);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798379400000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798379400000,'started',0,21,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798379400000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798379400000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798379400000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798378200000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798378200000,'completed',0,4,60);
+INSERT INTO "tallies" VALUES(1800000,'','',1798378200000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798378200000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798378200000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798378200000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798378200000,'completed',0,4,60);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798378200000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798378200000,'started',0,21,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798378200000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798378200000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798378200000,'completed',9,1,9);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798378200000,'completed',10,2,29);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798378200000,'completed',20,1,22);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798378200000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798378200000,'started',0,21,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798378200000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798378200000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798378200000,'started',0,1,0);
 CREATE TABLE tally_cursor (
     one           INTEGER PRIMARY KEY CHECK (one = 1),
     counted_until INTEGER NOT NULL,
     backlogs      TEXT   NOT NULL, -- JSON: by namespace, at that time
     round         TEXT   NOT NULL -- the id of the round that wrote this row
 ) STRICT;
-INSERT INTO "tally_cursor" VALUES(1,1798374106993,'{"conformance": 8, "dumped": 1, "": 9}','6cd9189cd78e8c2f');
+INSERT INTO "tally_cursor" VALUES(1,1798379412164,'{"conformance": 9, "dumped": 1, "": 10}','6e51cd5987393a29');
 CREATE TABLE troubles (
     head        INTEGER PRIMARY KEY,
     incarnation INTEGER NOT NULL,
@@ -576,7 +586,7 @@ CREATE TABLE troubles (
     is_child    INTEGER,
     origin      TEXT -- JSON
 ) STRICT;
-INSERT INTO "troubles" VALUES(11,8957095041113210124,0,'conformance','f05de1efbe7cca16','conformance','failed',1798374106388,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+INSERT INTO "troubles" VALUES(11,2537264218626529524,0,'conformance','f05de1efbe7cca16','conformance','failed',1798379411829,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 CREATE TABLE value_uses (
     head      INTEGER NOT NULL,
     namespace TEXT NOT NULL,
@@ -592,8 +602,8 @@ CREATE TABLE versions (
     first_seen_at INTEGER NOT NULL,
     PRIMARY KEY (namespace, queue, workflow, code_version)
 ) STRICT;
-INSERT INTO "versions" VALUES('conformance','queue-108844eb261e','conformance','0',1798374106044);
-INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798374106795);
+INSERT INTO "versions" VALUES('conformance','queue-248053a44969','conformance','0',1798379411675);
+INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798379412017);
 CREATE INDEX heads_listed ON heads (namespace, head);
 CREATE INDEX heads_by_status ON heads (namespace, status);
 CREATE INDEX heads_runnable ON heads (namespace, queue, status_at, head)
@@ -729,7 +739,7 @@ CREATE INDEX large_values_to_purge ON large_values (unused_since)
 CREATE INDEX large_values_of_objects ON large_values (unused_since, digest)
     WHERE unused_since IS NOT NULL AND CAST(substr(bytes, 1, 11) AS text) = 'loom.object';
 DELETE FROM "sqlite_sequence";
-INSERT INTO "sqlite_sequence" VALUES('outbox',33);
+INSERT INTO "sqlite_sequence" VALUES('outbox',35);
 INSERT INTO "sqlite_sequence" VALUES('reports',1);
 INSERT INTO "sqlite_sequence" VALUES('approvals',1);
 COMMIT;

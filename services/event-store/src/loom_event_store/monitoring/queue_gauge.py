@@ -17,7 +17,7 @@ IDLE_S = 3_600.0  # for so long a queue without executions reports 0, and no oth
 
 
 class QueueGauge:
-    """Names the first queues that it sees, as `namespace/queue`, and adds up the others."""
+    """Names the first queues that it sees, and adds up the others. No label may show a namespace."""
 
     def __init__(self, store: EventStore) -> None:
         self._store = store
@@ -29,7 +29,7 @@ class QueueGauge:
         counts: Counter[tuple[str, ...]] = Counter({(OTHER, "waiting"): 0, (OTHER, "running"): 0})
         for queue_ref in dict.fromkeys((*self._named, *used)):
             load = await self._store.ask(c.ReadLoad(namespace=queue_ref.namespace, queue=queue_ref.queue))
-            name = str(queue_ref) if queue_ref in self._named else OTHER
+            name = queue_ref.queue if queue_ref in self._named else OTHER
             counts.update({(name, "waiting"): load.waiting, (name, "running"): load.running})
         metrics.QUEUE_EXECUTIONS.replace(counts)
 
