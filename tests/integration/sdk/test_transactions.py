@@ -788,7 +788,10 @@ MUTANTS = {
         patch_function("add_doubt", lambda event: event, event_factory),
         test_a_step_in_a_pause_is_closed_when_the_workflow_ends,
     ),
-    "no closing before the workflow goes on": (_give_up_only(bool), partial(_AFTER_END, end="cleanup")),
+    "no closing before the workflow goes on": (
+        patch_function("_note_done", lambda *_: None, OpenReceipts),
+        partial(_AFTER_END, end="cleanup"),
+    ),
 }
 
 
