@@ -20,6 +20,7 @@ from typing import Any, cast
 
 from loom.errors import Detached, NotReplaySafe
 from loom.worker.event_loop.blocks import list_awaited
+from loom.worker.event_loop.finalizers import is_collecting
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 
@@ -211,7 +212,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             coro = _await(coro)
         if not asyncio.iscoroutine(coro):
             raise TypeError(f"expected a coroutine, got {coro!r}")
-        if self.is_detached:
+        if self.is_detached or is_collecting():  # a finalizer's task would shift the names of later branches
             coro.close()
             return cast(WorkflowTask, self.create_result())
         if _is_called_by_as_completed():
