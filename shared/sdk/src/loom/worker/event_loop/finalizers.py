@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 import gc
-import threading
+import inspect
+import traceback
+from typing import Any
 
-_collecting: set[int] = set()  # the id of the thread that collects
+# The `__init__` of an exception stores its arguments, here the collector's phase, without running Python code.
+# A callback in Python would swallow the KeyboardInterrupt of a Ctrl-C that arrives during a collection.
+_last_call: Any = Exception("stop")
+gc.callbacks.append(_last_call.__init__)
 
 
 def is_collecting() -> bool:
-    """Return whether the garbage collector is among the callers."""
-    return threading.get_ident() in _collecting
-
-
-def _note_phase(phase: str, _figures: dict[str, int]) -> None:
-    if phase == "start":
-        _collecting.add(threading.get_ident())
-    else:
-        _collecting.clear()
-
-
-gc.callbacks.append(_note_phase)
+    """Return whether a collection runs, and a `__del__` is among the callers. Without one, another thread collects."""
+    if _last_call.args[0] != "start":
+        return False
+    return any(frame.f_code.co_name == "__del__" for frame, _ in traceback.walk_stack(inspect.currentframe()))
