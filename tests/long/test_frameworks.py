@@ -99,8 +99,8 @@ CALLS = (("check_weather", {"city": "Rome"}), ("book_train", {"city": "Rome"}))
 MODELS = LoomModelProvider(ScriptedModels())
 PROGRAMS: dict[str, Callable[[], Workflow[..., Any]]] = {
     "PydanticAI": lambda: read_workflow("PydanticAI", '"openai:gpt-5"', make_model(*CALLS)),
-    "OpenAI": lambda: read_workflow("OpenAI Agents SDK", "LoomModelProvider()", MODELS),
-    "LangGraph": lambda: read_workflow("LangGraph"),
+    "OpenAI": lambda: read_workflow("Record only the model", "LoomModelProvider()", MODELS, page="agents-openai"),
+    "LangGraph": lambda: read_workflow("LangGraph", page="agents-langchain"),
 }
 
 
@@ -407,7 +407,7 @@ class ScriptedChat(BaseChatModel):
 
 def test_a_graph_can_loop_between_a_model_and_its_tools() -> None:
     """The messages of LangChain get random ids, which differ in each replay."""
-    chat = read_workflow("LangGraph with messages", model=ScriptedChat())
+    chat = read_workflow("LangGraph with messages", model=ScriptedChat(), page="agents-langchain")
 
     async def scenario() -> str:
         async with Loom() as env:
