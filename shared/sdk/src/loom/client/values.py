@@ -19,6 +19,7 @@ from loom.errors import NotFound, StoreUnavailable, TooLarge, UnsupportedValue
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model import coded_values
+from loom.kernel.model.conversations import ANSWER, INPUT
 from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
 from loom.kernel.model.heads import Status
 from loom.kernel.model.large_values import REFERENCE, has_references, list_digests
@@ -40,7 +41,8 @@ JsonPath = tuple[str, ...]
 _VALUES: dict[str, tuple[JsonPath, ...]] = {
     EventKind.EXECUTION_STARTED: (("input",),),
     EventKind.EXECUTION_DEBOUNCED: (("input",),),
-    EventKind.STEP_COMPLETED: (("result",), ("arguments",)),
+    EventKind.STEP_STARTED: (("arguments",), (INPUT,)),
+    EventKind.STEP_COMPLETED: (("result",), ("arguments",), (ANSWER,)),
     EventKind.MESSAGE_CONSUMED: (("payload",),),
     EventKind.EXECUTION_MESSAGE_REPLIED: (("payload",),),
     EventKind.CHILD_OUTCOME: (("outcome",), ("outcome", "details")),
@@ -225,6 +227,10 @@ class Values:
     def code_reports(self, values: RawJson) -> RawJson:
         """Return an array of reported values with each one coded, because readers count them."""
         return values if self._codec is None else RawJson.of([self._code(value) for value in values.parse()])
+
+    def code_excerpt(self, value: RawJson) -> RawJson:
+        """Return what stands for a prompt, an answer or recorded arguments, which always stay in their event."""
+        return value if self._codec is None else _mark_coded(self._encode(value.encode()))
 
     def code_checkpoint(self, data: bytes) -> bytes:
         """Return the bytes to store for a checkpoint."""

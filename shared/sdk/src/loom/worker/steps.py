@@ -7,12 +7,13 @@ import copy
 import dataclasses
 import functools
 import sys
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
 
 from loom.client.payloads.annotations import read_result_type
 from loom.clock import Duration, ms_left, ms_of
 from loom.hooks import HOOKS
+from loom.kernel.model.conversations import Message, Part
 from loom.misuse import misuse
 from loom.outbox.transactions import check_source
 from loom.worker.event_loop.loop import WorkflowLoop
@@ -51,6 +52,8 @@ class Step(Generic[P, R, T]):
 
     __name__: str
     __wrapped__: Callable[P, T]
+    _part: Part | None = None  # see `conversations.py`
+    _prompt: Callable[[], Sequence[Message]] | None = None
 
     def __init__(
         self,
@@ -62,6 +65,7 @@ class Step(Generic[P, R, T]):
         heartbeat: Duration | None = None,
         rate: Rate | None = None,
         label: Label | None = None,
+        record_arguments: bool = False,
         queue: str | None = None,
         non_retryable: tuple[type[BaseException], ...] = (),  # in addition to those of whichever policy applies
         transaction: object = None,
@@ -72,6 +76,7 @@ class Step(Generic[P, R, T]):
         self.has_transaction = transaction is not None
         self.name = name
         self.label = check_label(label)
+        self.record_arguments = record_arguments
         self.retry = read_retry(retry)
         self.timeout_ms = ms_of(timeout)
         self.heartbeat_ms = read_heartbeat(heartbeat)
@@ -104,6 +109,7 @@ class Step(Generic[P, R, T]):
         heartbeat: Duration | None = _UNCHANGED,
         rate: Rate | None = _UNCHANGED,
         label: Label | None = None,
+        record_arguments: bool = _UNCHANGED,
         undo: Step[..., Any, Any] | None = _UNCHANGED,
         queue: str | None = _UNCHANGED,
     ) -> Self:
@@ -116,6 +122,8 @@ class Step(Generic[P, R, T]):
         step = copy.copy(self)
         step._defined = self._defined or self
         step.label = check_label(label) or self.label
+        if record_arguments is not _UNCHANGED:
+            step.record_arguments = record_arguments
         if queue is not _UNCHANGED:
             step.queue = self._check_queue(queue)
         if retry is not _UNCHANGED:
@@ -210,6 +218,7 @@ def step(
     heartbeat: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
+    record_arguments: bool = False,
     queue: str | None = None,
 ) -> StepDecorator: ...
 @overload
@@ -222,6 +231,7 @@ def step(
     heartbeat: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
+    record_arguments: bool = False,
 ) -> TransactionDecorator: ...
 def step(
     function: Any = None,
@@ -233,6 +243,7 @@ def step(
     heartbeat: Duration | None = None,
     rate: Rate | None = None,
     label: Label | None = None,
+    record_arguments: bool = False,
     queue: str | None = None,
     transaction: object = _UNCHANGED,
 ) -> Any:
@@ -249,6 +260,8 @@ def step(
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
     - `label`: a text beside the step's name in the timeline, or a function that makes it from some of the arguments:
       `lambda order: order.id`. You may change it at any time. A worker with a codec doesn't call the function
+    - `record_arguments`: keep the arguments in the event log, so that the console shows them. They go through the
+      codec, and long ones are cut. You may change it at any time
     - `queue`: the workers of this queue run the step, instead of the workflow's worker. Its arguments are then stored.
       Raises TypeError for a closure or a method
     - `transaction`: a pool or an engine of your Postgres, or a function that returns one. The step gets a connection
@@ -269,6 +282,7 @@ def step(
             heartbeat=heartbeat,
             rate=rate,
             label=label,
+            record_arguments=record_arguments,
             queue=queue,
             transaction=source,
         )

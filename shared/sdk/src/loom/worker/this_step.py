@@ -13,6 +13,7 @@ from datetime import datetime
 from typing import Any, Literal
 
 from loom.ids import Token
+from loom.kernel.model.conversations import Message, Usage
 from loom.worker.checkpoint import Checkpoint
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
@@ -45,6 +46,8 @@ class ThisStep:
     _reporter: Reporter = field(default_factory=Reporter, repr=False)
     _pulse: Pulse | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _endings: list[Ending] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
+    _usages: list[Usage] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
+    _answers: list[Message] = field(default_factory=list, repr=False)  # the last one is recorded
     _calls: Counter[str] = field(default_factory=Counter, repr=False)  # by name: the steps that this one has called
 
     @property
@@ -120,7 +123,13 @@ def enter_call(name: str) -> ThisStep:
     key = f"{caller.idempotency_key}/{name}/{index}"
     checkpoint = Checkpoint(pulse=caller._pulse)
     return dataclasses.replace(
-        caller, name=name, idempotency_key=key, checkpoint=checkpoint, _reporter=Reporter(), _calls=Counter()
+        caller,
+        name=name,
+        idempotency_key=key,
+        checkpoint=checkpoint,
+        _reporter=Reporter(),
+        _answers=[],
+        _calls=Counter(),
     )
 
 

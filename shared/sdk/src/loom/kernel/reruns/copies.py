@@ -104,7 +104,7 @@ def rewrite(old: Head, new: Head, copied: Sequence[Entry], news: Sequence[int] =
         if event.kind == K.EXECUTION_STARTED:
             payload = rewrite_start(event, old, new.code_version, len(copied), news, is_fork=new.chain != old.chain)
         elif event.kind == K.STEP_STARTED and entry.type in KEYED:
-            form = {name: value for name, value in entry.form.items() if name != "key"}
+            form = {name: text for name, text in split_members(event.payload).items() if name != "key"}
             payload = encode(form | ({"key": read_key(old, entry)} if new.chain == old.chain else {}))
         elif event.kind == K.MESSAGE_SET_ASIDE:
             payload = encode(entry.form | {"event": numbers.get(entry.form["event"])})

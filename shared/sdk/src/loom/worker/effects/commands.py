@@ -42,6 +42,7 @@ from loom.kernel.store import rates
 from loom.kernel.store.shelves import Item
 from loom.kernel.store.validation import text_form
 from loom.misuse import as_misuse, misuse, tolerate
+from loom.worker.conversations import OPEN_CALLS
 from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.fingerprints import Fingerprint
 from loom.worker.effects.maps import Maps
@@ -409,6 +410,7 @@ class Command:
     ended: bool = False  # its completion is in the log
     failure: BaseException | None = None  # with which it ended in the log
     handled_bug: BaseException | None = None  # it was made in an `except` or `finally` clause because of this bug
+    under: tuple[str, ...] = ()  # the ids of the tool calls in which an agent has made it
 
     @property
     def open(self) -> bool:
@@ -542,6 +544,7 @@ class Commands:
             if compared is not None:
                 self._add_digest(command, compared)
             command.handled_bug = locate_bug(sys.exception())
+            command.under = OPEN_CALLS.get()
             task = cast(WorkflowTask, asyncio.current_task())
             self.cleanups += task.note_command(sys.exception())
             command.is_cleanup = self.marks_cleanups and task.is_of_cleanup

@@ -22,9 +22,12 @@ Form = dict[str, Any]
 _OF_CALLER = (
     "label",
     "queue",
+    "record_arguments",
     "retry",
     "undo",
     "_defined",
+    "_part",
+    "_prompt",
 )  # the attributes of a step that `_describe_options` leaves out
 _VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 

@@ -9,13 +9,14 @@ from loom.client.failures import describe, describe_exception
 from loom.client.payloads.converter import Packed
 from loom.errors import StepFailed
 from loom.ids import Instant, Sequence
+from loom.kernel.model.conversations import UNDER
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import blocked_steps, map_progress, shelves
 from loom.worker.driving import defaults, receipts
 from loom.worker.effects.bugs import is_bug
-from loom.worker.effects.commands import FIRST_BRANCH, BeginChild, Command, Emit, RunStep
+from loom.worker.effects.commands import FIRST_BRANCH, BeginChild, ChildRequest, Command, Emit, RunStep
 from loom.worker.labels import make_label, make_line
 
 
@@ -28,7 +29,7 @@ def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
     if isinstance(command.request, BeginChild) and command.request.label:
         texts |= {"label": make_line(command.request.label), "child_key": command.request.key}
     given = {name: text for name, text in texts.items() if text}
-    return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **more)
+    return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **_place(command), **more)
 
 
 def sleep_started(command: Command, wake_at: Instant) -> NewEvent:
@@ -44,7 +45,7 @@ def emitted_events(command: Command, at: Instant) -> tuple[NewEvent, NewEvent]:
 
 def event_written(command: Command, at: Instant) -> NewEvent:
     """Build the event that completes a command which only writes another event, in the same append."""
-    return _event(EventKind.STEP_COMPLETED, command, **_describe_arguments(command), at=at)
+    return _event(EventKind.STEP_COMPLETED, command, **_describe_arguments(command), **_place(command), at=at)
 
 
 def step_completed(command: Command, at: Instant, result: Packed | None = None) -> NewEvent:
@@ -168,6 +169,14 @@ def _read_label(request: RunStep, has_codec: bool) -> str | None:
 def _describe_arguments(command: Command) -> dict[str, Any]:
     details = command.fingerprint and command.fingerprint.details
     return {"digest": command.digest, "arguments": details} if details else {"digest": command.digest}
+
+
+def _place(command: Command) -> dict[str, Any]:
+    """Return the member that places a command inside tool calls. A model has chosen their ids."""
+    if not command.under:
+        return {}
+    child = {"key": command.request.key} if isinstance(command.request, ChildRequest) else {}
+    return {UNDER: {"calls": [make_line(str(id)) for id in command.under], **child}}
 
 
 def _event(kind: EventKind, command: Command, **members: Any) -> NewEvent:

@@ -70,6 +70,7 @@ from loom.worker.running.announcing import Announcer, put_approvals_first
 from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
 from loom.worker.running.cancelled_steps import WAIT_MAX_MS, CancelledSteps
+from loom.worker.running.conversations import describe_start
 from loom.worker.running.ended_children import EndedChildren
 from loom.worker.running.hung_note import HungNote
 from loom.worker.running.inbox import Inbox
@@ -449,7 +450,8 @@ class Run:
             elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
                 if command is self._undos.first and isinstance(error := self._instance.outcome, BaseException):
                     news = {causes.MEMBER: self._instance.list_causes(error)}
-                yield (event_factory.step_started(command, has_codec=self._runtime.codec is not None, **news),)
+                started = event_factory.step_started(command, has_codec=self._runtime.codec is not None, **news)
+                yield (describe_start(started, command.request, self._log.values, self._runtime.limits),)
                 news = {}
         if self._is_busy() or any(isinstance(command.request, RunStep) for command in new_commands):
             sleeps, self._undated = self._undated, []

@@ -22,6 +22,7 @@ from loom.worker.effects.bugs import outline_error
 from loom.worker.effects.commands import Command, RunStep
 from loom.worker.effects.outcomes import check_size
 from loom.worker.running import event_factory
+from loom.worker.running.conversations import describe_end
 from loom.worker.running.owned_log import EventRejected, OwnedLog
 from loom.worker.running.receipts import Receipts
 from loom.worker.running.runtime import WorkerRuntime
@@ -63,6 +64,7 @@ class StepEnds:
         has_transaction = running.request.step.has_transaction
         event = await (self._event_for_transaction(running) if has_transaction else self._event_for(running))
         if event is not None and running.has_begun:
+            event = describe_end(event, running.view, self._log.values, self._runtime.limits)
             event = event_factory.add_duration(event, ran_ms)
         if event is None or not await self.record_end(running.command, event):
             return False
