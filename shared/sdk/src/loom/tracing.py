@@ -23,6 +23,7 @@ from opentelemetry.trace.span import TraceFlags, TraceState
 
 from loom.errors import Contended, LoomError, OwnershipLost, StoreUnavailable, Superseded
 from loom.ids import ExecutionRef, Instant, Token
+from loom.kernel.model.conversations import Usage
 from loom.kernel.model.events import TraceLength
 from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
 
@@ -582,6 +583,28 @@ class Segment:
 def step(name: str, command: str, attempt: int) -> AbstractContextManager[Span]:
     """Open the span for one attempt at a step. Spans of the step's own code become its children."""
     return _span(f"step {name}", {STEP: command, ATTEMPT: attempt})
+
+
+def model_call(agent: str, model: str, provider: str | None) -> AbstractContextManager[Span]:
+    """Open the span for a request to a model, by OpenTelemetry's conventions for generative AI."""
+    request = {"operation.name": "chat", "agent.name": agent, "request.model": model, "provider.name": provider}
+    return _span(f"chat {model}", _of_gen_ai(request), kind=SpanKind.CLIENT)
+
+
+def set_reply(span: Span, model: str | None, reply_id: str | None, finish_reason: str | None) -> None:
+    """Add what a model's response says about itself."""
+    reasons = [finish_reason] if finish_reason else None
+    span.set_attributes(_of_gen_ai({"model": model, "id": reply_id, "finish_reasons": reasons}, "response."))
+
+
+def set_usage(span: Span, usage: Usage) -> None:
+    """Add the tokens of a request to a model."""
+    counts = {"input_tokens": usage.input_tokens, "output_tokens": usage.output_tokens}
+    span.set_attributes(_of_gen_ai({**counts, "cache_read.input_tokens": usage.cached_tokens}, "usage."))
+
+
+def _of_gen_ai(attributes: Mapping[str, Any], group: str = "") -> dict[str, Any]:
+    return {f"gen_ai.{group}{name}": value for name, value in attributes.items() if value is not None}
 
 
 def carry_span(variables: contextvars.Context) -> None:

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from random import Random
 from typing import Literal
 
 from loom.clock import Duration, ms_left
-from loom.errors import Fatal
+from loom.errors import Fatal, RetryAfter
 from loom.misuse import misuse
 
 _DOUBLINGS_MAX = 64  # keeps `factor ** attempt` from overflowing
 _EXPECTED_MAX = 10_000  # attempts within a duration. With its park, each adds three events to a log that holds 50,000
+
+# Marks on the exceptions of libraries, whose classes must stay, because workflows read them in `type_name`.
+_GIVEN_UP = "_loom_given_up"
+_PAUSES = "_loom_pauses"
 
 
 class _Unchosen(int):
@@ -76,14 +81,14 @@ class Retry:
 
         `failing_ms`: the time since the step's first failure.
         """
-        return self._is_spent(attempt, failing_ms) or self._is_final(error)
+        return self._is_spent(attempt, error, failing_ms) or self._is_final(error)
 
     def blocks_after(self, attempt: int, error: BaseException, failing_ms: int = 0) -> bool:
         """Return whether an operator must decide after this attempt. The arguments are those of `is_over`."""
-        return self.then == "block" and self._is_spent(attempt, failing_ms) and not self._is_final(error)
+        return self.then == "block" and self._is_spent(attempt, error, failing_ms) and not self._is_final(error)
 
-    def _is_spent(self, attempt: int, failing_ms: int) -> bool:
-        return attempt >= self._attempts_max or self._left_ms(failing_ms) <= 0
+    def _is_spent(self, attempt: int, error: BaseException, failing_ms: int) -> bool:
+        return attempt >= self._attempts_max or self._left_ms(failing_ms) <= 0 or _GIVEN_UP in vars(error)
 
     @property
     def _attempts_max(self) -> float:
@@ -123,6 +128,21 @@ def read_retry(option: object) -> Retry:
     if option and not isinstance(option, Retry):
         raise TypeError(f"retry must be a loom.Retry or None, not {option!r}: write, for example, retry=loom.Retry(3)")
     return option if isinstance(option, Retry) else NO_RETRY
+
+
+def give_up(error: BaseException) -> None:
+    """Make the attempt that raises this error the last one. Unlike after Fatal, `then="block"` still applies."""
+    vars(error)[_GIVEN_UP] = True
+
+
+def ask_for_pause(error: BaseException, headers: Iterable[str]) -> None:
+    """Let this error act like RetryAfter with the earliest of these headers."""
+    vars(error)[_PAUSES] = [RetryAfter(header) for header in headers]
+
+
+def list_pauses(error: BaseException) -> list[RetryAfter]:
+    """Return the pauses that `ask_for_pause` has given to the error."""
+    return list(vars(error).get(_PAUSES, ()))
 
 
 def choose_retry(own: Retry, default: Retry) -> Retry:

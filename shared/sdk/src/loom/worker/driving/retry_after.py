@@ -10,6 +10,7 @@ from email.utils import parsedate_to_datetime
 from typing import Any
 
 from loom.errors import RetryAfter
+from loom.worker.retry import list_pauses
 
 PLAUSIBLE_S = 31 * 86_400  # a monthly quota; more is a mistake, such as a timestamp in place of seconds
 INSTEAD_S = 3_600  # of such a pause
@@ -19,6 +20,8 @@ logger = logging.getLogger("loom.worker.attempts")
 
 def read_pause_ms(error: BaseException, now: datetime, step: str) -> int | None:
     """Return the pause that the error asks for, or the longest in its group. None if the policy has to choose."""
+    if pauses := list_pauses(error):
+        return min(read_pause_ms(each, now, step) or 0 for each in pauses) or None
     if isinstance(error, BaseExceptionGroup):
         return max(filter(None, (read_pause_ms(each, now, step) for each in error.exceptions)), default=None)
     if not isinstance(error, RetryAfter) or (when := getattr(error, "when", None)) is None:

@@ -1,0 +1,48 @@
+"""The options that all adapters have."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import TypedDict
+
+from loom.agents.prices import Price
+from loom.clock import Duration
+from loom.misuse import misuse
+
+
+class AgentOptions(TypedDict, total=False):
+    """The keyword arguments of every adapter: `LoomDurability(stream=True, transcript=True)`.
+
+    - `stream`: report the model's text while it is written, for readers with `client.follow`
+    - `transcript`: record the prompts, too, for the console and `loom show`
+    - `approvers`, `approval_timeout`: the `by` and `timeout` of a tool's approval. A timeout denies the call
+    - `prices`: a `Price` for each name of a model. Other models have the prices of genai-prices
+    - `max_input_tokens`: the input that a budget reserves for a request whose size Loom can't see, as with an image
+    """
+
+    stream: bool
+    transcript: bool
+    approvers: Sequence[str] | None
+    approval_timeout: Duration | None
+    prices: Mapping[str, Price] | None
+    max_input_tokens: int | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Options:
+    """The same options, checked and with their defaults."""
+
+    stream: bool = False
+    transcript: bool = False
+    approvers: Sequence[str] | None = None
+    approval_timeout: Duration | None = None
+    prices: Mapping[str, Price] | None = None
+    max_input_tokens: int | None = None
+
+    def __post_init__(self) -> None:
+        prices, most = self.prices or {}, self.max_input_tokens
+        if not isinstance(prices, Mapping) or not all(isinstance(price, Price) for price in prices.values()):
+            raise TypeError(f'prices must be like {{"my-model": loom.agents.Price(input=1, output=4)}}, not {prices!r}')
+        if most is not None and (type(most) is not int or most < 1):
+            raise misuse(f"max_input_tokens must be a whole number of 1 or more, not {most!r}")

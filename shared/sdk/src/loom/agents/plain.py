@@ -1,0 +1,118 @@
+"""Makes a loop of your own durable, over the client of OpenAI or Anthropic."""
+
+from __future__ import annotations
+
+import copy
+import inspect
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, Unpack
+
+from pydantic_core import to_jsonable_python
+
+from loom.agents.formats import read_reply, read_request
+from loom.agents.model_calls import Attempt, call_model
+from loom.agents.options import AgentOptions, Options
+from loom.agents.plain_apis import choose_api, dump, name_provider
+from loom.agents.tool_calls import Denial, ask_approval
+from loom.client.payloads.plain import encode_plain
+from loom.kernel.model.conversations import ToolCall
+from loom.worker.conversations import as_tool_call
+from loom.worker.steps import Step, step
+
+
+class PlainAgent:
+    """The two calls of an agent's loop, as steps. `client` is an `AsyncOpenAI` or an `AsyncAnthropic`.
+
+        agent = PlainAgent(AsyncAnthropic(), name="travel", tools=[check_weather], needs_approval=[book_train])
+
+    - `name`: the agent's name, with which the names of its requests begin
+    - `tools`: functions or steps that the model may call by their names. A step keeps its options
+    - `needs_approval`: further tools, which first wait for a person's decision
+
+    The other options are those of `AgentOptions`. Raises TypeError for any other client.
+    """
+
+    def __init__(
+        self,
+        client: Any,
+        *,
+        name: str,
+        tools: Sequence[Callable[..., Any]] = (),
+        needs_approval: Sequence[Callable[..., Any]] = (),
+        **options: Unpack[AgentOptions],
+    ) -> None:
+        self._client = client
+        self._provider = name_provider(client)
+        self._name = name
+        self._tools = {
+            each.__name__: each if isinstance(each, Step) else step(each) for each in (*tools, *needs_approval)
+        }
+        self._needs_approval = {each.__name__ for each in needs_approval}
+        self._options = Options(**options)
+
+    async def ask(self, *, model: str, **request: Any) -> Any:
+        """Return the model's response: `response = await agent.ask(model="gpt-5.5", input=items, tools=schemas)`.
+
+        Arguments and result are those of the client's `create`. With OpenAI, `messages` chooses chat completions, and
+        `input` responses. Raises StepFailed if the last attempt has failed.
+        """
+        if request.pop("stream", False):
+            raise TypeError("ask returns the whole response: pass stream=True to PlainAgent to report its pieces")
+        request = {"model": model} | {name: copy.copy(value) for name, value in request.items()}  # the loop appends
+        api = choose_api(self._provider, request)
+
+        async def send(attempt: Attempt) -> Any:
+            resource = api.find(attempt.prepare(self._client))
+            if attempt.streams:
+                return await api.stream(resource, request, attempt.write)
+            return dump(await resource.create(**request))
+
+        response = await call_model(
+            f"{self._name}__model",
+            self._options,
+            agent=self._name,
+            model=model,
+            provider=self._provider,
+            describe=lambda: read_request(_as_json({**request, **(request.get("extra_body") or {})}), self._provider),
+            send=send,
+            read=read_reply,
+        )
+        return api.load(response)
+
+    async def call(self, tool_call: Any) -> str:
+        """Run a tool call of a response, and return a text for the model: `output = await agent.call(item)`.
+
+        The text is the tool's result, a denial, or what is wrong with the call. Raises StepFailed if the tool fails.
+        """
+        call = _read_call(tool_call)
+        if problem := self._why_invalid(call):
+            return problem
+        if call.name in self._needs_approval and (decision := await ask_approval(self._options, call)) is not True:
+            return decision.deny if isinstance(decision, Denial) else "The tool call was denied."
+        tool = as_tool_call(self._tools[call.name], agent=self._name, tool=call.name, call_id=call.id)
+        result = await tool(**call.arguments)
+        return result if isinstance(result, str) else str(encode_plain(result))
+
+    def _why_invalid(self, call: ToolCall) -> str | None:
+        if call.name not in self._tools:
+            return f"There is no tool {call.name}."
+        if not isinstance(call.arguments, Mapping):
+            return "The arguments must be a JSON object."
+        try:
+            inspect.signature(self._tools[call.name].plain).bind(**call.arguments)
+        except TypeError as error:
+            return f"The arguments don't fit the tool: {error}."
+        return None
+
+
+def _read_call(tool_call: Any) -> ToolCall:
+    item = _as_json(tool_call)
+    match read_reply({"content": [item]}).message.calls:
+        case [call]:
+            return call
+    raise TypeError(f"call needs one tool call of a response, not a {type(tool_call).__name__}")
+
+
+def _as_json(value: Any) -> Any:
+    """The clients' marks for omitted arguments become null."""
+    return to_jsonable_python(value, exclude_none=True, serialize_as_any=True, fallback=lambda _: None)

@@ -1,0 +1,76 @@
+"""The call of a tool as a step, and its approval."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any
+
+from loom.agents.loans import Loan
+from loom.agents.options import Options
+from loom.errors import MessageTimeout, NotReplaySafe
+from loom.kernel.model.conversations import ToolCall
+from loom.misuse import misuse
+from loom.worker.context import current_context
+from loom.worker.conversations import as_tool_call, under_call
+from loom.worker.steps import Step
+
+
+async def call_tool(
+    name: str,
+    *,
+    agent: str,
+    call: ToolCall,
+    run: Callable[[], Awaitable[Any]],
+    non_retryable: tuple[type[BaseException], ...] = (),
+) -> Any:
+    """Return the JSON values that `run` returns. In a workflow function, it runs in a step with this name."""
+
+    async def attempt() -> Any:  # a step would call a lambda in a thread
+        return await run()
+
+    if current_context() is None:
+        return await run()
+    step: Step[[], Any, Any] = Step(attempt, name, non_retryable=(*non_retryable, NotReplaySafe))
+    return await as_tool_call(step, agent=agent, tool=call.name, call_id=call.id)()
+
+
+@contextmanager
+def lend(originals: Mapping[str, object], *, tool: str | None, instead: str) -> Iterator[dict[str, Any]]:
+    """Lend objects of the workflow to a step. Raises NotReplaySafe, which advises `instead`, if it changes them."""
+    loan = Loan(originals)
+
+    def refuse_change() -> None:
+        if (path := loan.locate_change()) is not None:
+            where = f"by the tool {tool}" if tool else "in a step"
+            raise NotReplaySafe(f"the change of {path} {where}, which a replay would lose,", instead)
+
+    try:
+        yield loan.values
+    except Exception:
+        refuse_change()
+        raise
+    refuse_change()
+
+
+@dataclass(frozen=True, slots=True)
+class Denial:
+    """The answer to a request for approval that tells the model why the call was denied."""
+
+    deny: str
+
+
+async def ask_approval(options: Options, call: ToolCall) -> bool | Denial:
+    """Wait for a person's decision under the tool's name. Raises ValueError outside a workflow function."""
+    if (workflow := current_context()) is None:
+        raise misuse(f"the tool {call.name} needs approval, and only a workflow function can wait for that")
+    show = {"tool": call.name, "args": call.arguments}
+    try:
+        with under_call(call.id):
+            answer: bool | Denial = await workflow.approval(
+                call.name, show=show, type=bool | Denial, by=options.approvers, timeout=options.approval_timeout
+            )
+    except MessageTimeout:
+        return Denial("Nobody approved the call in time.")
+    return answer
