@@ -27,7 +27,8 @@ channels:
     address: loom.execution-parked.v1
     description: "An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.\n\
       \n    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n\n    The single kind\
-      \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    "
+      \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    The single kind\
+      \ `budget` announces that the park's wait for a budget is over.\n    "
     messages:
       ExecutionParked:
         $ref: '#/components/messages/ExecutionParked'
@@ -191,7 +192,8 @@ components:
       name: dev.loom.execution-parked.v1
       summary: "An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.\n\n\
         \    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n\n    The single kind\
-        \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    "
+        \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    The single kind\
+        \ `budget` announces that the park's wait for a budget is over.\n    "
       bindings:
         kafka:
           key:
@@ -379,7 +381,9 @@ components:
         If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.
 
 
-        The single kind `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.'
+        The single kind `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.
+
+        The single kind `budget` announces that the park''s wait for a budget is over.'
       properties:
         namespace:
           title: Namespace

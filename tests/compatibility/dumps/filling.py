@@ -5,11 +5,13 @@ from __future__ import annotations
 import asyncio
 import hashlib
 from dataclasses import replace
+from fractions import Fraction
 from functools import partial
 from typing import Any
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model.budget_waits import Demand
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
 from loom.retention.archives import Manifest
@@ -87,6 +89,10 @@ async def _fill_newer_tables(harness: Harness) -> None:
     store, asking, damaged = harness.store, await harness.start_owned(), await harness.start_parked()
     await asking.append(requested())
     await asking.request_permit(interval_us=10**15)
+    spending = await harness.start_owned()
+    await spending.declare()
+    await spending.reserve("7.5")
+    await spending.park(Demand(spending.budgets[0].id, Fraction(5), raises=False).wait)
     description = c.WorkflowDescription(workflow=WORKFLOW, code_version="0", description="Does nothing.")
     await store.ask(c.DescribeWorkflows(namespace=Namespace("dumped"), queue="q", items=(description,)))
     nightly = {"namespace": Namespace("dumped"), "name": "nightly"}

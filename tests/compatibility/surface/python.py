@@ -62,8 +62,8 @@ INTERNAL = {
     "Checkpoint": {"ref", "used"},
     "Client": {"codec"},
     "Context": {
-        "add_outcome", "advance_time", "arrivals_of", "ask_anew", "board", "cancels", "forget_children", "is_tolerant",
-        "list_outcomes", "maps", "own_keys", "patches", "preview", "replay", "take_origin", "take_over",
+        "add_outcome", "advance_time", "arrivals_of", "ask_anew", "board", "budgets", "cancels", "forget_children",
+        "is_tolerant", "list_outcomes", "maps", "own_keys", "patches", "preview", "replay", "take_origin", "take_over",
         "take_schedule",
     },
     "Continuation": {"types"},

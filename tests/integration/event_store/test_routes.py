@@ -285,6 +285,9 @@ LATE = (
     c.PutTranscript(**OWNED, ref="a/b", data=b"data"),
     c.DeleteTranscript(**OWNED, ref="a/b"),
     c.AddReport(**OWNED, step="answer", start=0, values=RawJson("[1]")),
+    c.DeclareBudgets(**OWNED, budgets=()),
+    c.Reserve(**OWNED, reservation=0, shares=()),
+    c.Settle(**OWNED, settlements=()),
     c.RequestPermit(**OWNED, rate="r", interval_us=1),
 )
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
+from fractions import Fraction
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -17,6 +18,8 @@ from loom.errors import LoomError
 from loom.ids import ANY, Credential, ExecutionId, ExecutionRef, GrantSecret, Namespace, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.decide import DECISIONS
+from loom.kernel.model.budget_waits import Demand
+from loom.kernel.model.budgets import Budget
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.heads import LIVE, Head, LeaderLease, Status
 from loom.kernel.model.parks import (
@@ -43,7 +46,8 @@ from tests.fixtures.traces import in_span
 
 SCRIPTS = 25
 WITH_SUCCESSORS = 5  # further scripts, whose starts and messages use their ids again
-STEPS = 120
+STEPS = 150
+BUDGETED_FROM = 120
 OPERATED_FROM = 100  # the step from which operators and retention work on what the script has made
 NAMESPACES = tuple(map(Namespace, ("default", "shop")))
 IDS = tuple(map(ExecutionId, ("a", "b", "c")))
@@ -71,8 +75,28 @@ class Script:
     def next_call(self) -> Any:
         """Return the next call of the port."""
         self._steps += 1
-        call = self.random.choice(self._calls)() if self._steps <= OPERATED_FROM else self._operate()
+        if self._steps > BUDGETED_FROM and self.random.random() < 0.8 and (call := self._spend()):
+            return call
+        call = (
+            self.random.choice(self._calls)() if not OPERATED_FROM < self._steps <= BUDGETED_FROM else self._operate()
+        )
         return self._use_id_again(call) if self._has_successors else call
+
+    def _spend(self) -> Any:
+        """Return a call about one budget of 5, or None."""
+        owned, id, amount = self._credential_or_place(), "b" * 32, self.random.choice(("0", "2.5", "6"))
+        if "credential" not in owned:
+            return None
+        shares, number = (c.Share(budget_id=id, amount=amount),), self.random.randrange(2)
+        return self.random.choice(
+            (
+                c.DeclareBudgets(**owned, budgets=(Budget(id=id, unit="usd", amount="5", name="n"),)),
+                c.Reserve(**owned, reservation=number, shares=shares),
+                c.Settle(**owned, settlements=(c.Settlement(reservation=number, used=shares),)),
+                c.SetBudget(namespace=owned["namespace"], budget_id=id, amount=amount),
+                c.Park(**owned, batch_id=self._key(), waits=(Demand(id, Fraction(amount), bool(number)).wait,)),
+            )
+        )
 
     def _use_id_again(self, call: Any) -> Any:
         if isinstance(call, c.Start):
@@ -456,6 +480,7 @@ async def _rows(store: Store) -> list[Any]:
         found.append((await store.ask(c.CountExecutions(namespace=namespace))).counts)
         listed = await store.ask(c.ListExecutions(namespace=namespace))
         found.append(encode(listed))
+        found.append(await store.ask(c.ListBudgets(namespace=namespace)))
         for head in listed.items:
             found += await _rows_of(store, {"namespace": namespace, "execution_id": head.execution_id})
     for about in ABOUT:

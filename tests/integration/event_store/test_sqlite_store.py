@@ -208,6 +208,10 @@ SCANNED = {
     **dict.fromkeys(("tally_cursor", "move_tally_cursor", "add_tally"), ("tally_cursor",)),  # one row
     "trouble_groups": ("found", "newest", "shown"),
     "workers": ("owned", "polled", "busy", "busy LEFT-JOIN"),  # rows that another step has found
+    "watched_budgets": ("b USING INDEX budgets_watched",),  # which only has those whose parks may go on
+    "count_budget_waiters": ("waiters",),  # rows that another step has found, up to a limit
+    "forget_reservations": ("r USING COVERING INDEX sqlite_autoindex_reservations_1",),  # only running ones stay
+    "forget_budget_waits": ("w",),  # once in a sweep of retention; only those of open parks stay
     "workflows": ("page", "ranked"),
 }
 

@@ -36,6 +36,9 @@ WRITTEN = {
     "messages": "inbox",
     "meta": "metas",
     "permits": "rates",
+    "budgets": "budgets",
+    "reservations": "reservations",
+    "settlements": "reservations",
     "reports": "reports",
     "transcripts": "blobs",
     "transcripts-delete": "blobs",
@@ -51,6 +54,9 @@ async def own(store: Any, surface: str) -> Execution:
         await execution.put_transcript("turns/1")
     elif surface == "children-cancel":
         await execution.start_child("kid")
+    elif surface in ("reservations", "settlements"):
+        await execution.declare()
+        await execution.reserve(reservation=int(surface == "reservations"))
     return execution
 
 

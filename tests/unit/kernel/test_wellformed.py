@@ -9,6 +9,7 @@ from loom.errors import Invalid
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.decide import DECISIONS
+from loom.kernel.model.budgets import Budget
 from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.model.store_limits import YEAR_MS, Limits
 from loom.kernel.store.validation import check_wellformed
@@ -72,6 +73,10 @@ CALLS = (
     c.DeleteTranscript(**AT, credential=HELD, ref="a/b"),
     c.AddReport(**AT, credential=HELD, step="answer", start=0, values=RawJson("[1]")),
     c.RequestPermit(**AT, credential=HELD, rate="r", key="k", interval_us=1, overdue_ms=1, extra_us=1, hold_ms=1),
+    c.DeclareBudgets(**AT, credential=HELD, budgets=(Budget(id="0" * 32, unit="usd", amount="1", name="n", key="k"),)),
+    c.Reserve(**AT, credential=HELD, reservation=1, shares=(c.Share(budget_id="0" * 32, amount="0.5"),)),
+    c.Settle(**AT, credential=HELD, settlements=(c.Settlement(reservation=1, used=()),)),
+    c.SetBudget(namespace=SHOP, budget_id="0" * 32, amount="2"),
     c.PutValue(namespace=SHOP, digest="0" * 64, data=b"data"),
     c.SetPin(**SEEN, owner="ada", reason="why", ttl_ms=1),
     c.MarkArchived(**SEEN, seq=Sequence(1)),

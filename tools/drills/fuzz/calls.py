@@ -19,7 +19,7 @@ from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule,
 from loom.wire.paths import BY_CALL, Path
 from loom_conformance.approvals import decide_call, start_asking
 from loom_conformance.expiring import read_logs, select_completed
-from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
+from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_budget, mint_grant_secret
 from loom_conformance.requests import ID, start_asked, start_replied
 from loom_conformance.reruns import start_failed
 from loom_conformance.waits import message
@@ -341,6 +341,41 @@ async def _report(harness: Harness) -> c.AddReport:
 @makes(c.RequestPermit)
 async def _request_permit(harness: Harness) -> c.RequestPermit:
     return c.RequestPermit(**(await harness.start_owned()).as_owner, rate="stripe", interval_us=10_000)
+
+
+async def _start_spending(harness: Harness) -> Execution:
+    execution = await harness.start_owned()
+    await execution.declare()
+    await execution.reserve("0.05")
+    return execution
+
+
+@makes(c.DeclareBudgets)
+async def _declare_budgets(harness: Harness) -> c.DeclareBudgets:
+    return c.DeclareBudgets(**(await harness.start_owned()).as_owner, budgets=(mint_budget(),))
+
+
+@makes(c.Reserve)
+async def _reserve(harness: Harness) -> c.Reserve:
+    execution = await _start_spending(harness)
+    return c.Reserve(**execution.as_owner, reservation=1, shares=execution.list_shares("0.05"))
+
+
+@makes(c.Settle)
+async def _settle(harness: Harness) -> c.Settle:
+    execution = await _start_spending(harness)
+    return c.Settle(**execution.as_owner, settlements=execution.list_settlements("0.012"))
+
+
+@makes(c.SetBudget)
+async def _set_budget(harness: Harness) -> c.SetBudget:
+    (budget,) = (await _start_spending(harness)).budgets
+    return c.SetBudget(namespace=harness.namespace, budget_id=budget.id, amount="20")
+
+
+@makes(c.ListBudgets)
+async def _list_budgets(harness: Harness) -> c.ListBudgets:
+    return c.ListBudgets(**(await _start_spending(harness)).at)
 
 
 @makes(c.PutValue)

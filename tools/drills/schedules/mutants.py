@@ -65,9 +65,17 @@ def _make_meeting(setting: Any, *moves: tuple[str, int]) -> Meeting:
 class NoScheduleLock(StatementHook):
     """Schedules are read without their lock."""
 
+    statement = "lock_schedules"
+
     async def ask(self, gated: Gated, name: str, text: str, parameters: tuple[Any, ...]) -> Any:
-        unlocked = text.replace("pg_advisory_xact_lock", "num_nulls") if name == "lock_schedules" else text
+        unlocked = text.replace("pg_advisory_xact_lock", "num_nulls") if name == self.statement else text
         return await super().ask(gated, name, unlocked, parameters)
+
+
+class NoBudgetLock(NoScheduleLock):
+    """Budgets are read without their lock."""
+
+    statement = "lock_budgets"
 
 
 def _drop_row_locks(text: str) -> str:
@@ -360,6 +368,14 @@ MUTANTS = (
         "a schedule without its lock",
         (_make_meeting(scenarios.free_schedule, ("fire_schedule", 0), ("delete_schedule", 0)),),
         hook=NoScheduleLock,
+    ),
+    *(
+        Mutant(
+            f"{first} and {second} without the lock of their budget",
+            (_make_meeting(scenarios.two_executions_with_one_budget, (first, 0), (second, 1)),),
+            hook=NoBudgetLock,
+        )
+        for first, second in (("reserve", "reserve"), ("append", "park"), ("set_budget", "settle"))
     ),
     Mutant(
         "permits without the lock of their key",

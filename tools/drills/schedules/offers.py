@@ -21,7 +21,7 @@ from loom_conformance.approvals import FOR_DECISION, KEY, requested, timed_out
 from loom_conformance.waits import awaited, batch
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
-from tools.drills.schedules.scenarios import AGAIN, CANCEL_MS, LONG, Scenario
+from tools.drills.schedules.scenarios import AGAIN, BUDGET, CANCEL_MS, LONG, ROOM, Scenario
 
 Offers = Callable[[Scenario], Iterator[Any]]
 _OFFERS: dict[str, Offers] = {}
@@ -136,6 +136,8 @@ def start_children(scenario: Scenario) -> Iterator[Any]:
 
 @_offer
 def append(scenario: Scenario) -> Iterator[Any]:
+    for driver in _spenders(scenario):
+        yield replace(driver.append_call("STEP_COMPLETED"), settlements=_REFUND)
     for driver in _everybody(scenario):
         yield driver.append_call("STEP_COMPLETED")
         yield driver.append_call("order.placed", event("EXECUTION_COMPLETED", 1))
@@ -176,6 +178,8 @@ def _item(driver: ExecutionDriver, kind: str) -> c.AppendItem:
 
 @_offer
 def park(scenario: Scenario) -> Iterator[Any]:
+    for driver in _spenders(scenario):
+        yield driver.park_call(ROOM)
     if "it" in scenario.executions:
         seen_cancel_seq = scenario.it.head.cancel_seq
         yield scenario.it.park_call(timer(), message(), seen_cancel_seq=seen_cancel_seq)
@@ -439,6 +443,42 @@ def request_permit(scenario: Scenario) -> Iterator[Any]:
     for driver in _owners(scenario):
         yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000, extra_us=60_000_000)
         yield c.RequestPermit(**driver.writer, rate="r", interval_us=60_000_000, hold_ms=600_000)
+
+
+_REFUND = (c.Settlement(reservation=0, used=(c.Share(budget_id=BUDGET.id, amount="0"),)),)
+
+
+def _spenders(scenario: Scenario) -> Iterator[ExecutionDriver]:
+    return (driver for driver in _owners(scenario) if driver.head.budgets)
+
+
+@_offer
+def declare_budgets(scenario: Scenario) -> Iterator[Any]:
+    for driver in _owners(scenario):
+        yield c.DeclareBudgets(**driver.writer, budgets=(replace(BUDGET, amount="5"),))
+
+
+@_offer
+def reserve(scenario: Scenario) -> Iterator[Any]:
+    for driver in _owners(scenario):
+        shares = tuple(c.Share(budget_id=budget.id, amount="4") for budget in driver.head.budgets)
+        yield c.Reserve(**driver.writer, reservation=1, shares=shares)
+
+
+@_offer
+def settle(scenario: Scenario) -> Iterator[Any]:
+    for driver in _owners(scenario):
+        yield c.Settle(**driver.writer, settlements=_REFUND)
+
+
+@_offer
+def set_budget(scenario: Scenario) -> Iterator[Any]:
+    yield c.SetBudget(namespace=scenario.namespace, budget_id=BUDGET.id, amount="20")
+
+
+@_offer
+def list_budgets(scenario: Scenario) -> Iterator[Any]:
+    yield c.ListBudgets(namespace=scenario.namespace)
 
 
 @_offer

@@ -10,6 +10,7 @@ from typing import Any
 
 from loom.errors import LoomError
 from loom.kernel import calls as c
+from loom.kernel.rules.budgets import list_locked
 from tests.fixtures.kernel.drivers import attempt
 from tests.fixtures.traces import in_span
 from tools.drills.schedules import scenarios
@@ -239,7 +240,8 @@ def _targets_of(call: Any) -> frozenset[str]:
         "a leader lease" if isinstance(call, c.AcquireLeadership | c.ResignLeadership | c.ReadLeaderLease) else None
     )
     fleet = "the fleet" if isinstance(call, c.Heartbeat | c.SwitchFeature) else None
-    return frozenset(name for name in (*items, *given, leader_lease, fleet) if name is not None)
+    budgets = "the budgets" if list_locked(call) or isinstance(call, c.ListBudgets) else None
+    return frozenset(name for name in (*items, *given, leader_lease, fleet, budgets) if name is not None)
 
 
 def _rows_of(scenario: Scenario) -> dict[str, str]:

@@ -5,12 +5,15 @@ from __future__ import annotations
 import pickle
 import sys
 from collections.abc import Callable
+from fractions import Fraction
 from functools import lru_cache
 from typing import Any
 
 from loom.ids import GrantSecret, Namespace, Token
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
+from loom.kernel.model.budget_waits import Demand
+from loom.kernel.model.budgets import Budget
 from loom.kernel.model.heads import LeaderLease, Status
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.store_limits import Limits
@@ -90,6 +93,18 @@ def pending_execution(scenario: Scenario) -> None:
 def two_running_executions(scenario: Scenario) -> None:
     """Start two executions, each with an owner."""
     scenario.put(it=_start_owned(scenario), other=_start_owned(scenario, "b"))
+
+
+BUDGET = Budget(id="b" * 32, unit="usd", amount="10", name="tenant")
+ROOM = Demand(BUDGET.id, Fraction(8), raises=False).wait
+
+
+def two_executions_with_one_budget(scenario: Scenario) -> None:
+    """Let two owners reserve 2 each of a budget of 10."""
+    two_running_executions(scenario)
+    for driver in scenario.executions.values():
+        driver.harness.do(c.DeclareBudgets(**driver.writer, budgets=(BUDGET,)))
+        driver.harness.do(c.Reserve(**driver.writer, reservation=0, shares=(c.Share(budget_id=BUDGET.id, amount="2"),)))
 
 
 def two_pending_executions(scenario: Scenario) -> None:
@@ -503,6 +518,8 @@ def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
     """Return the scenarios in which the calls with these names race."""
     is_of_queue = any(name.endswith(("_limit", "_limits", "_queue")) for name in calls)
     usual = (*FLOWING, *SCENARIOS) if is_of_queue else (*SCENARIOS, *FLOWING)
+    if any("budget" in name or name in ("reserve", "settle") for name in calls):
+        return two_executions_with_one_budget, *usual
     if "add_report" in calls and "rerun" not in calls:
         usual = (blocked_caller, *usual)
     if "cancel_children" in calls:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from random import Random
 from typing import Any
@@ -20,6 +20,7 @@ from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, P
 from loom.kernel.model.hints import Envelope, NotifyResume
 from loom.kernel.model.parks import Edge
 from loom.kernel.schedules.rows import WriteSchedule
+from loom.kernel.store.budgets import BudgetRow, ReservationRow, WaitRow, WriteBudget
 from loom.kernel.store.change import (
     Write,
     WriteApproval,
@@ -65,6 +66,9 @@ class Tables:
     limits: list[tuple[QueueRef, GroupLimit]] = field(default_factory=list)
     pauses: list[QueueState] = field(default_factory=list)
     seen_keys: list[SeenKey] = field(default_factory=list)
+    budgets: list[BudgetRow] = field(default_factory=list)  # one at most
+    reservations: list[ReservationRow] = field(default_factory=list)
+    budget_waits: list[WaitRow] = field(default_factory=list)
 
     def head_of(self, incarnation: int) -> Head | None:
         return next((head for head in self.heads.values() if head.incarnation == incarnation), None)
@@ -89,6 +93,9 @@ def from_memory(memory: Rows) -> Tables:
         limits=[(place, limit) for place, limits in memory.limit_rows.items() for limit in limits],
         pauses=list(memory.paused_queues(100)),
         approvals=approvals,
+        budgets=list(memory.budget_rows.values()),
+        reservations=list(memory.reservation_rows),
+        budget_waits=list(memory.budget_waits.values()),
         seen_keys=list(memory.seen_keys.values()),
         leader_leases=list(memory.leader_leases.values()),
         schedules=[
@@ -117,12 +124,19 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
     writes += [WriteGrant(of(head), grant) for head, grants in tables.grants.items() for grant in grants]
     writes += [WriteHint(of(head), envelope) for head, envelopes in tables.hints.items() for envelope in envelopes]
     writes += [WriteLimits(place, limit.group, (limit,), (), limit.set_at) for place, limit in tables.limits]
+    writes += [WriteBudget(row, tuple(tables.reservations), (), tuple(tables.budget_waits)) for row in tables.budgets]
     writes += map(WriteQueue, tables.pauses)
     writes += map(WriteSeenKey, tables.seen_keys)
     writes += [WriteLeaderLease(leader_lease) for leader_lease in tables.leader_leases]
     return writes + list(tables.schedules)
 
 
+_BY_NAMESPACE: dict[str, Callable[[Any], object]] = {
+    "seen_keys": rows.seen_key_from,
+    "budgets": rows.budget_from,
+    "reservations": rows.reservation_from,
+    "budget_waits": lambda row: WaitRow(**row),
+}
 _OF_HEADS = "JOIN event_store.heads ON heads.head = {0}.head WHERE heads.namespace = ANY($1)"
 _FIRINGS = "SELECT * FROM event_store.firings WHERE schedule = $1 ORDER BY number"
 _EDGES = """
@@ -158,8 +172,9 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
         "SELECT * FROM event_store.queues WHERE namespace = ANY($1) AND paused", namespaces
     ):
         found[row["namespace"]].pauses.append(state_from(row))
-    for row in await connection.fetch("SELECT * FROM event_store.seen_keys WHERE namespace = ANY($1)", namespaces):
-        found[row["namespace"]].seen_keys.append(rows.seen_key_from(row))
+    for table, read in _BY_NAMESPACE.items():
+        for row in await connection.fetch(f"SELECT * FROM event_store.{table} WHERE namespace = ANY($1)", namespaces):
+            getattr(found[row["namespace"]], table).append(read(row))
     for row in await connection.fetch(_EDGES, namespaces):
         found[row["parent_namespace"]].edges.append(rows.edge_from(row))
     for row in await connection.fetch("SELECT * FROM event_store.leader_leases WHERE name = ANY($1)", namespaces):
@@ -199,6 +214,11 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     edges = sorted(tables.edges, key=lambda edge: (places[edge.parent.incarnation], edge.child_key))
     lines += [repr(replace(edge, judged=False)) for edge in edges]  # a sweep's mark, which depends on other executions
     lines += map(repr, tables.leader_leases)
+    lines += map(repr, tables.budgets)
+    lines += sorted(
+        f"{places[row.incarnation]} reserves {row.amount} as {row.reservation}" for row in tables.reservations
+    )
+    lines += sorted(f"{places[row.incarnation]} needs {row.amount} at {row.park_seq}" for row in tables.budget_waits)
     lines += map(repr, sorted(tables.seen_keys, key=lambda row: (_LABELLED.sub("", row.key), places[row.incarnation])))
     lines += sorted(map(repr, (*tables.limits, *tables.pauses)))
     lines += map(repr, sorted(tables.schedules, key=lambda each: each.schedule.name))

@@ -7,6 +7,7 @@ parent is missed (I38, H41).
 from __future__ import annotations
 
 from loom.ids import ExecutionRef
+from loom.kernel.model import budget_waits
 from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint
 from loom_supervisor.resume import ParentResumer
 
@@ -26,6 +27,9 @@ class ChildHintHandler:
         parent = parent_of(hint)
         if parent is not None:
             await self._parents.resume_if_satisfied(parent)
+        elif isinstance(hint, ExecutionParked) and budget_waits.HINT_KIND in hint.wait_kinds:
+            waiter = ExecutionRef(namespace=hint.namespace, execution_id=hint.execution, incarnation=hint.incarnation)
+            await self._parents.resume_for_budget(waiter, hint.park_seq)
 
 
 def parent_of(hint: Hint) -> ExecutionRef | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
 from random import Random
 
@@ -10,6 +11,7 @@ from loom.errors import ResumeContended
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel.calls import OpenPark, ReadPark, ReadStore, Resume
 from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.gates import REDRIVES
 from loom.kernel.model.parks import Answer, answer_from_children
 from loom.stores.event_store import EventStore
@@ -89,6 +91,13 @@ class ParentResumer:
             return False
         found = locate_answer(park)
         return found is not None and await self.resume(found)
+
+    async def resume_for_budget(self, execution: ExecutionRef, park_seq: Sequence) -> None:
+        """Resume a park for which a budget has room. Its worker looks at all budgets, so any such wait will do."""
+        park = await read_park(self._store, execution)
+        if park.park_seq == park_seq and (wait := next(filter(demand_of, park.waits), None)):
+            with suppress(ResumeContended):  # the next sweep finds it
+                await resume(self._store, SatisfiedPark(execution, park_seq, Answer(wait=wait.id)))
 
     async def resume(self, found: SatisfiedPark) -> bool:
         """Resume the park, or schedule a re-drive if that is contended. Raises like `resume_if_satisfied`."""

@@ -57,7 +57,7 @@ def wake_rows(park: OpenPark, traceparent: str | None) -> list[Schedule]:
             traceparent=traceparent,
         )
         for wait in park.waits
-        if isinstance(wait, TimerWait)
+        if isinstance(wait, TimerWait) and wait.timer.wake_at is not None  # a wait for a budget has no time
     ]
 
 

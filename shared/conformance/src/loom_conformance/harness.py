@@ -23,6 +23,7 @@ from loom.ids import (
     Token,
 )
 from loom.kernel import calls as c
+from loom.kernel.model.budgets import Budget, make_shared_id
 from loom.kernel.model.events import Event, NewEvent
 from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.heads import Head
@@ -48,6 +49,12 @@ FAILURE = "the step render ended its process: killed, signal 9"
 def mint(what: str = "key") -> str:
     """Return a unique name that begins with `what`."""
     return f"{what}-{secrets.token_hex(6)}"
+
+
+def mint_budget(amount: str = "10") -> Budget:
+    """Return a shared budget that no other case uses."""
+    name = mint("budget")
+    return Budget(id=make_shared_id(name, "acme", "usd"), unit="usd", amount=amount, name=name, key="acme")
 
 
 def mint_grant_secret() -> GrantSecret:
@@ -244,6 +251,7 @@ class Execution:
     """One incarnation and the calls on it. After `claim`, calls carry the credential."""
 
     def __init__(self, harness: Harness, ref: ExecutionRef, chain: ChainRef) -> None:
+        self.budgets: tuple[Budget, ...] = ()  # as its last declaration has returned them
         self.harness = harness
         self.ref = ref
         self.chain = chain
@@ -462,6 +470,27 @@ class Execution:
         """Ask for a permit, by default of a new rate."""
         given = {"rate": mint("rate"), "interval_us": 1_000_000}
         return await self.store.ask(c.RequestPermit(**(self.as_owner | given | members)))
+
+    async def declare(self, *budgets: Budget, **members: Any) -> None:
+        """Declare these budgets, or a new one."""
+        call = c.DeclareBudgets(**(self.as_owner | members), budgets=budgets or (mint_budget(),))
+        self.budgets = (await self.store.ask(call)).budgets
+
+    def list_shares(self, amount: str) -> tuple[c.Share, ...]:
+        return tuple(c.Share(budget_id=budget.id, amount=amount) for budget in self.budgets)
+
+    async def reserve(self, amount: str = "1", reservation: int = 0, **members: Any) -> bool:
+        """Reserve this amount of each declared budget. Return whether it fits."""
+        call = c.Reserve(**(self.as_owner | members), reservation=reservation, shares=self.list_shares(amount))
+        return not (await self.store.ask(call)).short
+
+    def list_settlements(self, used: str, reservation: int = 0) -> tuple[c.Settlement, ...]:
+        return (c.Settlement(reservation=reservation, used=self.list_shares(used)),)
+
+    async def settle(self, used: str = "1", reservation: int = 0, **members: Any) -> None:
+        await self.store.ask(
+            c.Settle(**(self.as_owner | members), settlements=self.list_settlements(used, reservation))
+        )
 
     async def read_reports(self, after: int = 0) -> tuple[StepReport, ...]:
         return (await self.store.ask(c.ReadEvents(**self.at, after_report=after))).reports

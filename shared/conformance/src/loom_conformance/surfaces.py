@@ -300,6 +300,18 @@ async def _request_permit(execution: Execution, credential: Credential) -> None:
     await execution.request_permit(credential=credential)
 
 
+async def _declare(execution: Execution, credential: Credential) -> None:
+    await execution.declare(credential=credential)
+
+
+async def _reserve(execution: Execution, credential: Credential) -> None:
+    await execution.reserve(credential=credential)
+
+
+async def _settle(execution: Execution, credential: Credential) -> None:
+    await execution.settle(credential=credential)
+
+
 WRITES: dict[str, tuple[Write, ...]] = {
     "events": (_append, _append_step),
     "events-batch": (_append_batch,),
@@ -319,6 +331,9 @@ WRITES: dict[str, tuple[Write, ...]] = {
     "transcripts-delete": (_delete_transcript,),
     "reports": (_report,),
     "permits": (_request_permit,),
+    "budgets": (_declare,),
+    "reservations": (_reserve,),
+    "settlements": (_settle,),
 }
 LEGAL_WHILE_PARKED = (_append_step, _release, _set_meta, _put_transcript, _delete_transcript, _report)
 """Writes that are still legal for the owner that parked, until its lease ends."""

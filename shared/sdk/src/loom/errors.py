@@ -291,6 +291,10 @@ class StepFailed(_Failed):
     """A step failed and has no attempts left. `type_name` and `message` are those of its last exception."""
 
 
+class BudgetUsedUp(StepFailed):
+    """A step didn't begin, because a budget with `then="raise"` has too little left for its reservation."""
+
+
 class ChildFailed(_Failed):
     """A child ended without completing. `type_name` is `failed`, `cancelled`, `removed` or the exception's."""
 

@@ -46,7 +46,7 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
 
 
 def _has_only_events(call: c.Append) -> bool:
-    if not call.events or not fits(call) or (call.credential is None and call.incarnation is None):
+    if not call.events or call.settlements or not fits(call) or (call.credential is None and call.incarnation is None):
         return False
     return not (
         call.ignore_outcomes or call.set_meta or call.transcripts or call.delete_transcripts or call.end_reports

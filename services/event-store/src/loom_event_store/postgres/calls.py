@@ -249,6 +249,7 @@ def _are_startable(children: list[c.StartChild], limits: Limits) -> bool:
     keys, batches = {child.child_key for child in children}, {child.batch_id for child in children}
     return len(keys) == len(batches) == len(children) in range(1, limits.append_events + 1) and all(
         child.code_version is not None
+        and not child.is_cleanup
         and len(child.tags) <= limits.meta_tags
         and _is_inline(child.input, child.types, limits)
         for child in children

@@ -19,6 +19,7 @@ from loom.kernel.model.events import NewEvent
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge, Wait, children_of
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules import budgets
 from loom.kernel.store.change import (
     Change,
     MoveEdge,
@@ -115,6 +116,8 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), schedules=(f"{call.namespace}/{call.name}",))
         case c.SetLimit() | c.UnsetLimit() | c.DeclareLimits() | c.PauseQueue() | c.ResumeQueue():
             return Locks(frozenset())  # the decision locks its queue
+        case c.SetBudget():
+            return Locks(frozenset(), call=call)
         case c.DeleteEnded() | c.Postpone():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items))
         case c.AppendBatch():
@@ -206,6 +209,8 @@ async def _lock(statements: Statements, locks: Locks) -> LockedView:
     await _check_absent(statements, locks, view)
     if isinstance(call := locks.call, c.RequestPermit):
         await statements.run("lock_rate", namespace=call.namespace, rate=call.rate, key=call.key or "")
+    if ids := budgets.list_locked(call):
+        await statements.run("lock_budgets", ids=sorted(ids))
     edges = locks.edges | _edges_of(locks.call, view.heads)
     if edges:
         await _lock_edges(statements, view, edges)

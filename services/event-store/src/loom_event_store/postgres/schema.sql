@@ -63,6 +63,7 @@ CREATE TABLE event_store.heads (
     shares_slot         boolean, -- true for a child in the group and queue of its parent, else null
     successor           bigint, -- the run of another chain that has the id after this one
     inbox_mark          text, -- null unless runs use the id one after another
+    budgets             text, -- JSON; null if none applies
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)
@@ -665,6 +666,56 @@ CREATE TABLE event_store.rates (
 );
 
 CREATE INDEX rates_expiring ON event_store.rates (expires_at);
+
+CREATE INDEX heads_budgeted ON event_store.heads (root) WHERE budgets IS NOT NULL;
+
+CREATE TABLE event_store.budgets (
+    namespace    text COLLATE "C" NOT NULL,
+    id           text COLLATE "C" NOT NULL,
+    name         text COLLATE "C",
+    key          text,
+    unit         text NOT NULL,
+    execution_id text,
+    declared     text NOT NULL,
+    override     text,
+    charged      text NOT NULL,
+    free         double precision NOT NULL, -- only to find waits: the kernel computes with the exact texts
+    is_watched   boolean NOT NULL,
+    root         bigint,
+    check_at     bigint,
+    PRIMARY KEY (namespace, id)
+);
+
+CREATE INDEX budgets_shared ON event_store.budgets (namespace, id, name) WHERE name IS NOT NULL;
+CREATE INDEX budgets_watched ON event_store.budgets (namespace, id) WHERE is_watched;
+CREATE INDEX budgets_of_trees ON event_store.budgets (check_at) WHERE check_at IS NOT NULL;
+
+CREATE TABLE event_store.reservations (
+    namespace   text COLLATE "C" NOT NULL,
+    budget_id   text COLLATE "C" NOT NULL,
+    incarnation bigint NOT NULL,
+    token       bigint NOT NULL,
+    reservation bigint NOT NULL,
+    amount      text NOT NULL,
+    PRIMARY KEY (incarnation, token, reservation, budget_id)
+);
+
+CREATE INDEX reservations_by_budget ON event_store.reservations (namespace, budget_id);
+
+CREATE TABLE event_store.budget_waits (
+    namespace   text COLLATE "C" NOT NULL,
+    budget_id   text COLLATE "C" NOT NULL,
+    incarnation bigint NOT NULL,
+    raises      boolean NOT NULL,
+    park_seq    bigint NOT NULL,
+    amount      double precision NOT NULL,
+    since       bigint NOT NULL,
+    PRIMARY KEY (incarnation, budget_id, raises)
+);
+
+CREATE INDEX budget_waits_in_order ON event_store.budget_waits (namespace, budget_id, amount, since, incarnation);
+CREATE INDEX budget_waits_raising ON event_store.budget_waits (namespace, budget_id, amount, since, incarnation)
+    WHERE raises;
 
 CREATE TABLE event_store.restores (
     epoch  bigint PRIMARY KEY,

@@ -10,6 +10,7 @@ from loom.kernel.audit.rows import WriteAudit, WriteRepair
 from loom.kernel.decide import JsonWrite
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
+from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.flow_control import WriteLimits, WriteQueue
 from loom_event_store.storage import rows, schedules
 from loom_event_store.storage.audit import audit_row, repair_row
@@ -97,6 +98,11 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("rate", rows.rate_row(rate))
         case k.ForgetRates():
             return _row("forget_rates", rows.plain_row(write))
+        case WriteBudget():
+            lists = {name: list(map(rows.plain_row, getattr(write, name))) for name in ("reserved", "settled", "waits")}
+            return _row("budget", rows.budget_row(write.row)) | lists
+        case ForgetBudgets():
+            return _row("forget_budgets", rows.plain_row(write))
         case WriteLimits(queue_ref=queue_ref, group=group, limits=limits, changed=changed):
             listed = list(map(rows.plain_row, limits))
             return _row("limits", {**queue_ref._asdict(), "group": group, "limits": listed, "changed": changed})

@@ -11,6 +11,7 @@ from loom.kernel.decide import AnyWrite
 from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
+from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.flow_control import WriteLimits, WriteQueue, is_laned
 from loom.stores.flow_control import note_head
 from loom_event_store.sqlite.flow_control import SqliteLanes
@@ -114,6 +115,11 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
             statements.run("write_rate", **rows.rate_row(rate))
         case k.ForgetRates():
             statements.run("forget_rates", **rows.plain_row(write))
+        case WriteBudget():
+            _write_budget(statements, write)
+        case ForgetBudgets():
+            for name in ("forget_reservations", "forget_budget_waits", "forget_budgets", "postpone_budgets"):
+                statements.run(name, **rows.plain_row(write))
         case WriteLimits():
             SqliteLanes(statements).write_limits(write)
         case WriteQueue(state=state):
@@ -141,6 +147,17 @@ def write_audit(statements: Statements, audit: AuditRow, *, is_forced: bool) -> 
     else:
         statements.run("write_pin", head=audit.head, **rows.plain_row(audit.pin))
     return True
+
+
+def _write_budget(statements: Statements, write: WriteBudget) -> None:
+    statements.run("write_budget", **rows.budget_row(write.row))
+    for row in map(rows.plain_row, write.settled):
+        statements.run("remove_reservation", **row)
+    for row in map(rows.plain_row, write.reserved):
+        statements.run("write_reservation", **row)
+        statements.run("remove_budget_waits", **row)
+    for row in map(rows.plain_row, write.waits):
+        statements.run("write_budget_wait", **row)
 
 
 def _remove_rows(statements: Statements, write: k.RemoveRows) -> None:

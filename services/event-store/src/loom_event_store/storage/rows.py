@@ -10,6 +10,7 @@ from typing import Any, Protocol, TypeVar, cast
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Token
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
+from loom.kernel.model.budgets import Budget
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
@@ -17,6 +18,7 @@ from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.parks import Edge, Wait, stored_form, waits_from
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.store.budgets import BudgetRow, ReservationRow
 from loom.kernel.store.change import RememberMessages, WriteHint
 from loom.kernel.store.rates import RateRow
 from loom.kernel.store.seen_keys import SeenKey
@@ -66,6 +68,10 @@ def waits_in(text: str) -> tuple[Wait, ...]:
         return waits_from(text)
 
 
+def _budgets_in(text: str) -> tuple[Budget, ...]:
+    return tuple(Budget(**form | {"chain": form["chain"] and Chain(form["chain"])}) for form in json.loads(text))
+
+
 head_from = _make_reader(
     Head,
     _HEAD,
@@ -78,6 +84,7 @@ head_from = _make_reader(
     unknown_tail=bool,
     shares_slot=bool,
     waits=waits_in,
+    budgets=_budgets_in,
     parent_incarnation=Incarnation,
     rerun_as=Incarnation,
     successor=Incarnation,
@@ -90,10 +97,22 @@ event_from = _make_reader(
 )
 """Read a row of `events`."""
 
+budget_from = _make_reader(BudgetRow, {name: name for name in _columns(BudgetRow)}, is_watched=bool)
+"""Read a row of `budgets`."""
+
+reservation_from = _make_reader(ReservationRow, {name: name for name in _columns(ReservationRow)})
+"""Read a row of `reservations`."""
+
+
+def budget_row(budget: BudgetRow) -> Parameters:
+    """Return the columns of a budget."""
+    return {**plain_row(budget), "free": float(budget.free)}
+
 
 def head_row(head: Head) -> Parameters:
     """Return the columns of a head. `waits` is JSON in the stored form, or null if there are none."""
     row = {column: getattr(head, name) for name, column in _HEAD.items()}
+    row["budgets"] = encode(head.budgets) if head.budgets else None
     return {**row, "waits": encode(list(map(stored_form, head.waits))) if head.waits else None}
 
 

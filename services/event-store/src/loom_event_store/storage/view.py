@@ -24,6 +24,7 @@ from loom.kernel.store.rates import RateRow
 from loom.kernel.store.seen_keys import SeenKey
 from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge
 from loom_event_store.storage import rows
+from loom_event_store.storage.budgets import SqlBudgetView
 from loom_event_store.storage.failures import SqlFailureView, range_of
 from loom_event_store.storage.flow_control import SqlFlowControlView, queue_from
 from loom_event_store.storage.rows import GREATEST, Row
@@ -37,7 +38,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView(SqlFlowControlView, SqlFailureView, SqlScheduleView):
+class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlScheduleView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod

@@ -122,6 +122,18 @@ async def _request_permit(own: Execution, mark: str, bystander: Execution) -> No
     await own.request_permit()
 
 
+async def _declare(own: Execution, mark: str, bystander: Execution) -> None:
+    await own.declare(*own.budgets)
+
+
+async def _reserve(own: Execution, mark: str, bystander: Execution) -> None:
+    await own.reserve()
+
+
+async def _settle(own: Execution, mark: str, bystander: Execution) -> None:
+    await own.settle()
+
+
 WRITES: dict[str, Write] = {
     "events": _append,
     "events-batch": _append_batch,
@@ -141,5 +153,8 @@ WRITES: dict[str, Write] = {
     "transcripts-delete": _delete_transcript,
     "reports": _report,
     "permits": _request_permit,
+    "budgets": _declare,
+    "reservations": _reserve,
+    "settlements": _settle,
 }
 """The write for each surface. If a store has a surface that is missing here, its soak fails."""

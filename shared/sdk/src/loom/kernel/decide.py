@@ -29,6 +29,7 @@ from loom.kernel.rules import (
     again,
     append,
     approvals,
+    budgets,
     children,
     continue_as_new,
     end,
@@ -54,6 +55,7 @@ from loom.kernel.schedules import queries as schedule_queries
 from loom.kernel.schedules import rules as schedule_rules
 from loom.kernel.schedules.rows import RemoveSchedule, ScheduleView, WriteSchedule
 from loom.kernel.store import change
+from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.change import Change, Refusal, TxContext
 from loom.kernel.store.flow_control import WriteLimits, WriteQueue
 
@@ -107,6 +109,10 @@ DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.PutValue: records.put_value,
     c.AddReport: records.report,
     c.RequestPermit: rates.request_permit,
+    c.DeclareBudgets: budgets.declare_budgets,
+    c.Reserve: budgets.reserve,
+    c.Settle: budgets.settle,
+    c.SetBudget: budgets.set_budget,
     c.AcquireLeadership: fleet.acquire_leadership,
     c.ResignLeadership: fleet.resign_leadership,
     c.DescribeWorkflows: workers.describe_workflows,
@@ -155,6 +161,7 @@ ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ListWorkers: workers.list_workers,
     c.ReadLoad: load.read_load,
     c.ListLimits: flow_control.list_limits,
+    c.ListBudgets: budgets.list_budgets,
     c.ListQueues: queue_queries.list_queues,
     c.ExportExecutions: exports.export_executions,
     c.ListExecutions: lists.list_executions,
@@ -212,6 +219,8 @@ JsonWrite = (
     | change.WriteDescription
     | change.WriteRate
     | change.ForgetRates
+    | WriteBudget
+    | ForgetBudgets
     | WriteLimits
     | WriteQueue
     | change.WriteLeaderLease

@@ -36,6 +36,7 @@ from loom.kernel.rules.polls import claim_runnable, free, list_still_held, place
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import hung_steps
+from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.change import (
     ROWS_KEPT,
     Change,
@@ -81,6 +82,7 @@ from loom.kernel.store.flow_control import QueueRef, Waiter, WriteLimits, WriteQ
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge
 from loom.stores.flow_control import LanedClaim
+from loom.stores.memory_budgets import BudgetRows
 from loom.stores.memory_failures import FailureRows
 from loom.stores.memory_flow_control import is_free
 from loom.stores.memory_rates import RateRows
@@ -92,7 +94,7 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(RateRows, SeenKeyRows, ScheduleRows, FailureRows):
+class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, FailureRows):
     """The tables as dicts, with the methods of the kernel's `StoreView`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -575,6 +577,10 @@ class Rows(RateRows, SeenKeyRows, ScheduleRows, FailureRows):
                 self.descriptions[namespace, queue, item.workflow, item.code_version] = item
             case WriteRate() | ForgetRates():
                 self.apply_to_rates(write)
+            case WriteBudget():
+                self.write_budget(write)
+            case ForgetBudgets():
+                self.forget_budgets(write)
             case WriteLimits():
                 self.write_limits(write)
             case WriteQueue(state):

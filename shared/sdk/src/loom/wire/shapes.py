@@ -18,6 +18,7 @@ from pydantic_core import SchemaValidator
 
 from loom.errors import Invalid, TooLarge
 from loom.kernel import calls as c
+from loom.kernel.model.budgets import BUDGETS_MAX
 from loom.kernel.model.records import NewMeta
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.wire.batches import BATCH_CALLS, CallBatch
@@ -59,6 +60,9 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.DescribeWorkflows, "items"): c.DESCRIPTIONS_MAX,
         (c.DeclareSchedules, "items"): c.DECLARATIONS_MAX,
         (c.DeclareLimits, "limits"): TOGETHER_MAX,
+        (c.DeclareBudgets, "budgets"): BUDGETS_MAX,
+        (c.Reserve, "shares"): BUDGETS_MAX,
+        (c.Settlement, "used"): BUDGETS_MAX,
         (c.RenewBatch, "credentials"): TOGETHER_MAX,
         (c.DeleteEnded, "items"): TOGETHER_MAX,
         (c.Postpone, "items"): TOGETHER_MAX,

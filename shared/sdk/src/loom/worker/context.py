@@ -23,6 +23,7 @@ from loom.kernel.model.parks import UNREAD_MARK
 from loom.kernel.schedules.zones import decode_rules
 from loom.misuse import misuse, tolerate
 from loom.worker.approvals import Approvals
+from loom.worker.effects.budgets import Declarations, Key
 from loom.worker.effects.bugs import has_workflow_bug
 from loom.worker.effects.cancels import Cancels, Start
 from loom.worker.effects.commands import (
@@ -50,6 +51,7 @@ from loom.worker.event_loop import groups, mapping, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.received import Names, Received, describe_batch, match_types
 from loom.worker.requests import Request
+from loom.worker.step_calls.spending import Amount
 from loom.worker.steps import Step
 
 P = ParamSpec("P")
@@ -88,6 +90,7 @@ class Context:
         self.board = StatusBoard()
         self._approvals = Approvals(commands, run)
         self.patches = Patches()
+        self.budgets = Declarations(commands)
         self.maps = Maps(self.patches)
         commands.loop.is_tolerant = None if replay > 6 else self.patches.is_tolerant
         commands.maps = self.maps
@@ -133,6 +136,26 @@ class Context:
         """
         result_type = kwargs.pop("type") if "type" in kwargs and not _takes_type(function, kwargs) else UNKNOWN
         return self._commands.call_step(Step(function, name), args, kwargs, result_type)
+
+    def budget(
+        self,
+        amount: Amount,
+        unit: str,
+        *,
+        name: str | None = None,
+        key: Key | None = None,
+        then: Literal["wait", "raise"] = "wait",
+    ) -> None:
+        """Limit what steps spend from now on, also in new children and in later runs: `ctx.budget(5, "usd")`.
+
+        Steps take part with their option `reserve`. With a `name`, all executions share the budget that name the same
+        `key` and `unit`: `ctx.budget(50, "usd", name="tenant", key=tenant)`. A further call changes the amount or the
+        key, and never resets what was spent.
+
+        `then`: whether a step waits for an operator if the budget is used up, or raises BudgetUsedUp. Cleanups always
+        wait. Raises ValueError for a bad argument, and for a new key while other tasks or steps are under way.
+        """
+        self.budgets.add(amount, unit, name, key, then)
 
     # Waits.
 

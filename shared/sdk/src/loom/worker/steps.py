@@ -16,6 +16,7 @@ from loom.hooks import HOOKS
 from loom.kernel.model.conversations import Message, Part
 from loom.misuse import misuse
 from loom.outbox.transactions import check_source
+from loom.worker.budgets import Reserve, check_not_nested, read_reserve
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.labels import Label, check_label
 from loom.worker.rates import Rate, read_rate
@@ -64,6 +65,7 @@ class Step(Generic[P, R, T]):
         *,
         heartbeat: Duration | None = None,
         rate: Rate | None = None,
+        reserve: Reserve | None = None,
         label: Label | None = None,
         record_arguments: bool = False,
         queue: str | None = None,
@@ -81,6 +83,7 @@ class Step(Generic[P, R, T]):
         self.timeout_ms = ms_of(timeout)
         self.heartbeat_ms = read_heartbeat(heartbeat)
         self.rate = read_rate(rate)
+        self.reserve = read_reserve(reserve)
         self.undo: Step[..., Any, Any] | None = None
         self.queue = None if queue is None else self._check_queue(queue)
         self._non_retryable = non_retryable
@@ -108,6 +111,7 @@ class Step(Generic[P, R, T]):
         timeout: Duration | None = _UNCHANGED,
         heartbeat: Duration | None = _UNCHANGED,
         rate: Rate | None = _UNCHANGED,
+        reserve: Reserve | None = _UNCHANGED,
         label: Label | None = None,
         record_arguments: bool = _UNCHANGED,
         undo: Step[..., Any, Any] | None = _UNCHANGED,
@@ -134,6 +138,8 @@ class Step(Generic[P, R, T]):
             step.heartbeat_ms = read_heartbeat(heartbeat)
         if rate is not _UNCHANGED:
             step.rate = read_rate(rate)
+        if reserve is not _UNCHANGED:
+            step.reserve = read_reserve(reserve)
         if undo is not _UNCHANGED:
             step.undo = None if undo is None else self._check_undo(undo)
         return step
@@ -169,6 +175,8 @@ class Step(Generic[P, R, T]):
                 f"step {self.name} has a transaction, but inside another step it would commit again with each attempt "
                 f"of that: call it from the workflow function, or call {self.name}.plain to accept this"
             )
+        if self.reserve is not None:
+            check_not_nested(self.reserve, view, self.plain, args, kwargs)
         return _run_unrecorded(self, view, args, kwargs)
 
     @overload
@@ -217,6 +225,7 @@ def step(
     timeout: Duration | None = None,
     heartbeat: Duration | None = None,
     rate: Rate | None = None,
+    reserve: Reserve | None = None,
     label: Label | None = None,
     record_arguments: bool = False,
     queue: str | None = None,
@@ -230,6 +239,7 @@ def step(
     timeout: Duration | None = None,
     heartbeat: Duration | None = None,
     rate: Rate | None = None,
+    reserve: Reserve | None = None,
     label: Label | None = None,
     record_arguments: bool = False,
 ) -> TransactionDecorator: ...
@@ -242,6 +252,7 @@ def step(
     timeout: Duration | None = None,
     heartbeat: Duration | None = None,
     rate: Rate | None = None,
+    reserve: Reserve | None = None,
     label: Label | None = None,
     record_arguments: bool = False,
     queue: str | None = None,
@@ -258,6 +269,8 @@ def step(
     - `timeout`: how long each attempt may take, in seconds or as a timedelta. Without any time, the step fails at once
     - `heartbeat`: how long an attempt may go on without a report or a checkpoint. Then it fails, as after a timeout
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
+    - `reserve`: the most that an attempt uses of its budgets, such as `{"usd": 0.05}`, or a function that computes this
+      from some of the arguments before each attempt. See `ctx.budget` and `ThisStep.spend`
     - `label`: a text beside the step's name in the timeline, or a function that makes it from some of the arguments:
       `lambda order: order.id`. You may change it at any time. A worker with a codec doesn't call the function
     - `record_arguments`: keep the arguments in the event log, so that the console shows them. They go through the
@@ -281,6 +294,7 @@ def step(
             timeout,
             heartbeat=heartbeat,
             rate=rate,
+            reserve=reserve,
             label=label,
             record_arguments=record_arguments,
             queue=queue,

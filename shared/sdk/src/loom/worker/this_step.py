@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import datetime
+from decimal import Decimal
 from typing import Any, Literal
 
 from loom.ids import Token
@@ -17,6 +18,7 @@ from loom.kernel.model.conversations import Message, Usage
 from loom.worker.checkpoint import Checkpoint
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
+from loom.worker.step_calls.spending import Amount, Spending, read_amounts
 
 Ending = Literal["cancel", "detached", "timeout"]
 
@@ -45,6 +47,7 @@ class ThisStep:
     checkpoint: Checkpoint = field(default_factory=Checkpoint, repr=False)
     _reporter: Reporter = field(default_factory=Reporter, repr=False)
     _pulse: Pulse | None = field(default=None, repr=False)  # shared with the steps that this one calls
+    _spending: Spending | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _endings: list[Ending] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
     _usages: list[Usage] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
     _answers: list[Message] = field(default_factory=list, repr=False)  # the last one is recorded
@@ -76,6 +79,26 @@ class ThisStep:
         if self._pulse is not None:
             self._pulse.beat()
         self._reporter.add(value, replace=replace)
+
+    def spend(self, /, **amounts: Amount) -> None:
+        """Report what this attempt has used, by unit: `loom.this_step().spend(usd=0.012, tokens=840)`.
+
+        Reports add up, and replace the reservation when the attempt ends. A unit without any report costs its whole
+        reservation. Units without a budget are ignored. Raises ValueError for an amount that is no number from 0.
+        """
+        report = read_amounts(amounts, f"the spending of step {self.name}")
+        if self._spending is not None:
+            self._spending.reports.append(report)
+
+    @property
+    def budgets(self) -> frozenset[str]:
+        """The units of the budgets that apply to this attempt: `if "usd" in loom.this_step().budgets:`."""
+        return frozenset() if self._spending is None else self._spending.units
+
+    @property
+    def reserved(self) -> dict[str, Decimal]:
+        """The amounts that this attempt has reserved from budgets: `loom.this_step().reserved.get("usd")`."""
+        return {} if self._spending is None else dict(self._spending.reserved)
 
     @property
     def has_traces(self) -> bool:

@@ -19,7 +19,7 @@ BEGIN
                             'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
                             'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
                             'group', "group", 'priority', priority, 'shares_slot', shares_slot,
-                            'successor', successor, 'inbox_mark', inbox_mark
+                            'successor', successor, 'inbox_mark', inbox_mark, 'budgets', budgets
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -32,7 +32,7 @@ BEGIN
                 cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
                 final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
                 traceparent, replay, note, failures, failure, quarantined_at,
-                lease_ms, delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark
+                lease_ms, delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark, budgets
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
                 excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
@@ -45,7 +45,8 @@ BEGIN
                 excluded.postponed_until, excluded.deletion, excluded.rerun_of, excluded.rerun_as,
                 excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
                 excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
-                excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark
+                excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark,
+                excluded.budgets
             );
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
                 PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);
@@ -188,6 +189,12 @@ BEGIN
             PERFORM write_rate(jsonb_populate_record(NULL::rates, new_row));
         WHEN 'forget_rates' THEN
             PERFORM forget_rates((new_row->>'before')::bigint, (new_row->>'limit')::integer);
+        WHEN 'budget' THEN
+            PERFORM write_budget(item);
+        WHEN 'forget_budgets' THEN
+            PERFORM forget_budgets(
+                (new_row->>'before')::bigint, (new_row->>'check_at')::bigint, (new_row->>'limit')::integer
+            );
         WHEN 'leader_lease' THEN
             INSERT INTO leader_leases SELECT * FROM jsonb_populate_record(NULL::leader_leases, new_row)
             ON CONFLICT (name) DO UPDATE SET (owner, term, until, last_run, ttl_ms)

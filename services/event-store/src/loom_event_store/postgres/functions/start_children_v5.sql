@@ -72,6 +72,9 @@ BEGIN
         RETURN;
     END IF;
     rules := replay_rules();
+    IF parent.budgets IS NOT NULL AND rules < 7 THEN -- the kernel keeps older workers away from these children
+        RETURN;
+    END IF;
     WITH children AS (
         SELECT new.*, own_queue,
                coalesce(new."group", parent."group") = parent."group" AND own_queue = parent.queue AS is_beside,
@@ -82,14 +85,15 @@ BEGIN
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
             workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
             claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms, subject,
-            "group", priority, shares_slot, lease_ms
+            "group", priority, shares_slot, lease_ms, budgets
         ) SELECT
             parent.namespace, id, incarnation, incarnation, 1, own_queue IS NULL, 0, 'pending', 1, false,
             workflow, code_version, own_queue, now + delay_ms, now + timeout_ms, parent.head, parent.incarnation, key,
             parent.root, 0, size_of(first_event, types), now, now, given.traceparent, rules, delay_ms, parent.subject,
             coalesce("group", parent."group"), nullif(coalesce(priority, parent.priority), 0),
             nullif(is_beside AND on_parent_close <> 'abandon', false), -- the open slot, as in `place_child`
-            CASE WHEN is_beside AND on_parent_close = 'abandon' AND coalesce(delay_ms, 0) = 0 THEN parent.lease_ms END
+            CASE WHEN is_beside AND on_parent_close = 'abandon' AND coalesce(delay_ms, 0) = 0 THEN parent.lease_ms END,
+            parent.budgets
           FROM children
         RETURNING h, head, incarnation
     ), logged AS (

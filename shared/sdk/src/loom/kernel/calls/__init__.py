@@ -11,6 +11,7 @@ from loom.kernel.calls.append import *
 from loom.kernel.calls.approvals import *
 from loom.kernel.calls.attention import *
 from loom.kernel.calls.audit import *
+from loom.kernel.calls.budgets import *
 from loom.kernel.calls.call import *
 from loom.kernel.calls.children import *
 from loom.kernel.calls.continue_as_new import *

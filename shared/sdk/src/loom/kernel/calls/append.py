@@ -12,6 +12,7 @@ from loom.ids import (
     lenient_dataclass,
     strict_dataclass,
 )
+from loom.kernel.calls.budgets import Settlement
 from loom.kernel.calls.call import Call
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import NULL, RawJson
@@ -44,6 +45,7 @@ class Append(Call[Appended]):
 
     `set_meta`, `transcripts` and `delete_transcripts`, which has names, take effect in the same transaction. So does
     `end_reports`, the steps whose reports nobody needs any more, because their results are in the log.
+    `settlements` settles the reservations of the attempts whose ends are among the events.
     """
 
     namespace: Namespace
@@ -58,6 +60,7 @@ class Append(Call[Appended]):
     transcripts: tuple[NewTranscript, ...] = ()
     delete_transcripts: tuple[str, ...] = ()
     end_reports: tuple[str, ...] = ()
+    settlements: tuple[Settlement, ...] = ()
 
 
 @strict_dataclass

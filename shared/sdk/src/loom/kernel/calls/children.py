@@ -60,6 +60,8 @@ class StartChild(Call[ChildStarted]):
     `input_digest`: your own digest of the input's value. Inputs with the same one count as equal, also if they are
     encrypted or the child's log was deleted.
 
+    `is_cleanup`: the child inherits the budgets with `then` set to `wait`.
+
     `kept`: a child of the old run, which a rerun takes instead of a new one. While that is still cleaning up after a
     cancel request, nothing is written and `seq` is null. Call again later.
     """
@@ -84,6 +86,7 @@ class StartChild(Call[ChildStarted]):
     priority: int | None = None
     input_digest: str | None = None
     tags: tuple[str, ...] = ()
+    is_cleanup: bool = False
     kept: OldChild | None = None
 
 
@@ -107,6 +110,7 @@ class NewChild:
     priority: int | None = None
     input_digest: str | None = None
     tags: tuple[str, ...] = ()
+    is_cleanup: bool = False
 
     def start_alone(self, namespace: Namespace, execution_id: ExecutionId, credential: Credential) -> StartChild:
         """Return the call that starts only this child. The store recognises it as a retry of the call for several."""

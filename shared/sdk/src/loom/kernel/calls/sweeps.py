@@ -19,7 +19,7 @@ class ListDue(Query[DueList]):
     """List executions that Loom's services have to act on, in all namespaces. The `kind` says which.
 
     - `overdue`: parked, and a timer passed more than `grace_ms` ago
-    - `satisfied`: parked, and enough of the children that it waits for have ended
+    - `satisfied`: parked, and enough of the children that it waits for have ended, or its wait for a budget is over
     - `cancels`: the deadline of a cancel request has passed
     - `deadlines`: `deadline_at` has passed, and no cancel is requested
     - `closes`: still running, although the parent has ended; `on_parent_close` says what to do

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.explain.budgets import list_shortages
 from loom.kernel.explain.failed_children import list_failed_children
 from loom.kernel.explain.missed_messages import list_left, list_missed
 from loom.kernel.explain.origins import OriginView, trace_origins
@@ -100,6 +101,7 @@ def _cause(
         noted=noted,
         edges=read_all_awaited(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
         blocked_steps=blocked,
+        budgets=tuple(list_shortages(view, head, head.waits or noted, now)),
         steps=tuple(_explain_steps(view, head, events, now)) if head.status in LIVE else (),
         circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
         outbox=view.hints(head.row_id),

@@ -40,6 +40,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"sleeps for another {left}"
         case "rate":
             return f'has a step that the rate "{reason.detail}" holds for another {left}'
+        case "budget" | "budget-held":
+            return f"has a step that {reason.detail}"
         case "timer-overdue":
             return f"should have woken up {past} ago"
         case "satisfied":
@@ -212,6 +214,10 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return f"Its timer fires at {show_second(reason.until or now)}."
         case "rate":
             return f"Its turn comes at {show_second(reason.until or now)}."
+        case "budget":
+            return "The budget is used up. The step waits until you raise it."
+        case "budget-held":
+            return "The step begins when running steps have left enough of their reservations."
         case "timer-overdue":
             return "The timers service should resume it. Check that the service is running."
         case "satisfied":
@@ -290,7 +296,8 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
-    beside += [(way[-1], each) for each in way[-1].reasons if each.code in ("rate", "debounced") and each is not reason]
+    holds = ("budget", "budget-held", "rate", "debounced")
+    beside += [(way[-1], each) for each in way[-1].reasons if each.code in holds and each is not reason]
     beside += [(way[-1], each) for each in way[-1].reasons if each.code in ("worker-failed", "retry", "report")]
     more = "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
     return f"{way[0].head.execution_id} {through}{_format_with_other_messages(reason, way[-1].reasons)}.{more}"

@@ -46,6 +46,7 @@ BY_URGENCY = (
     "no-worker",
     "workers-full",
     "timer-overdue",
+    "budget",
     "approval",
     "message",
     "running-limit",
@@ -58,13 +59,14 @@ BY_URGENCY = (
     "owned",
     "no-queue",
     "unfenced",
+    "budget-held",
     "rate",
     "timer",
     "children",
 )
 """Codes of reasons that can hold up an execution. Those that need action come before those that pass by themselves."""
 
-_BESIDE_A_STEP = ("message", "rate", "timer", "children", "child")
+_BESIDE_A_STEP = ("message", "budget", "budget-held", "rate", "timer", "children", "child")
 """Codes of the waits that a running execution may have. They don't hold it up."""
 
 
@@ -101,6 +103,7 @@ class Diagnostics:
     now: Instant
     approvals: tuple[Approval, ...] = ()
     noted: tuple[Wait, ...] = ()
+    budgets: tuple[Reason, ...] = ()
     blocked_steps: tuple[Reason, ...] = ()
     steps: tuple[Reason, ...] = ()  # hung threads, a failed attempt and last reports
     error: str | None = None  # with which it has failed, or the cause of its cancellation
@@ -129,6 +132,7 @@ def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
             yield Reason(
                 code=str(ended), since=head.ended_at, detail=diagnostics.error, after=diagnostics.after_failure
             )
+    yield from diagnostics.budgets
     yield from map(explain_approval, diagnostics.approvals)
     yield from _why_beside(head, diagnostics)
 
@@ -321,4 +325,4 @@ def _is_dead_end(reason: Reason, now: Instant) -> bool:
             return reason.total == 0
         case "quarantined":
             return not reason.pollers
-    return reason.code in ("blocked", "paused", "circle", "no-queue", "unknown-tail")
+    return reason.code in ("blocked", "budget", "paused", "circle", "no-queue", "unknown-tail")

@@ -10,6 +10,7 @@ from loom.ids import ExecutionRef, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audit.examination import read_row
 from loom.kernel.audit.rows import AuditView
+from loom.kernel.explain.budgets import list_shortages
 from loom.kernel.explain.queries import POLL_SEEN_MS, count_outdated
 from loom.kernel.explain.why import explain_approval
 from loom.kernel.failures.queries import OLDEST_SHOWN, add_sorted, make_need, read_failures
@@ -23,6 +24,7 @@ from loom.kernel.failures.text import (
     format_paused,
 )
 from loom.kernel.model.approvals import Approval
+from loom.kernel.model.budget_waits import list_demands
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait
 from loom.kernel.model.store_limits import Limits
@@ -93,7 +95,14 @@ def list_needs(
 
 def _group_all(view: AttentionView, namespace: Namespace | None, now: Instant) -> tuple[list[list[c.Need]], set[int]]:
     """Return the needs of each kind, and the row ids of their executions."""
-    finders = (_find_audited, _find_hung, _find_without_worker, _find_overdue, _find_without_decision)
+    finders = (
+        _find_audited,
+        _find_hung,
+        _find_without_worker,
+        _find_overdue,
+        _find_without_budget,
+        _find_without_decision,
+    )
     kinds = [view.once(_find, finder, namespace, now) for finder in finders]
     seen: set[int] = set()
     return [list(_group(kind, seen)) for kind in kinds], seen
@@ -182,6 +191,8 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
             return head.namespace, head.workflow, reason.detail or ""
         case "finding":
             return head.namespace, reason.detail or ""
+        case "budget":
+            return head.namespace, reason.key or ""
         case "hung":
             return head.namespace, reason.owner or ""
         case "no-worker" | "quarantined":
@@ -231,6 +242,21 @@ def _find_without_decision(view: AttentionView, namespace: Namespace | None, now
         if approval.head not in skipped and (like := heads.get(samples[approval.namespace, approval.workflow])):
             skipped.add(approval.head)
             yield NeedyExecution(approval.head, approval, approval.requested_at, like, explain_approval(approval))
+
+
+def _find_without_budget(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
+    """Yield the executions whose budget is used up. Each budget takes reads of its own, so only the first count."""
+    budgets: set[str] = set()
+    for head in view.budget_waiters(namespace, LOOKED_MAX):
+        budgets.update(demand.budget_id for demand in list_demands(head.waits))
+        if len(budgets) > GROUPS_MAX:
+            return
+        reasons = view.once(_list_used_up, head, now)
+        yield from (NeedyExecution.of(head, reason) for reason in reasons)
+
+
+def _list_used_up(view: AttentionView, head: Head, now: Instant) -> list[c.Reason]:
+    return [reason for reason in list_shortages(view, head, head.waits, now) if reason.code == "budget"]
 
 
 def _find_overdue(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:

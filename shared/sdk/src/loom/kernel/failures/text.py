@@ -71,6 +71,8 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "approval":
             by = f" by {reason.detail}" if reason.detail else ""
             return f"{number} of {head.workflow} wait{'s' if one else ''} for an approval{by}"
+        case "budget":
+            return f"{number} wait{'s' if one else ''} for a used-up budget: a step {reason.detail}"
         case "hung":
             place = f"whose thread keeps a place in the worker {reason.owner}"
             return f"{number} {'has' if one else 'have'} a hung step, {place}: restart that worker"

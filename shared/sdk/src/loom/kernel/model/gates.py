@@ -64,6 +64,7 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
    Without a note, `{"base64": ...}` becomes bytes where these are expected.
    `ctx.tag` keeps the `tags` of the first event.
    A large value may be a pointer to an object in a bucket.
+   A head may have budgets, which its steps reserve from and wait for.
 """
 
 

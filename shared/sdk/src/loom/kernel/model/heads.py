@@ -19,6 +19,7 @@ from loom.ids import (
     WorkflowKey,
     lenient_dataclass,
 )
+from loom.kernel.model.budgets import Budget
 from loom.kernel.model.parks import EdgeStatus, OperatorWait, Wait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.routed_steps import read_route
@@ -59,6 +60,7 @@ class Head:
     `rerun_of`: the id of the run whose log this one begins with. `rerun_as`: the run that has replaced this one.
     `successor`: the run of another chain that has taken the id after this one, or that waits for its end.
     `group`: the group whose turns and limits it shares. `priority`: its priority, or null for 0.
+    `budgets`: those that apply to its steps.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -112,6 +114,7 @@ class Head:
     group: str | None = None
     priority: int | None = None  # never 0
     successor: Incarnation | None = None
+    budgets: tuple[Budget, ...] = ()
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease

@@ -38,6 +38,7 @@ class ExecutionParked:
     If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.
 
     The single kind `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.
+    The single kind `budget` announces that the park's wait for a budget is over.
     """
 
     TOPIC: ClassVar[str] = "loom.execution-parked.v1"

@@ -23,6 +23,7 @@ def make_tombstone(head: Head, now: Instant, reason: str) -> Head:
         note=None,
         subject=None,
         group=None,
+        budgets=(),
         postponed_until=None,
     )
 

@@ -9,6 +9,7 @@ from typing import Any
 from loom.errors import AlreadyExists, FleetBehind, IllegalTransition, Invalid, TooLarge, UnchangedMismatch
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model.budgets import fork_budgets
 from loom.kernel.model.events import TERMINAL_KINDS
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.gates import REPLAY_5, REPLAY_7
@@ -320,13 +321,14 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
     if old.lease_ms is None and old.delay_ms and (due_at := old.created_at + old.delay_ms) > now:  # it has never run
         head = replace(head, not_before=Instant(due_at), delay_ms=due_at - now)
     if call.new_id is not None:
-        return head
+        return replace(head, budgets=fork_budgets(old.budgets, head.root, old.chain, head.chain))
     inherited = {
         name: getattr(old, name) for name in ("chain", "root", "parent_head", "parent_incarnation", "parent_key")
     }
     return replace(
         head,
         link=old.link + 1,
+        budgets=old.budgets,
         rerun_of=ended_link_id(old.ref),
         inbox_mark=BY_REQUEST if old.is_serial else None,
         **inherited,

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from loom.errors import AlreadyExists, IllegalTransition, Invalid
 from loom.kernel import calls as c
+from loom.kernel.model.budgets import fork_budgets, merge_budgets
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import EDGE_STATUS, Head, Status
 from loom.kernel.model.parks import Edge
@@ -123,6 +124,9 @@ def _rerun_child(
 
     def adopt(head: Head) -> WriteHead:
         head = replace(head, parent_head=parent.row_id, parent_incarnation=parent.incarnation, root=parent.root)
+        own = (each for each in child.budgets if each.chain in (None, child.chain))
+        budgets = merge_budgets(parent.budgets, fork_budgets(own, head.root, child.chain, head.chain))
+        head = replace(head, budgets=budgets)
         return WriteHead(place_child(replace(head, parent_key=edge.child_key), parent, edge.on_parent_close))
 
     writes = (

@@ -13,6 +13,7 @@ from loom.kernel.model.objects import ARCHIVE, ObjectName
 from loom.kernel.model.pins import AUDIT_OWNER, Ties, is_in_force, why_pinned
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.model.tombstones import make_tombstone
+from loom.kernel.rules.budgets import forget_budgets
 from loom.kernel.rules.fleet import DAY_MS, list_purges
 from loom.kernel.rules.outcomes import STOPPED, release_edges
 from loom.kernel.store.change import Change, RemovePointer, TxContext, UseValues, WriteHead, WriteTombstones
@@ -154,7 +155,8 @@ def purge(view: View, call: c.Purge, tx: TxContext) -> Change:
     named = {*call.deleted, *call.archived}
     unused = [name for name in view.unused_objects(values.before, LISTED_OBJECTS + len(named)) if name not in named]
     purged = c.Purged(more=view.has_more(tombstones, values), objects=tuple(unused[:LISTED_OBJECTS]))
-    return Change((*_keep_for_archive(view, call.archived), *removed, tombstones, values), purged)
+    forgotten = (tombstones, values) if named else (tombstones, values, forget_budgets(tx.now))
+    return Change((*_keep_for_archive(view, call.archived), *removed, *forgotten), purged)
 
 
 def _keep_for_archive(view: View, names: Sequence[ObjectName]) -> Iterator[UseValues]:

@@ -19,6 +19,10 @@ heads before each claim. Other writes only leave a *change* for the group. The c
 last permit and the end of the line. A step without a permit records its turn and waits as it does between attempts.
 Its execution parks on one timer for each rate, whose id names the rate for `loom why`.
 
+**A budget holds a step** (`budgets.py`). The head lists its budgets, and children inherit the list. Before each
+attempt, the worker reserves a share of each, and the append of the attempt's end settles them. A step that doesn't fit
+parks its execution without a time. The supervisor resumes it when a settlement or an operator has made room.
+
 **An id is used again** (`again.py`). Each such start begins a new chain, and the run that has ended keeps the name
 `<id>~<incarnation>`. A replacement has such a name until the end of the open run swaps them (`successors.py`). That end
 also starts a run for the messages that wait. `earlier_runs.py` recognises retries across runs.

@@ -19,7 +19,7 @@ from loom.kernel.model.gates import REPLAY_5
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.legality import Writer, check_appendable, check_legal
 from loom.kernel.model.store_limits import TOGETHER_MAX
-from loom.kernel.rules import approvals, rates, requests, versions
+from loom.kernel.rules import approvals, budgets, rates, requests, versions
 from loom.kernel.rules.change_builder import ChangeBuilder, PendingEdges, merge_changes
 from loom.kernel.rules.end import cancelled_payload, end, read_cancel_request
 from loom.kernel.rules.fence import authorize_writer, check_own, require_live
@@ -84,6 +84,8 @@ def append_to(
     changes.write(*(RemoveTranscript(head.row_id, ref) for ref in call.delete_transcripts))
     if call.set_meta is not None:
         changes.write(replace_meta(view, head, call.set_meta, tx))
+    if call.settlements:
+        changes.write(*budgets.write_settlements(view, tx, head, call.settlements))
     waiting = _read_pending_after(view, changes, call)
     return changes, c.Appended(first_seq=Sequence(head.last_seq + 1), last_seq=changes.head.last_seq, pending=waiting)
 

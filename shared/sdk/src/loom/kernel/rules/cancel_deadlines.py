@@ -12,6 +12,7 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from loom.ids import Instant, Sequence
+from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.events import AUDIT_KINDS, Event, EventKind
 from loom.kernel.model.heads import GrantRow, Head, Status
 from loom.kernel.model.parks import (
@@ -91,7 +92,7 @@ def _is_held(head: Head, now: Instant) -> bool:
 
 
 def _is_hold(wait: Wait) -> bool:
-    return isinstance(wait, OperatorWait) or rate_of(wait) is not None or is_for_cancelled(wait)
+    return isinstance(wait, OperatorWait) or bool(rate_of(wait) or demand_of(wait)) or is_for_cancelled(wait)
 
 
 def _began_at(view: View, head: Head, requested_at: Instant) -> Instant:

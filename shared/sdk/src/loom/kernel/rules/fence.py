@@ -31,6 +31,9 @@ SURFACE_OF: dict[type, str] = {
     c.DeleteTranscript: "transcripts-delete",
     c.AddReport: "reports",
     c.RequestPermit: "permits",
+    c.DeclareBudgets: "budgets",
+    c.Reserve: "reservations",
+    c.Settle: "settlements",
 }
 
 

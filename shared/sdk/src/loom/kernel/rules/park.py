@@ -8,6 +8,7 @@ from dataclasses import replace
 from loom.errors import IllegalTransition, Invalid
 from loom.ids import ExecutionRef, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head, InboxMessage, Status
 from loom.kernel.model.legality import check_legal
@@ -28,6 +29,7 @@ from loom.kernel.model.parks import (
     why_unsatisfiable,
 )
 from loom.kernel.model.raw_json import NULL, encode
+from loom.kernel.rules import budgets
 from loom.kernel.rules.awaited import mark_awaited
 from loom.kernel.rules.carried_events import add_carried
 from loom.kernel.rules.change_builder import ChangeBuilder
@@ -35,7 +37,7 @@ from loom.kernel.rules.fence import authorize_writer, check_own, require_live
 from loom.kernel.rules.idempotency import first_event, named_head
 from loom.kernel.rules.message_batches import answer_batch, locate_full_batch
 from loom.kernel.rules.records import replace_meta
-from loom.kernel.rules.resume import answer_with_message, answer_with_outcomes, reopen, take_token
+from loom.kernel.rules.resume import answer_wait, answer_with_message, answer_with_outcomes, reopen, take_token
 from loom.kernel.store.change import Change, TxContext, WriteEvents
 from loom.kernel.store.digests import digest_of
 from loom.kernel.store.view import View
@@ -94,7 +96,7 @@ def _check_waits(waits: tuple[Wait, ...]) -> None:
         raise Invalid("an operator wait must be the only wait of its park")
     for wait in waits:
         reason = why_unsatisfiable(wait)
-        if reason:
+        if reason and not demand_of(wait):
             raise Invalid(f"the wait {wait.id} can never be satisfied: {reason}")
 
 
@@ -156,6 +158,9 @@ def _answer_at_once(changes: ChangeBuilder, call: c.Park) -> Sequence | None:
         if (answer := answer_from_children(wait, edges)) is not None:
             take_token(changes)
             return answer_with_outcomes(changes, wait, tuple(edges[key] for key in answer.keys), by="park")
+    if over := budgets.enter_waits(changes):
+        take_token(changes)
+        return answer_wait(changes, over, by="park")
     return None
 
 

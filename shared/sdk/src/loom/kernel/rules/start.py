@@ -10,6 +10,7 @@ from loom.errors import AlreadyExists, Deleted, FleetBehind
 from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model import debounce
+from loom.kernel.model.budgets import inherit_budgets
 from loom.kernel.model.events import Event, EventKind, TraceLength
 from loom.kernel.model.gates import REPLAY_5, replay_of
 from loom.kernel.model.heads import Head, Status
@@ -166,6 +167,7 @@ def open_head(
         replay=replay_of(tx.features),
     )
     if parent is not None and isinstance(call, c.StartChild):
+        head = replace(head, budgets=inherit_budgets(parent.budgets, is_cleanup=call.is_cleanup))
         head = place_child(head, parent, call.on_parent_close)
     return ChangeBuilder(view, tx, head)
 
@@ -211,6 +213,8 @@ def record_start(
     `follows`: the `execution` that a replacement waits for, and its own `delay_ms`. `window`: of a debounced start.
     `tags`: for a next link, those of the chain's start. It gets its meta from the link before.
     """
+    if changes.head.budgets:  # also while the gate is off again
+        changes.raise_replay(7)
     head = changes.head
     if not isinstance(call, c.ContinueAsNew):
         write_tags(changes, tags := call.tags)

@@ -12,6 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.parks import Edge, TimerWait, UnreadableWait, answer_from_children, children_of
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules import budgets
 from loom.kernel.rules.awaited import read_deciding_edges
 from loom.kernel.rules.cancel_deadlines import is_cancel_overdue
 from loom.kernel.store.view import UncheckedEdge, View
@@ -46,7 +47,9 @@ def list_due(view: View, call: c.ListDue, limits: Limits) -> c.DueList:
     """
     after = int(call.cursor) if call.cursor else 0
     if call.kind == "satisfied":
-        return _list_satisfied(view, after, call.limit)
+        admitted = () if after else view.once(budgets.list_admitted, call.limit // 2)
+        page = _list_satisfied(view, after, call.limit - len(admitted))
+        return replace(page, items=page.items + admitted)
     now = view.now()
     before = Instant(now - (call.grace_ms if call.kind == "overdue" else 0))
     heads = view.due(call.kind, after, call.limit, before)

@@ -13,7 +13,7 @@ from loom.kernel.calls import Claim, Send, Start, StartChild
 from loom.kernel.model.raw_json import Encoders, Members
 
 _CALLER = frozenset({"credential", "incarnation", "batch_id"})
-_NOTES = "types"  # a newer worker or client may add them when it repeats the call of an older one
+_NOTES = ("types", "is_cleanup")  # a newer worker or client may add them when it repeats the call of an older one
 # An earlier version leaves these values out of its digests. Otherwise it and this one wouldn't recognise a retry.
 _FORMER_DEFAULTS = {(name, "code_version"): ("0",) for name in ("Start", "StartChild", "StartIfAbsent")}
 
@@ -31,7 +31,7 @@ def _list_content(cls: type[Any]) -> Members:
     return {
         field.name: (field.default, *_FORMER_DEFAULTS.get((cls.__name__, field.name), ()))
         for field in fields(cls)
-        if field.name not in _CALLER and field.name != _NOTES
+        if field.name not in _CALLER and field.name not in _NOTES
     }
 
 

@@ -14,6 +14,7 @@ from typing import Any
 from loom.errors import Invalid
 from loom.ids import Credential
 from loom.kernel import calls as c
+from loom.kernel.model import budgets
 from loom.kernel.model.events import REPLY_KINDS, EventKind, NewEvent
 from loom.kernel.model.parks import Group, Message, Operator
 from loom.kernel.model.raw_json import RawJson
@@ -105,6 +106,11 @@ _REF = TextForm(
 _TEXTS = {
     "digest": TextForm(rule="must be a SHA-256 in lowercase hexadecimal", pattern="[0-9a-f]{64}"),
     "ref": _REF,
+    "budget_id": TextForm(rule="must be the id of a budget, 32 hexadecimal digits", pattern=budgets.ID_PATTERN),
+    "amount": TextForm(
+        rule=f"must be a number from 0 with at most {budgets.DIGITS} digits and {budgets.PLACES} decimal places",
+        pattern=budgets.AMOUNT_PATTERN,
+    ),
     "delete_transcripts": _REF,
     "namespace": NEW_ID,
     "instance": NEW_ID,
@@ -138,6 +144,8 @@ WEIGHT = NumberForm(rule="must be a whole number from 1 to 1000", least=1, great
 def _text_form(cls: Any, member: str) -> TextForm:
     if (cls, member) in ((c.Start, "execution_id"), (c.Rerun, "new_id")):
         return NEW_ID
+    if (cls, member) == (budgets.Budget, "id"):
+        return _TEXTS["budget_id"]
     if member == "group" and cls in (c.Start, c.StartIfAbsent, c.StartChild, c.NewChild):
         return GROUP
     if issubclass(cls, c.OfSchedules) and member == "name":

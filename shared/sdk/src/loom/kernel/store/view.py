@@ -15,6 +15,7 @@ from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.parks import Edge, EdgeStatus
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.store.budgets import BudgetView
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.flow_control import FlowControlView, Waiter
 from loom.kernel.store.rates import RateRow
@@ -51,7 +52,7 @@ class StoreRow:
     database: str | None = None  # `postgres` or `sqlite`
 
 
-class View(FlowControlView, Protocol):
+class View(BudgetView, FlowControlView, Protocol):
     """Read access to a store, without waiting. Features extend it with reads of their own.
 
     Everything is from one state: a call that writes has locked the rows, the others read a snapshot. Methods that take

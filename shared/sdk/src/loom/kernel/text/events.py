@@ -10,6 +10,7 @@ from loom.ids import Token, WorkflowKey
 from loom.kernel.model import debounce
 from loom.kernel.model import parks as p
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.budget_waits import Demand, demand_of
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.large_values import read_reference
@@ -105,6 +106,8 @@ def _format_resumed(form: Mapping[str, Any]) -> str:
     by, wait, keys = form["by"], form.get("wait"), form.get("keys")
     if keys:
         return f"{'child' if len(keys) == 1 else 'children'} {', '.join(keys)} ended"
+    if wait and Demand.parse(wait):
+        return "its wait for a budget was over"
     if by == "resume" and wait and wait.startswith(WAIT_PREFIX):
         return f"its turn of the rate {wait.removeprefix(WAIT_PREFIX)} came"
     if by == "resume" and wait:  # messages and operators answer with another `by`
@@ -196,6 +199,8 @@ def _format_step_retried(form: Mapping[str, Any]) -> str:
 
 
 def _format_step_delayed(form: Mapping[str, Any]) -> str:
+    if "budget" in form:
+        return f"{form['command']} {'waits for room in a budget' if form['budget'] else 'asks its budgets again'}"
     return f"{form['command']} waits for the rate {form['rate']}, until {show_instant(form['until'])}"
 
 
@@ -253,6 +258,8 @@ def format_wait(wait: p.Wait) -> str:
         case p.TimerWait(timer=timer) if timer.wake_at is not None:
             what = f"a turn of the rate {rate}" if (rate := rate_of(wait)) else "timer"
             return f"{what} at {show_instant(timer.wake_at)}"
+        case p.TimerWait() if demand_of(wait):
+            return "room in a budget"
         case p.TimerWait(timer=timer):
             return f"timer of {show_duration(timer.delay_ms or 0)}"
         case p.ChildWait(child=child):

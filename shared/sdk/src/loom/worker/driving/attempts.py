@@ -17,9 +17,12 @@ from typing import Any, Protocol
 from loom import metrics, tracing
 from loom.hooks import HOOKS
 from loom.ids import Credential, Instant
+from loom.kernel.calls import RequestPermit
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_duration
+from loom.worker.budgets import count_reservation
 from loom.worker.checkpoint import Checkpoint, CheckpointStore
+from loom.worker.driving.budgets import NoRoom, Reservation, Reservations
 from loom.worker.driving.rates import Delayed, Permits
 from loom.worker.driving.retry_after import read_pause_ms
 from loom.worker.effects.bugs import outline_error
@@ -67,6 +70,7 @@ class RunningAttempt:
     pulse: Pulse | None = None  # if the step has a heartbeat
     is_silent: bool = False  # it was interrupted because it has missed its heartbeat
     asked_pause_ms: int | None = None  # with RetryAfter
+    reservation: Reservation | None = None  # if the execution has budgets
 
     @property
     def is_hung(self) -> bool:
@@ -111,7 +115,8 @@ class RunningAttempt:
 class Attempts:
     """Runs attempts on the worker's loop or in its threads. Each starts as soon as `seat` has a place for it.
 
-    One at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered.
+    One at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered. One that
+    doesn't fit into a budget ends with NoRoom.
 
     When one has ended, it is added to `ended` and `wake` is set. `retry` is for steps without a policy of their own.
 
@@ -129,6 +134,7 @@ class Attempts:
         side: SideStore,
         retry: Retry,
         permits: Permits,
+        reservations: Reservations,
         is_unwinding: Callable[[], bool],
     ) -> None:
         self.ended: deque[RunningAttempt] = deque()
@@ -143,6 +149,7 @@ class Attempts:
         self._side = side
         self._retry = retry
         self._permits = permits
+        self._reservations = reservations
         self._is_unwinding = is_unwinding
 
     @property
@@ -170,6 +177,7 @@ class Attempts:
         assert isinstance(command.request, RunStep)
         own, request = self._credential, command.request
         pulse = None if request.step.heartbeat_ms is None else Pulse()
+        reservation = self._reservations.open() if self._reservations.budgets else None
         view = ThisStep(
             name=request.step.name,
             execution_id=request.caller or own.execution_id,
@@ -179,11 +187,12 @@ class Attempts:
             checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side, pulse),
             _reporter=Reporter(command.id, self._side.report),
             _pulse=pulse,
+            _spending=None if reservation is None else reservation.spending,
         )
         retry, variables = retry_of(request.step, self._retry), make_step_variables(request.variables)
         if turn is not None:
             variables.run(TURN.set, turn)
-        running = RunningAttempt(command, request, view, retry, variables, pulse=pulse)
+        running = RunningAttempt(command, request, view, retry, variables, pulse=pulse, reservation=reservation)
         running.task = asyncio.create_task(self._run(running), name=command.id, context=variables)
         self._running[command.id] = running
         running.task.add_done_callback(lambda _: self._on_done(running))
@@ -224,7 +233,7 @@ class Attempts:
 
     async def _run(self, running: RunningAttempt) -> object:
         step = running.request.step
-        permit = await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
+        permit = await self._enter(running)
         running.has_begun = running.has_place = True
         running.began_at = asyncio.get_running_loop().time()
         if self.outlived:
@@ -250,6 +259,25 @@ class Attempts:
             raise
         finally:
             self._free_place(running)
+
+    async def _enter(self, running: RunningAttempt) -> RequestPermit | None:
+        """Take a place, a reservation and a permit, as far as the step needs them. Return the request for the permit.
+
+        In this order, a crash spends nothing for steps without a place, and a used-up budget wastes no permits.
+        """
+        step = running.request.step
+        if running.reservation is not None and step.reserve is not None:
+            await self._seat.take(step.name)
+            try:
+                amounts = count_reservation(step.reserve, running.view, step.plain, *running.request.copy_arguments())
+                await self._reservations.take(running.reservation, running.command, amounts)
+            except BaseException:
+                self._seat.put_back(step.name)
+                raise
+            if not step.rate:
+                return None
+            self._seat.put_back(step.name)
+        return await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
 
     def _supersede(self, command: Command) -> None:
         """Keep earlier attempts that still run from replacing the checkpoint. They have this worker's credential."""
@@ -431,7 +459,7 @@ def _outcome_of(task: asyncio.Future[object]) -> str:
     """Return the label for the metric. Reading the exception keeps asyncio from logging it as unhandled."""
     if task.cancelled():
         return "cancelled"
-    if isinstance(task.exception(), Delayed):
+    if isinstance(task.exception(), Delayed | NoRoom):
         return "delayed"
     return "completed" if task.exception() is None else "failed"
 

@@ -9,9 +9,9 @@ from typing import Any, NamedTuple
 
 from loom.client.failures import RAISED_BY_USERS, read_failure
 from loom.client.payloads.converter import Packed, choose_converter, split_input
-from loom.errors import ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
+from loom.errors import BudgetUsedUp, ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
 from loom.ids import ExecutionRef, Instant, Sequence, Token
-from loom.kernel.model import questions
+from loom.kernel.model import budget_waits, questions
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
@@ -71,6 +71,7 @@ class WorkflowInstance:
     def __init__(self, workflow: Workflow[..., Any], head: Head, *, has_codec: bool = True) -> None:
         rules = head.replay_rules
         self.loop = WorkflowLoop()
+        self.loop.has_budgets = bool(head.budgets)
         self.converter = choose_converter(rules, has_codec=has_codec)
         self.defaults = defaults.Defaults(self.converter)
         self.commands = Commands(self.loop, self.converter, rules)
@@ -279,6 +280,8 @@ class WorkflowInstance:
 
     def _count_lost_during(self, step: Command, own: Token) -> int:
         """Count also those before a park for a rate, or a step that kills its workers could do so at each turn."""
+        if step.demand is not None:  # no attempt was under way
+            return step.lost_owners
         return step.lost_owners + own.counter - max(step.tried_by or own, self._counted_from).counter
 
     def repeats(self, bug: BaseException) -> bool:
@@ -412,11 +415,13 @@ class WorkflowInstance:
         command = self._locate(payload["command"], RunStep.TYPE, event)
         command.lost_owners = self._count_lost_during(command, event.fence)
         command.tried_by = event.fence
-        command.held_by, command.retry_at = payload["rate"], Instant(payload["until"])
+        command.held_by, command.retry_at = payload.get("rate"), Instant(payload["until"])
+        command.demand = budget_waits.Demand.parse(payload.get("budget") or "")
 
     def _give_up_turns(self) -> None:
-        """Let the steps that a rate holds ask again at once, because the line may have become shorter."""
+        """Let the steps that a rate or budget holds ask again at once, because the line or the code may differ."""
         for command in self.commands.by_id.values():
+            command.demand = None
             if command.held_by is not None:
                 command.held_by, command.retry_at, command.lost_owners = None, None, 0
 
@@ -436,9 +441,10 @@ class WorkflowInstance:
         if command.has_undo and not self.loop.is_detached:
             self._register_undo(command, event, payload)
         if event.kind == EventKind.STEP_FAILED:
-            cls = ChildFailed if isinstance(command.request, ChildRequest) else StepFailed
-            is_bug = payload.get("bug", False)
-            command.failure = cls(_name_in(command.id), *read_failure(payload["failure"]), is_bug=is_bug)
+            failure, is_bug = read_failure(payload["failure"]), payload.get("bug", False)
+            of_step = BudgetUsedUp if failure[0] == BudgetUsedUp.__name__ else StepFailed
+            cls = ChildFailed if isinstance(command.request, ChildRequest) else of_step
+            command.failure = cls(_name_in(command.id), *failure, is_bug=is_bug)
             self._fulfil(command, command.failure)
         elif isinstance(command.request, Sleep):
             self._wake(command)
@@ -610,7 +616,7 @@ class WorkflowInstance:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
             if "operator" in wait:
                 self.routed.apply_block()
-            if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith((rates.WAIT_PREFIX, KEY_PREFIX)):
+            if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith(_SHARED_WAITS):
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
             if isinstance(command.request, AwaitBatch) and wait["id"].endswith(WITHIN_MARK):
@@ -719,6 +725,7 @@ class WorkflowInstance:
             command.future.set_result(result)
 
 
+_SHARED_WAITS = (rates.WAIT_PREFIX, budget_waits.WAIT_PREFIX, KEY_PREFIX)  # prefixes of ids that name no command
 _NO_COMMANDS = (defaults.TYPE, map_progress.TYPE)  # types of STEP_COMPLETED that end no command
 _WITH_PROGRESS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED)
 _PARSED = frozenset(

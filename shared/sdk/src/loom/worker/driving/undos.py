@@ -135,4 +135,4 @@ class Undos:
         """
         if step in self._unended and not self._unended[step]:
             is_pausing = step.retry_at is not None and (self.is_idle or step.retry_at > self._now().timestamp() * 1000)
-            self._unended[step] = not is_pausing or step.lost_owners > 0
+            self._unended[step] = not (is_pausing or step.demand) or step.lost_owners > 0

@@ -22,6 +22,7 @@ from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import KeyReused, UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.model.budget_waits import Demand
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import (
     REQUEST_MARK,
@@ -47,6 +48,7 @@ from loom.worker.effects.bugs import locate_bug
 from loom.worker.effects.fingerprints import Fingerprint
 from loom.worker.effects.maps import Maps
 from loom.worker.effects.snapshots import Snapshot
+from loom.worker.event_loop.call_sites import CallSite
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.steps import Step
@@ -152,6 +154,7 @@ class BeginChild:
     input_digest: str | None  # of the value, which a codec may turn into other bytes each time
     tags: tuple[str, ...] = ()
     label: str | None = None
+    is_cleanup: bool = False
 
     @property
     def digested(self) -> Any:
@@ -188,6 +191,7 @@ class BeginChild:
             priority=self.priority,
             input_digest=self.input_digest,
             tags=self.tags,
+            is_cleanup=self.is_cleanup,
         )
 
 
@@ -406,6 +410,8 @@ class Command:
     first_failed_at: Instant | None = None  # when the first of these ended
     retry_at: Instant | None = None  # when the next attempt may start
     held_by: str | None = None  # the rate at which the step has a turn at `retry_at`
+    demand: Demand | None = None  # with which the step waits for a budget
+    site: CallSite | None = None  # from which it was made, if the execution has budgets
     lost_owners: int = 0  # how many were lost during this attempt, up to its last delay
     ended: bool = False  # its completion is in the log
     failure: BaseException | None = None  # with which it ended in the log
@@ -444,6 +450,12 @@ class Command:
         """Its type and id, for error messages."""
         return f"{self.request.TYPE} {self.id}"
 
+    def must_wait(self) -> bool:
+        """Return whether this step or child is a cleanup under a budget, which must never fail for lack of room."""
+        if not cast(WorkflowLoop, self.future.get_loop()).has_budgets:
+            return False
+        return self.is_cleanup or self.is_undo or (self.site is not None and self.site.is_of_cleanup())
+
     def make_key(self, execution_id: str, incarnation: int) -> str:
         """Return the idempotency key of a step that has started in this run."""
         return self.key or f"{execution_id}@{int(incarnation)}/{self.started_seq}"
@@ -462,6 +474,8 @@ class Command:
     def waits(self) -> tuple[Wait, ...]:
         """The waits to park on, any of which ends the command. Empty if only a running worker can complete it."""
         match self.request:
+            case RunStep() if self.demand is not None:
+                return (self.demand.wait,)
             case RunStep() if self.retry_at is not None and self.held_by is not None:
                 return (rates.make_wait(self.held_by, self.retry_at),)
             case RunStep() if self.retry_at is not None:
@@ -548,6 +562,8 @@ class Commands:
             task = cast(WorkflowTask, asyncio.current_task())
             self.cleanups += task.note_command(sys.exception())
             command.is_cleanup = self.marks_cleanups and task.is_of_cleanup
+            if self.loop.has_budgets:
+                command.site = CallSite.capture(task.site)
             self.add(command)
             if self.maps and self.maps.is_used:
                 is_routed = isinstance(request, RunStep) and request.step.queue is not None

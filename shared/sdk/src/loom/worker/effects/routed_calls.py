@@ -6,6 +6,7 @@ import copy
 import dataclasses
 from collections.abc import Callable
 from datetime import timedelta
+from decimal import Decimal
 from inspect import Parameter
 from typing import Any
 
@@ -94,14 +95,18 @@ def _name_parameters(function: Callable[..., Any], count: int, keywords: Form) -
 def apply_options(call: Form, step: Step[..., Any, Any]) -> Step[..., Any, Any]:
     """Return the step with the options of this call, and without a queue."""
     step = copy.copy(step.defined)
-    vars(step).update(
-        {name: Rate(**form) if isinstance(form, dict) else form for name, form in call["options"].items()}
-    )
+    vars(step).update({name: _restore(name, form) for name, form in call["options"].items()})
     step.queue = None
     step.undo = step if call["has_undo"] else None  # so a cancel spares it; only the caller runs an undo
     if form := call["retry"]:
         step.retry = Retry(**form | {"non_retryable": (_match_names(form["non_retryable"]),)})
     return step
+
+
+def _restore(name: str, form: Any) -> object:
+    if not isinstance(form, dict):
+        return form
+    return {unit: Decimal(amount) for unit, amount in form.items()} if name == "reserve" else Rate(**form)
 
 
 def _describe_options(step: Step[..., Any, Any]) -> Form:
@@ -113,6 +118,8 @@ def _describe_options(step: Step[..., Any, Any]) -> Form:
 def _describe(step: Step[..., Any, Any], name: str, value: object) -> object:
     if isinstance(value, timedelta):
         return value.total_seconds()
+    if name == "reserve" and isinstance(value, dict):
+        return {unit: str(amount) for unit, amount in value.items()}
     if isinstance(value, Rate):
         return {each.name: _describe(step, name, getattr(value, each.name)) for each in dataclasses.fields(value)}
     if value is None or isinstance(value, str | int | float):

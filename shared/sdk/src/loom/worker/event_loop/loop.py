@@ -65,6 +65,9 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     context: Any = None
     """The workflow function's first argument. Adapters for agents find it here."""
 
+    has_budgets = False
+    """If so, tasks and commands keep their `CallSite`."""
+
     is_tolerant: Callable[[], bool] | None = None
     """Under older replay rules, returns whether `loom.misuse.tolerate` may let the workflow function go on."""
 
@@ -221,6 +224,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             coro,
             number=next(self._numbers),
             branch=self._name_branch(),
+            keeps_site=self.has_budgets,
             loop=self,
             name=name,
             context=context,

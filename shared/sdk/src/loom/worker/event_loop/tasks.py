@@ -7,6 +7,7 @@ from collections.abc import Coroutine, Sequence
 from contextvars import Context, copy_context
 from typing import Any, cast
 
+from loom.worker.event_loop.call_sites import CallSite
 from loom.worker.event_loop.closing import close_all
 
 
@@ -38,11 +39,15 @@ class WorkflowTask(asyncio.Task[Any]):
         name: str | None,
         context: Context | None,
         is_eager: bool = False,
+        keeps_site: bool = False,
     ) -> None:
         self.branch = branch
         self.gathered: Sequence[asyncio.Future[Any]] = ()  # the members of the `ctx.gather` that it awaits
         creator = asyncio.current_task(loop)
         self._has_cleaning_creator: bool = isinstance(creator, WorkflowTask) and creator.is_of_cleanup
+        self.site: CallSite | None = (
+            CallSite.capture(creator.site) if keeps_site and isinstance(creator, WorkflowTask) else None
+        )
         self._ignored = 0  # the cancels after which it has gone on; -1 once it has begun a cleanup
         self._variables = copy_context() if context is None else context
         self._held = _Held(coroutine)

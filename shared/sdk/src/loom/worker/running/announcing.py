@@ -63,7 +63,7 @@ class Announcer:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_5:
-            raise _explain_gate(feature, REPLAY_5)
+            raise explain_gate(feature, REPLAY_5)
 
     async def check_gate_of_batches(self) -> None:
         """Ask the store, because an older one would hand a new message to the park, ahead of the unread ones."""
@@ -71,9 +71,10 @@ class Announcer:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_7:
-            raise _explain_gate("batches of messages", REPLAY_7)
+            raise explain_gate("batches of messages", REPLAY_7)
 
 
-def _explain_gate(feature: str, gate: str) -> StepFailed:
+def explain_gate(feature: str, gate: str) -> StepFailed:
+    """Return the error that blocks an execution, because the gate of this feature is off."""
     remedy = f"upgrade the services, run `loom features on {gate}`, and resume the execution"
     return StepFailed("the store", "FeatureOff", f"{feature} need the gate {gate}: {remedy}")

@@ -7,7 +7,7 @@ from typing import Any
 
 from loom.client.failures import describe, describe_exception
 from loom.client.payloads.converter import Packed
-from loom.errors import StepFailed
+from loom.errors import BudgetUsedUp, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel.model.conversations import UNDER
 from loom.kernel.model.events import EventKind, NewEvent
@@ -15,6 +15,7 @@ from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import blocked_steps, map_progress, shelves
 from loom.worker.driving import defaults, receipts
+from loom.worker.driving.budgets import NoRoom
 from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, BeginChild, ChildRequest, Command, Emit, RunStep
 from loom.worker.labels import make_label, make_line
@@ -107,6 +108,19 @@ def step_retried(command: Command, attempt: int, error: BaseException, at: Insta
 def step_delayed(command: Command, rate: str, at: Instant, until: Instant) -> NewEvent:
     """Build the event for a step that got no permit of its rate, but a turn at `until`."""
     return _event(EventKind.EXECUTION_STEP_DELAYED, command, rate=rate, at=at, until=until)
+
+
+def step_refused(command: Command, refusal: NoRoom, at: Instant) -> NewEvent:
+    """Build the event for a step that doesn't fit into a budget: it fails, or begins to wait."""
+    if refusal.is_final:
+        failure = describe(BudgetUsedUp.__name__, f"the step {refusal}")
+        return _event(EventKind.STEP_FAILED, command, failure=failure, at=at)
+    return _event(EventKind.EXECUTION_STEP_DELAYED, command, budget=refusal.demand.wait.id, at=at, until=at)
+
+
+def step_admitted(command: Command, at: Instant) -> NewEvent:
+    """Build the event for a step whose wait for a budget is over, so that an attempt may follow."""
+    return _event(EventKind.EXECUTION_STEP_DELAYED, command, budget=None, at=at, until=at)
 
 
 def step_blocked(command: Command, attempt: int, error: BaseException, at: Instant) -> NewEvent:

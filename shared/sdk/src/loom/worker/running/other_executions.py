@@ -65,7 +65,8 @@ class OtherExecutions:
         """Start or attach a child. If the key already has one, for example from the previous run, use that."""
         try:
             if isinstance(request, BeginChild):
-                request = replace(request, input=await self._log.values.write_packed(request.input))
+                input = await self._log.values.write_packed(request.input)
+                request = replace(request, input=input, is_cleanup=command.must_wait())
             started = await self._log.ask(request.call(self._own, self._effect_key(command)))
         except (Refused, Invalid) as error:
             await self._ends.record_failure(command, error)
@@ -158,7 +159,7 @@ class OtherExecutions:
             input = await self._log.values.write_packed(command.request.input)
         except (Refused, Invalid):
             return None
-        return replace(command.request, input=input).make_child(batch_id)
+        return replace(command.request, input=input, is_cleanup=command.must_wait()).make_child(batch_id)
 
     def _effect_key(self, command: Command) -> str:
         """Return an idempotency key: the same for every attempt at this command, and different for all others."""

@@ -123,6 +123,7 @@ class OwnedLog:
         self._store = store
         self._instance = instance
         self._spent: dict[str, str] = {}  # steps whose end is recorded, with their checkpoints; for the next append
+        self._settlements: tuple[c.Settlement, ...] = ()  # of attempts whose end is recorded; for the next append
         self._board = instance.context.board
         self._claimed_log = claimed.log  # emptied by `replay`
         self._claimed_seq = claimed.head.last_seq
@@ -310,9 +311,14 @@ class OwnedLog:
         return bool(self._unwritten.events)
 
     async def flush(self) -> None:
-        """Write the recorded events, if there are any."""
+        """Write the recorded events and settlements, if there are any."""
         if self.has_unwritten:
             await self.write()
+        elif self._settlements:
+            own, due, self._settlements = self.credential, self._settlements, ()
+            await self._ask(
+                c.Settle(namespace=own.namespace, execution_id=own.execution_id, credential=own, settlements=due)
+            )
 
     async def write_status(self) -> None:
         """Write the status if it is new, and no event or park is about to take it along."""
@@ -399,8 +405,10 @@ class OwnedLog:
             set_meta=meta,
             delete_transcripts=tuple(self._spent.values()),
             end_reports=tuple(self._spent),
+            settlements=self._settlements,
         )
         appended = await self._write_call(call)
+        self._settlements = ()
         for step in call.end_reports:
             self._spent.pop(step)
         if meta is not None:
@@ -452,9 +460,13 @@ class OwnedLog:
         )
         await self._ask(call)
 
-    async def request_permit(self, call: c.RequestPermit) -> c.Permit:
-        """Ask for a permit for a step. Unlike `ask` this writes no events, so another task than the run may call it."""
+    async def ask_aside(self, call: c.Call[_Answer]) -> _Answer:
+        """Make a call for a step. Unlike `ask` this writes no events, so another task than the run may call it."""
         return await self._ask(call)
+
+    def settle(self, settlement: c.Settlement) -> None:
+        """Settle a reservation with the append that writes the recorded end of its attempt."""
+        self._settlements += (settlement,)
 
     def forget_step(self, step: str, checkpoint: str) -> None:
         """Delete the reports and the checkpoint of a step with the append that writes its end, or with the next one."""
@@ -465,7 +477,7 @@ class OwnedLog:
     @property
     def can_carry(self) -> bool:
         """True if the recorded events can travel with a park or a start of children, instead of being written first."""
-        is_possible = self._gates.has_replay_5 and not self._is_write_first and not self._spent
+        is_possible = self._gates.has_replay_5 and not self._is_write_first and not (self._spent or self._settlements)
         return is_possible and self._unwritten.bytes <= CARRIED_BYTES and all(map(can_carry, self._unwritten.events))
 
     async def start_children(self, events: Sequence[NewEvent], children: Sequence[c.NewChild]) -> list[c.ChildStarted]:

@@ -103,6 +103,7 @@ class Router:
             queue=step.queue,
             input=input.json,
             scope="run",
+            is_cleanup=command.must_wait(),
         )
 
     def _make_converter(self) -> Converter:

@@ -69,6 +69,7 @@ from loom.worker.running import event_factory, keeping
 from loom.worker.running.announcing import Announcer, put_approvals_first
 from loom.worker.running.batches import split_into_batches
 from loom.worker.running.blocked_note import BlockedNote
+from loom.worker.running.budgets import Budgets
 from loom.worker.running.cancelled_steps import WAIT_MAX_MS, CancelledSteps
 from loom.worker.running.conversations import describe_start
 from loom.worker.running.ended_children import EndedChildren
@@ -156,10 +157,19 @@ class Run:
             gates=runtime.gates,
         )
         retry = choose_retry(workflow.retry, runtime.retry)
-        permits = Permits(self._own, self._log.request_permit, seat, self._now)
+        permits = Permits(self._own, self._log.ask_aside, seat, self._now)
+        self._budgets = Budgets(self._log, claimed.head, self._now, has_codec=has_codec)
         instance = self._instance
         self._attempts = Attempts(
-            self._own, runtime.threads, self._log.wake, seat, self._log, retry, permits, lambda: instance.is_unwinding
+            self._own,
+            runtime.threads,
+            self._log.wake,
+            seat,
+            self._log,
+            retry,
+            permits,
+            self._budgets.reservations,
+            lambda: instance.is_unwinding,
         )
         self._cancelled_steps = CancelledSteps(self._log, instance, self._attempts, self._now)
         self._undos = instance.undos
@@ -337,6 +347,8 @@ class Run:
                 await self._log.record(event_factory.defaults_made(await self._log.values.write_packed(made), now))
             for name in self._instance.context.patches.take_new():
                 await self._announcer.record_patch(name)
+            if self._instance.context.budgets.are_new:
+                await self._budgets.declare(self._instance.context.budgets)
             if self._keeper.children and await self._keeper.take_due(is_cancelled=self._log.cancel_seq is not None):
                 continue
             if self._receipts.unwanted and await self._give_up(self._receipts.unwanted):
@@ -362,6 +374,8 @@ class Run:
                 continue  # a new wait must start first, or a later message for another wait could overtake its own
             elif self._attempts.ended:
                 await self._record(self._attempts.ended.popleft())
+            elif self._budgets.lines and await self._admit():
+                continue
             elif retry := self._pauses.take(now):
                 await self._begin(retry)
             elif wait_ms := await self._cancelled_steps.count_wait_ms():
@@ -391,7 +405,7 @@ class Run:
         """A cleanup also keeps its place beside timers and messages, because a wait for one would use up its time."""
         self._seat.is_urgent = self._log.cancel_seq is not None
         is_waiting = self._has_waits and (not self._seat.is_urgent or bool(self._children.started))
-        self._seat.keep(not is_waiting and not self._pauses and not self._routed.leaving)
+        self._seat.keep(not is_waiting and not self._is_pausing and not self._routed.leaving)
 
     async def _catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""
@@ -465,6 +479,8 @@ class Run:
                 await self._keeper.take(command, command.kept)
             case RunStep() if command in self._blocked or command.id in self._routed.open:
                 pass
+            case RunStep() if command.demand is not None:
+                self._budgets.add(command)
             case RunStep() if command.retry_at is not None and command.retry_at > self._now():
                 self._pauses.add(command.retry_at, command)
             case RunStep() if command.request.step.queue is not None:
@@ -483,6 +499,14 @@ class Run:
                 await self._announcer.announce(command, command.request, self._now())
             case BeginChild() | AttachChild():
                 await self._others.begin_child(command, command.request)
+
+    async def _admit(self) -> bool:
+        """Begin the steps whose wait for a budget is over. Return whether there were any."""
+        steps = await self._budgets.admit()
+        for step in steps:
+            self._open_waits.mark_changed()
+            await self._begin(step)
+        return bool(steps)
 
     def _is_over(self, command: Command) -> bool:
         """Return whether the command is a sleep or timeout without any time. A deadline in the log comes first."""
@@ -560,9 +584,18 @@ class Run:
 
     async def _record(self, running: RunningAttempt) -> None:
         command = running.command
-        if await self._ends.record_attempt(running) and command.open and command not in self._blocked:
+        settlement = running.reservation and await self._budgets.close(running)
+        try:
+            is_recorded = await self._ends.record_attempt(running)
+        finally:
+            if settlement:
+                self._log.settle(settlement)
+        if is_recorded and command.open and command not in self._blocked:
             assert command.retry_at is not None, "only a step with another attempt is still open"
-            self._pauses.add(command.retry_at, command)
+            if command.demand is None:
+                self._pauses.add(command.retry_at, command)
+            else:
+                self._budgets.add(command)
             self._open_waits.mark_changed()
 
     async def _give_up(self, steps: Iterable[Command], *, also_running: bool = False) -> bool:
@@ -648,6 +681,11 @@ class Run:
         return self._has_begun and bool(self._waits or self._children.started)
 
     @property
+    def _is_pausing(self) -> bool:
+        """True while a step waits for its next attempt, or for room in a budget."""
+        return bool(self._pauses or (self._budgets.lines and self._budgets.list_first()))
+
+    @property
     def _is_undoing(self) -> bool:
         """True while an undo is open, or the undos wait for running steps."""
         return self._undos.has_begun and (self._undos.is_waiting or self._attempts.live or self._routed.has_undos)
@@ -662,14 +700,20 @@ class Run:
 
     def _next_due(self, batches: Iterable[Command] = ()) -> float | None:
         """Return the seconds until a sleep ends, or an attempt or one of the batches is due. None if there is none."""
-        times = (self._sleeps.first, self._pauses.first, self._keeper.due_at, *map(attrgetter("wake_at"), batches))
+        times = (
+            self._sleeps.first,
+            self._pauses.first,
+            self._keeper.due_at,
+            self._budgets.due_at,
+            *map(attrgetter("wake_at"), batches),
+        )
         due = min((at for at in times if at is not None), default=None)
         return None if due is None else max(0, due - self._now()) / 1000
 
     async def _wait_until(self, seconds: float | None) -> None:
         await self._catch_up()
         await self._log.write_status()
-        waits = chain(self._pauses.list_last_held(), self._iterate_waits())
+        waits = chain(self._pauses.list_last_held(), self._budgets.list_first(), self._iterate_waits())
         notes_s = await self._open_waits.note(waits), await self._blocked_note.write_if_due()
         seconds = min((each for each in (seconds, *notes_s) if each is not None), default=None)
         alarm = None if seconds is None else asyncio.get_running_loop().call_later(seconds, self._log.wake.set)
@@ -684,10 +728,10 @@ class Run:
             await self._log.release(delay_ms=keeping.PAUSE_MS)
             return RunResult.RELEASED
         await self._blocked_note.write()
-        if self._blocked and not self._pauses and not self._children.started:
+        if self._blocked and not self._is_pausing and not self._children.started:
             reason, outline = self._blocked.explain()
             return await self._ask_operator(Operator(reason=_sanitize(reason)), outline, self._instance.seen_cancel_seq)
-        if not self._has_waits and not self._pauses:
+        if not self._has_waits and not self._is_pausing:
             return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
         cache = self._runtime.cache
         keeps = not self._instance.done and cache.is_worth_keeping(self._head, self._instance, self._log.last_seq)
@@ -711,7 +755,8 @@ class Run:
     def _list_waits(self, commands: Iterable[Command]) -> list[Wait]:
         """Return the waits of these commands, oldest first, and those of the steps that wait for another attempt."""
         in_order = sorted(commands, key=lambda command: command.future.number)
-        return [wait for command in (*in_order, *self._pauses.list_for_park()) for wait in command.waits]
+        steps = (*self._pauses.list_for_park(), *self._budgets.list_first())
+        return [wait for command in (*in_order, *steps) for wait in command.waits]
 
     def _keep_warm(self, park_seq: Sequence) -> None:
         """Leave the workflow function to the cache. The next run may take it at once, so don't use it afterwards."""
@@ -785,6 +830,8 @@ class Run:
         has_succeeded = continuation is not None or is_completion(terminal)
         if not self._undos.has_begun:
             await self._wind_down()
+            if self._budgets.lines and await self._park_for_budgets(has_succeeded=has_succeeded):
+                return RunResult.PARKED
             if self._routed.open and (result := await self._finish_routed(has_succeeded=has_succeeded)):
                 return result
         if self._receipts.steps:
@@ -807,9 +854,20 @@ class Run:
         await in_callback(self._instance.cancel_branches)
         await self._start([command for command in new_commands if command.open])
         self._pauses.keep_only_held()
+        await self._admit()
         await self._finish_steps("cancel", Instant(self._now() + self._runtime.drain_ms))
         if held := ", ".join(step.id for step in self._pauses):
             logger.warning("%s ends without the steps that a rate still holds: %s; await them", self._own, held)
+
+    async def _park_for_budgets(self, *, has_succeeded: bool) -> bool:
+        """Return whether it has parked for steps that nobody awaits. After a failure or cancel, only cleanups count."""
+        waiting, needs_all = self._budgets.list_waiting(), has_succeeded and self._log.cancel_seq is None
+        if not any(needs_all or step.must_wait() for step in waiting):
+            if ids := ", ".join(step.id for step in waiting):
+                logger.warning("%s ends without the steps that wait for a budget: %s", self._own, ids)
+            return False
+        await self._log.park((wait for step in self._budgets.list_first() for wait in step.waits), self._log.cancel_seq)
+        return True
 
     async def _await_outlived(self) -> None:
         """Wait for threads that outlive their attempts, if the next run of the id could otherwise overtake them."""

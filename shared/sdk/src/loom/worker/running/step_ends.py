@@ -15,6 +15,7 @@ from loom.ids import Instant
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.store import blocked_steps
 from loom.worker.driving.attempts import RunningAttempt
+from loom.worker.driving.budgets import NoRoom
 from loom.worker.driving.rates import Delayed, Unanswered
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects import bugs
@@ -120,6 +121,8 @@ class StepEnds:
             return await self._result_of(running, now)
         if isinstance(error, Delayed):
             return event_factory.step_delayed(command, error.rate, now, error.until)
+        if isinstance(error, NoRoom):
+            return event_factory.step_refused(command, error, now)
         if isinstance(error, Unanswered):
             if self._instance.loop.is_detached:
                 return None

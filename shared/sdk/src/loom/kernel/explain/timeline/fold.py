@@ -10,6 +10,7 @@ from loom.ids import Token
 from loom.kernel.explain.timeline.rows import Kind, Row, Span, State
 from loom.kernel.model import parks as p
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
@@ -100,12 +101,13 @@ class Timeline:
         self._update(("step", form["command"]), event, row)
 
     def _delay_step(self, event: Event, form: Form) -> None:
-        key, note = ("step", form["command"]), _cut(f"rate {form['rate']}")
+        key, note = ("step", form["command"]), "budget" if "budget" in form else _cut(f"rate {form['rate']}")
         self._tokens.pop(key, None)  # it hasn't run
         row, at = self._end_attempt(event, form)
         until = max(at, _read_time(form.get("until")) or at)
         spans = _add_spans(row, Span(kind="turn", began_at=row.attempt_began_at, ended_at=until))
-        self._update(key, event, replace(row, spans=spans, due_at=until, state="waiting", note=note))
+        due_at = None if form.get("budget") else until
+        self._update(key, event, replace(row, spans=spans, due_at=due_at, state="waiting", note=note))
 
     def _end_step(self, event: Event, form: Form) -> None:
         command, type = _read_text(form, "command"), form.get("type")
@@ -157,7 +159,9 @@ class Timeline:
         match wait:
             case p.TimerWait() if wait.id.endswith(p.WITHIN_MARK):  # the row is that of its batch
                 pass
-            case p.TimerWait(timer=timer) if ("step", wait.id) not in self._open and not rate_of(wait):
+            case p.TimerWait(timer=timer) if ("step", wait.id) not in self._open and not (
+                rate_of(wait) or demand_of(wait)
+            ):
                 self._begin_timer(event, wait.id, timer.wake_at)
                 return "wait", wait.id
             case p.MessageWait(message=message) if message.name != DECISION:

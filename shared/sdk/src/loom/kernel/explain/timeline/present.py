@@ -68,6 +68,8 @@ def _apply_head(row: Row, head: Head, now: int) -> Row:
     if head.ended_at is not None:
         state: State = "failed" if row.state == "blocked" else "unfinished"
         return replace(row, state=state, ended_at=max(row.began_at, head.ended_at))
+    if (row.state, row.note, row.due_at) == ("waiting", "budget", None):
+        return row
     is_worked_on = head.unfenced or (head.owner is not None and (head.lease_until or 0) > now)
     if row.kind == "step" and row.state in ("retrying", "waiting") and is_worked_on and (row.due_at or 0) <= now:
         return replace(row, state="running")
