@@ -10,57 +10,11 @@ from axe_playwright_python.async_playwright import Axe
 import loom
 from loom.kernel import calls as c
 from loom_event_store.console.routes import MAKERS
+from tests.fixtures.console_checks import HOSTILE, OVERFLOW, PHONE, list_faults
 from tests.fixtures.console_pages import choose_richest, crawl
 from tests.fixtures.console_server import serve_console
 from tools.sample.day import write_sample
 from tools.sample.stage import open_sample, perform
-
-DESK, PHONE = {"width": 1280, "height": 800}, {"width": 360, "height": 740}
-HOSTILE = "\"'></title></textarea></script></svg><x-evil onclick=alert(1)>&lt;../?#%" + "w" * 90
-
-AXE = """async (options) => {
-    const found = await axe.run(document, {resultTypes: ["violations"], ...options});
-    const serious = found.violations.filter((rule) => ["serious", "critical"].includes(rule.impact));
-    return serious.map((rule) => `${rule.id}: ${rule.nodes[0].html}`);
-}"""
-UNREACHABLE = """() => {
-    const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary, [tabindex]")];
-    return controls.filter((one) => one.checkVisibility() && !one.disabled).slice(0, 200).filter((one) => {
-        one.focus({preventScroll: true});
-        return one.tabIndex < 0 || document.activeElement !== one || getComputedStyle(one).outlineStyle === "none";
-    }).map((one) => `no visible focus: ${one.outerHTML.slice(0, 200)}`);
-}"""
-OVERFLOW = """() => {
-    const sticksOut = (one) => one.scrollWidth > one.clientWidth && getComputedStyle(one).overflowX === "visible";
-    const follow = (one) => one ? [one.className, ...follow([...one.children].find(sticksOut))] : [];
-    const root = document.documentElement;
-    return sticksOut(root) ? [`too wide for a phone: ${follow(root).join(" ")}`] : [];
-}"""
-PREPARE = """() => {  // axe is slow, and so it gets one of each kind of row, and the sidebar only once
-    const shapeOf = (one) => one.tagName + one.classList + [...new Set([...one.children].map(shapeOf))];
-    for (const list of document.querySelectorAll("tbody, ol, svg, section:has(> .operation)")) {
-        const kinds = new Map([...list.children].map((row) => [row.matches(".operation") || shapeOf(row), row]));
-        list.replaceChildren(...kinds.values());
-    }
-    if (!location.pathname.endsWith("/console")) document.querySelector(".sidebar")?.replaceChildren();
-    document.querySelectorAll("pre").forEach((text) => { text.textContent = text.textContent.slice(0, 500); });
-    document.querySelectorAll("main details:not(.menu)").forEach((fold) => { fold.open = true; });
-}"""
-
-
-async def list_faults(page):
-    """Return what keeps somebody from using the open page."""
-    await page.evaluate(PREPARE)
-    faults = await page.evaluate(AXE, {})
-    await page.keyboard.press("Tab")
-    faults += await page.evaluate(UNREACHABLE)
-    await page.emulate_media(color_scheme="dark")
-    await page.set_viewport_size(PHONE)
-    faults += await page.evaluate(AXE, {"runOnly": ["color-contrast", "scrollable-region-focusable"]})
-    faults += await page.evaluate(OVERFLOW)
-    await page.emulate_media(color_scheme="light")
-    await page.set_viewport_size(DESK)
-    return faults
 
 
 async def test_every_page_works_for_everybody(page, tmp_path):

@@ -67,6 +67,12 @@ def is_yes_or_no(approval: Approval) -> bool:
     return split_members(approval.schema)["type"] == '"boolean"'
 
 
+def accepts_yes_or_no(approval: Approval) -> bool:
+    """Return whether true and false are among the decisions, as for a tool, which can also be denied with a reason."""
+    options = split_members(approval.schema)["anyOf"].parse()
+    return is_yes_or_no(approval) or (isinstance(options, list) and {"type": "boolean"} in options)
+
+
 def may_decide(request: Request, approval: Approval) -> bool:
     """Return whether the store would accept the reader. Without keys it believes any name."""
     caller = locate_caller(request)
@@ -94,7 +100,7 @@ def _show_question(visit: Visit, alike: Sequence[Approval], now: Instant) -> Ele
     workflow = a(href=workflow_of(first.namespace, first.workflow))[first.workflow]
     title = _name(first), span(".quiet")[" · asked by the workflow "], workflow
     columns = ["Execution", "Details", "Who may decide", "Asked", "Expires", *[">Decision"] * is_mine]
-    rows = (_show_row(each, now, is_mine and _show_answers(visit, each)) for each in alike)
+    rows = (_show_row(each, now, is_mine and show_answers(visit, each)) for each in alike)
     return show_card(title, show_table(_name(first), columns, rows), actions=is_mine and len(alike) > 1 and for_all)
 
 
@@ -115,11 +121,13 @@ def _show_briefly(show: RawJson) -> Element:
     return show_facts(details | ({"and": f"{len(members) - MEMBERS_SHOWN:,} more"} if members[MEMBERS_SHOWN:] else {}))
 
 
-def _show_answers(visit: Visit, approval: Approval) -> Node:
+def show_answers(visit: Visit, approval: Approval) -> Node:
+    """Return the buttons that decide an approval."""
     link = partial(Buttons(visit.request).link, DECIDE, approval.namespace, id=approval.execution_id, key=approval.key)
-    if not is_yes_or_no(approval):
+    if not accepts_yes_or_no(approval):
         return show_row(link())
-    return show_row(*(link(label, decision=answer) for answer, (label, _) in ANSWERS.items()))
+    other = not is_yes_or_no(approval) and link("Other answer")
+    return show_row(*(link(label, decision=answer) for answer, (label, _) in ANSWERS.items()), other)
 
 
 def _show_deadline(approval: Approval, now: Instant) -> Node:

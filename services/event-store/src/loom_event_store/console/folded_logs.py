@@ -14,6 +14,7 @@ from dataclasses import dataclass, field, replace
 from loom.errors import Gone, NotFound
 from loom.ids import ExecutionId, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.explain.conversations.fold import Conversation
 from loom.kernel.explain.timeline.fold import TEXT_MAX, Timeline
 from loom.kernel.explain.timeline.present import apply_children, list_rows
 from loom.kernel.explain.timeline.rows import Row
@@ -28,6 +29,7 @@ from loom.tracing import trace_of
 
 EVENTS_KEPT = 150_000  # of all logs together, which is three full ones
 LOG_COST = 200  # each log counts as this many more events, for the values that it keeps
+EVENT_CHARS = 500  # this much text of a conversation counts as one more event
 VALUE_CHARS = 4_000  # of the input and the result
 FAILURE_CHARS = 32_000  # enough for any failure that the SDK writes
 LATEST_MAX = 10
@@ -50,6 +52,7 @@ class FoldedLog:
 
     incarnation: Incarnation
     timeline: Timeline = field(default_factory=Timeline)
+    conversation: Conversation = field(default_factory=Conversation)
     latest: deque[tuple[Event, str]] = field(default_factory=lambda: deque(maxlen=LATEST_MAX))  # with their texts
     start: dict[str, RawJson] = field(default_factory=dict)  # the members of the first event
     input_seq: int = 1  # of the start whose input counts, and is in `start`
@@ -71,6 +74,7 @@ class FoldedLog:
 
     def _add(self, event: Event) -> None:
         self.timeline.add(event)
+        self.conversation.add(event)
         self.writes[event.fence] = self.writes.get(event.fence, (event.seq,))[0], event.seq
         if event.kind in (K.EXECUTION_STARTED, K.EXECUTION_DEBOUNCED):
             members = split_members(event.payload)
@@ -126,7 +130,7 @@ class _Entry:
 
     @property
     def cost(self) -> int:
-        return LOG_COST + (self.log.last_seq if self.log else 0)
+        return LOG_COST + (self.log.last_seq + self.log.conversation.chars // EVENT_CHARS if self.log else 0)
 
 
 class FoldedLogs:
@@ -149,6 +153,11 @@ class FoldedLogs:
                 return await _read(store, await store.ask(call), entry)
         finally:
             self._evict()
+
+    def has_agents(self, head: Head) -> bool:
+        """Return whether the execution's log is kept and has a conversation. This reads nothing."""
+        entry = self._entries.get((head.namespace, head.execution_id))
+        return bool(entry and entry.log and entry.log.conversation.entries)
 
     def _evict(self) -> None:
         cost = sum(entry.cost for entry in self._entries.values())

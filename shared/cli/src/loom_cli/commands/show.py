@@ -6,15 +6,18 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Iterable
 from dataclasses import replace
 
+from loom.client.conversations import read_descendants
 from loom.client.status import read_status
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
+from loom.kernel.explain.conversations.fold import Conversation
+from loom.kernel.explain.conversations.lines import Tree, list_lines
 from loom.kernel.explain.missed_messages import has_left_its_inbox
 from loom.kernel.explain.text import LEFT_AT_END
 from loom.kernel.explain.timeline.fold import Timeline
 from loom.kernel.explain.timeline.layout import RowGroup, arrange, sort_by_task
 from loom.kernel.explain.timeline.present import apply_children, list_rows
-from loom.kernel.explain.timeline.rows import Row
+from loom.kernel.explain.timeline.rows import Row, index_rows
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
@@ -30,6 +33,7 @@ from loom_cli.exits import Exit
 from loom_cli.frame.archived import ArchivedExecution, choose_source
 from loom_cli.frame.arguments import declare_execution
 from loom_cli.frame.command import Command, Session
+from loom_cli.frame.conversations import format_conversation
 from loom_cli.frame.logs import events_table, iterate_slice, read_ending, read_slice, timeline_table
 from loom_cli.frame.output import Block, FieldsBlock, TableBlock
 
@@ -39,7 +43,10 @@ CHILDREN_SHOWN = 100
 def _declare(parser: ArgumentParser) -> None:
     declare_execution(parser)
     parser.add_argument("--last", type=int, default=100, metavar="N", help="show the newest N events (default: 100)")
-    parser.add_argument("--all", action="store_true", help="show all steps, children and events")
+    parser.add_argument("--all", action="store_true", help="show all steps, children, events and texts")
+    parser.add_argument(
+        "--conversation", action="store_true", help="show only the conversation of agents, also of those in children"
+    )
 
 
 async def _show(args: Namespace, session: Session) -> Exit:
@@ -55,9 +62,16 @@ async def _show(args: Namespace, session: Session) -> Exit:
         ending = await read_ending(store, head)
         meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
         missed = await _read_missed(store, head)
-        rows, now = ([], 0) if session.output.json else await _read_rows(store, head, children)
+        conversation = Conversation(is_whole=args.all)
+        rows, now = ([], 0) if session.output.json else await _read_rows(store, head, children, conversation)
+        tree = Tree(head=head, now=now, conversation=conversation, rows=index_rows(rows))
+        has_agents = args.conversation or conversation.entries
+        talk = await _read_conversation(server.store, tree, is_whole=args.all) if has_agents else []
+    if args.conversation and not session.output.json:
+        session.output.result(None, *talk)
+        return WaitResult(head=head, last_event=ending).exit
     lines = sort_by_task(rows) if args.all else arrange(rows)
-    blocks: list[Block] = [format_head(head, meta, missed)]
+    blocks: list[Block] = [format_head(head, meta, missed), *talk]
     if children:
         blocks.append(children_table(children if args.all else _choose_children(children)))
     if rows:
@@ -98,11 +112,27 @@ def _choose_children(edges: tuple[Edge, ...]) -> Iterable[Edge]:
     return sorted(edges, key=lambda edge: (edge.status != "failed", edge.status == "completed"))[:CHILDREN_SHOWN]
 
 
-async def _read_rows(store: EventStore, head: Head, children: Iterable[Edge]) -> tuple[list[Row], int]:
-    """Return the rows of the whole log, and the time at which open ones end."""
+async def _read_conversation(store: EventStore, tree: Tree, *, is_whole: bool) -> list[Block]:
+    """Return the conversation with those of the descendants that are still in the store."""
+
+    async def read_child(row: Row) -> Tree:
+        id, conversation = ExecutionId(row.child or ""), Conversation(is_whole=is_whole)
+        head = await store.ask(c.ReadHead(namespace=tree.head.namespace, execution_id=id))
+        rows, now = await _read_rows(store, head, await _read_children(store, head), conversation)
+        return Tree(head=head, now=now, conversation=conversation, rows=index_rows(rows))
+
+    await read_descendants(store, tree, read_child)
+    return format_conversation(*list_lines(tree), is_whole=is_whole)
+
+
+async def _read_rows(
+    store: EventStore, head: Head, children: Iterable[Edge], conversation: Conversation
+) -> tuple[list[Row], int]:
+    """Return the rows of the whole log, and the time at which open ones end. Also fold it into `conversation`."""
     timeline = Timeline()
     async for event in iterate_slice(store, head, 1, head.last_seq):
         timeline.add(event)
+        conversation.add(event)
     now = head.ended_at or (await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))).now
     rows = list_rows(timeline, head, now, children)
     return rows if head.ended else apply_children(rows, await _read_routed(store, head, rows)), now
@@ -178,6 +208,7 @@ def _format_edge(edge: Edge) -> str:
 DETAILS = """
 The timeline covers the whole log, with a row for each step, child and wait. Many rows of one name are folded, with
 their failures below. A step that ran again because its first worker was lost is marked, since its effects may have
-happened twice. A deleted execution is read from the archive.
+happened twice. A deleted execution is read from the archive. An agent's conversation comes first, with the tokens
+and the cost of its whole tree.
 """
 COMMAND = Command("show", "show an execution's status, children and timeline", _declare, _show, details=DETAILS)

@@ -75,7 +75,7 @@ def _list_cells(line: Row | RowGroup, began_at: int, now: int, indent: str = "")
     detail = " ".join(filter(None, (remarks and f"({remarks})", shorten(line.text, 100))))
     state = "-" if line.kind == "event" and line.state == "completed" else line.state
     name = indent + shorten(line.title, 60)
-    yield str(line.seq or "-"), began, format_lasted(line, now) or "-", line.kind, name, state, detail
+    yield str(line.seq or "-"), began, format_lasted(line, now) or "-", line.part or line.kind, name, state, detail
 
 
 def events_table(events: Iterable[Event], began_at: Instant) -> TableBlock:

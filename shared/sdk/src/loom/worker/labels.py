@@ -9,10 +9,8 @@ from functools import lru_cache
 from typing import Any
 
 from loom.client.failures import RAISED_BY_USERS
-from loom.kernel.text.events import shorten
+from loom.kernel.text.events import make_line
 from loom.worker.rates import call_as_step
-
-CHARS_MAX = 200
 
 Label = str | Callable[..., object]
 """A text, or a function that makes it from the step's arguments."""
@@ -42,12 +40,6 @@ def make_label(
     except RAISED_BY_USERS as error:
         _warn_once(name, type(error).__name__)  # the message may quote data
         return ""
-
-
-def make_line(text: str) -> str:
-    """Return the text as one short line of printable characters."""
-    line = shorten(" ".join(text[: 10 * CHARS_MAX].split()), CHARS_MAX)
-    return "".join(char if char.isprintable() else "?" for char in line)
 
 
 @lru_cache(maxsize=1_000)

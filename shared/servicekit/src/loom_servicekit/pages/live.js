@@ -1,5 +1,6 @@
 // Keeps the main part of a live page up to date. Nodes are changed in place, so folds, focus, scroll positions and
-// half-filled forms stay. The script also serves the buttons that copy commands, and the key `/`.
+// half-filled forms stay. The script also serves the buttons that copy commands, the key `/`, and links with
+// `data-view`, which change the page to that address in place and then focus `data-focus`.
 "use strict";
 
 {
@@ -8,6 +9,7 @@
   const pulse = document.getElementById("pulse");
   let stream = null;
   let waiting = null;
+  let nextFocus = null;
 
   const correctCommands = (root) => {
     for (const line of root.querySelectorAll(".command code")) {
@@ -59,7 +61,7 @@
   };
 
   const showState = (state) => {
-    if (pulse.textContent !== state) pulse.textContent = pulse.dataset.state = state;
+    if (pulse && pulse.textContent !== state) pulse.textContent = pulse.dataset.state = state;
   };
 
   const show = () => {
@@ -71,6 +73,8 @@
     correctCommands(fresh);
     morph(document.querySelector("main"), fresh);
     if (focused !== document.activeElement) focused.focus({ preventScroll: true });
+    if (nextFocus) document.querySelector(nextFocus)?.focus();
+    nextFocus = null;
     document.title = fresh.dataset.title;
     if (stream?.readyState === EventSource.OPEN) showState("live");
   };
@@ -89,6 +93,27 @@
       if (stream?.readyState === EventSource.CLOSED) setTimeout(listen, 5000);
     };
   };
+
+  const followAddress = async () => {
+    waiting = null;
+    getSelection().removeAllRanges();
+    if (pulse) return listen();
+    const address = location.href;
+    const text = await fetch(address).then((response) => response.ok && response.text()).catch(() => null);
+    if (address !== location.href) return;
+    if (!text) return location.reload();
+    waiting = text;
+    show();
+  };
+
+  document.addEventListener("click", (event) => {
+    const link = event.target.closest("a[data-view]");
+    if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    history.replaceState(null, "", link.dataset.view);
+    nextFocus = link.dataset.focus;
+    followAddress();
+  });
 
   // Browsers have no clipboard for pages that come over plain HTTP from another machine.
   const copy = async (button) => {
@@ -112,6 +137,7 @@
   document.addEventListener("keydown", (event) => {
     const jump = document.getElementById("jump");
     if (event.key === "Escape") for (const menu of document.querySelectorAll(".menu[open]")) menu.open = false;
+    if (event.key === "Escape") document.getElementById("close")?.click();
     if (event.key === "/" && jump && !event.target.matches("input, textarea, select")) {
       event.preventDefault();
       jump.focus();

@@ -19,6 +19,7 @@ from loom_event_store.console.actions.questions import Choice, Dialog, Question,
 from loom_event_store.console.actions.reports import Report, format_count, show_report
 from loom_event_store.console.approvals import (
     ANSWERS,
+    accepts_yes_or_no,
     identify_question,
     is_yes_or_no,
     may_decide,
@@ -77,7 +78,9 @@ def _format_command(form: Form, approval: Approval, decision: str) -> str:
 def _list_answers(form: Form, approval: Approval) -> list[str]:
     """Return the decisions that get a button: the one in the address, or else both."""
     chosen = form.query.get(DECISION, "")
-    return [] if not is_yes_or_no(approval) else [chosen] if chosen in ANSWERS else [*ANSWERS]
+    if chosen in ANSWERS and accepts_yes_or_no(approval):
+        return [chosen]
+    return [*ANSWERS] if is_yes_or_no(approval) else []
 
 
 def _make_decision(schema: RawJson) -> Field:

@@ -1,1 +1,1 @@
-"""The pages of one execution: its overview, its steps and its event log."""
+"""The pages of one execution: its overview, its conversation, its steps and its event log."""

@@ -3,21 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from urllib.parse import urlencode
 
 from htpy import Element, Node, a, div, li, line, ol, p, rect, span, svg, text, title
 
+from loom.client.conversations import DEPTH_MAX
 from loom.ids import Instant
-from loom.kernel.explain.timeline.layout import OTHERS, RowGroup, name_group
+from loom.kernel.explain.timeline.layout import OTHERS, RowGroup, arrange, name_group
 from loom.kernel.explain.timeline.rows import OPEN, TROUBLED, Row, format_lasted, format_remarks, format_task
+from loom.kernel.model.heads import Head
 from loom.kernel.text.times import show_duration, show_instant
 from loom_event_store.console.execution.axis import LABEL_WIDTH, Axis
+from loom_event_store.console.execution.choices import Choices, Path, format_path
 from loom_event_store.console.folded_logs import Reading
 from loom_event_store.console.links import EXECUTIONS, address_of
 from loom_servicekit.pages.icons import show_icon
 
 BAR_MIN = 0.5  # percent of the axis, so that the shortest step is visible
 TRACK_PX = 26
+LEVELS_INDENTED = 4
 TONES = {
     "running": "going",
     "waiting": "waiting",
@@ -31,21 +36,65 @@ _WORK = ("step", "child", "send")
 _SPANS = {"failed": "bar tone-bad", "pause": "thread tone-stopped", "turn": "thread tone-waiting"}
 
 
-def show_timeline(lines: Iterable[Row | RowGroup], reading: Reading, scope: Sequence[Row] | None = None) -> Element:
-    """Return the lines below an axis. That spans the whole execution, or only the rows in `scope`."""
-    if scope:
-        axis = Axis(scope, scope[0].began_at, max(row.ended_at or reading.until for row in scope))
-    else:
-        axis = Axis(reading.rows, reading.head.created_at, reading.until)
-    items, task = [], ""
+def show_timeline(lines: Iterable[Row | RowGroup], reading: Reading, choices: Choices) -> Element:
+    """Return the lines below an axis that spans the execution, and the children that are open inside it."""
+    readings = [reading, *filter(None, map(choices.readings.get, choices.opened))]
+    rows, until = [row for each in readings for row in each.rows], max(each.until for each in readings)
+    axis = Axis(rows, reading.head.created_at, until)
+    return div(".timeline")[_scale(axis), ol[list(_list_items(lines, _Level(axis, reading, choices)))]]
+
+
+def show_alone(row: Row, reading: Reading) -> Element:
+    """Return one row below an axis of its own."""
+    axis = Axis([row], row.began_at, row.ended_at or reading.until)
+    return div(".timeline")[_scale(axis), ol[_row(row, _Level(axis, reading), "")]]
+
+
+@dataclass(frozen=True, slots=True)
+class _Level:
+    """The execution whose rows are drawn: that of the page, or the child at `path`."""
+
+    axis: Axis
+    reading: Reading
+    choices: Choices | None = None
+    path: Path = ()
+
+    def name_classes(self, tone: str, place: str) -> list[str]:
+        return [f"tone-{tone}", place, f"inner level-{min(len(self.path), LEVELS_INDENTED)}" if self.path else ""]
+
+
+def _list_items(lines: Iterable[Row | RowGroup], level: _Level) -> Iterator[Element]:
+    task = ""
     for each in lines:
         if isinstance(each, RowGroup):
-            items += [_group(each, axis, reading), *(_row(row, axis, reading, "member") for row in each.notable)]
+            yield _group(each, level)
+            rows, place, task = _list_members(each, level), "member", ""
         else:
             place = "" if each.branch == "0" else "in-task" if each.branch == task else "in-task first"
-            items.append(_row(each, axis, reading, place))
-        task = each.branch if isinstance(each, Row) else ""
-    return div(".timeline")[_scale(axis), ol[items]]
+            rows, task = [each], each.branch
+        for row in rows:
+            yield _row(row, level, place)
+            yield from _list_inner(row, level)
+
+
+def _list_members(group: RowGroup, level: _Level) -> list[Row]:
+    """A row that the reader has opened stays in sight when it completes."""
+    paths = (*level.choices.opened, level.choices.step) if level.choices else ()
+    seqs, notable = {path[-1] for path in paths if path and path[:-1] == level.path}, group.notable
+    return notable + [row for row in group.rows if row.seq in seqs and row not in notable]
+
+
+def _list_inner(row: Row, level: _Level) -> Iterator[Element]:
+    path = (*level.path, row.seq)
+    if level.choices is None or not row.child or path not in level.choices.opened:
+        return
+    child = level.choices.readings.get(path)
+    inner = replace(level, reading=child or level.reading, path=path)
+    if child and child.rows:
+        yield from _list_items(arrange(child.rows), inner)
+    else:
+        note = "No step yet" if child else "The child was deleted"
+        yield li(class_=inner.name_classes("stopped", ""))[div(".name.quiet")[note]]
 
 
 def _scale(axis: Axis) -> Element:
@@ -62,16 +111,16 @@ def _scale(axis: Axis) -> Element:
     ]
 
 
-def _row(row: Row, axis: Axis, reading: Reading, place: str) -> Element:
+def _row(row: Row, level: _Level, place: str) -> Element:
+    axis, reading, path = level.axis, level.reading, (*level.path, row.seq)
     tone, remarks = choose_tone(row), format_remarks(row, reading.story.why.now)
     is_error = row.state in (*TROUBLED, "retrying") and row.text
     name = [row.name, row.label and [" ", span(".label")[row.label]]]
-    address = address_of_row(row, reading)
-    return li(class_=f"tone-{tone} {place}".strip(), id=f"row-{row.seq}" if row.seq else None)[
+    return li(class_=level.name_classes(tone, place), id=f"row-{format_path(path)}" if row.seq else None)[
         div(".name")[
             show_icon("waiting" if row.kind not in (*_WORK, "event") and tone == "stopped" else tone),
-            row.kind not in ("step", "event", "worker", "block") and span(".tag")[row.kind],
-            a(href=address, title=row.title)[name] if address else span(".title")[name],
+            _tag(row, path, level.choices),
+            _link(row, path, level)[name],
             span(".unseen")[f" {row.state} "],
             span(".remark")[remarks] if remarks else not is_error and span(".result")[row.text],
             place != "in-task" and row.branch != "0" and span(".task")[format_task(row.branch)],
@@ -82,17 +131,41 @@ def _row(row: Row, axis: Axis, reading: Reading, place: str) -> Element:
     ]
 
 
+def _tag(row: Row, path: Path, choices: Choices | None) -> Node:
+    """Return the kind of the row. That of a child opens and closes its steps."""
+    if choices is None or not row.child or not row.seq or len(path) > DEPTH_MAX:
+        return (row.part or row.kind not in ("step", "event", "worker", "block")) and span(".tag")[row.part or row.kind]
+    address = choices.toggle(path)
+    return a(
+        ".tag.toggle",
+        id=f"toggle-{format_path(path)}",
+        href=address,
+        data_view=address,
+        aria_expanded="true" if path in choices.opened else "false",
+        aria_label=f"Steps of the child {row.title}",
+    )["child"]
+
+
+def _link(row: Row, path: Path, level: _Level) -> Element:
+    """A child's name leads to its page. So does that of a wait, which shares its first event with the whole park."""
+    if (address := address_of_row(row, level.reading.head)) is None:
+        return span(".title")
+    if level.choices is None or row.kind in ("child", "timer", "message", "block"):
+        return a(href=address, title=row.title)
+    return level.choices.link_to_panel(path, address, title=row.title)
+
+
 def choose_tone(row: Row) -> str:
     """Return the tone of a row. Waits and events that are over are grey, so that work stands out."""
     is_plain = row.state == "completed" and row.kind not in _WORK and row.name != "completed"
     return "stopped" if is_plain else TONES.get(row.state, "stopped")
 
 
-def address_of_row(row: Row, reading: Reading) -> str | None:
+def address_of_row(row: Row, head: Head) -> str | None:
     """Return the address of the child, or of the row's own page. None if the log has no event of it."""
     if row.child:
-        return f"{EXECUTIONS}/{reading.head.namespace}/{row.child}"
-    return f"{address_of(reading.head)}/steps/{row.seq}" if row.seq else None
+        return f"{EXECUTIONS}/{head.namespace}/{row.child}"
+    return f"{address_of(head)}/steps/{row.seq}" if row.seq else None
 
 
 def _draw(row: Row, axis: Axis) -> Iterator[Element]:
@@ -111,11 +184,11 @@ def _draw(row: Row, axis: Axis) -> Iterator[Element]:
         yield _rect("wait" if is_wait else "bar child" if row.kind == "child" else "bar", left, end)
 
 
-def _group(group: RowGroup, axis: Axis, reading: Reading) -> Element:
-    first = group.rows[0]
+def _group(group: RowGroup, level: _Level) -> Element:
+    axis, reading, first = level.axis, level.reading, group.rows[0]
     query = {} if group.kind == OTHERS else {"type": group.kind, "group": name_group(first)}
     tone = choose_tone(first) if first.state in TROUBLED | OPEN or group.kind != OTHERS else "stopped"
-    return li(class_=f"tone-{tone} group")[
+    return li(class_=level.name_classes(tone, "group"))[
         div(".name")[
             show_icon(tone),
             group.kind not in ("step", OTHERS) and span(".tag")[group.kind],

@@ -12,7 +12,7 @@ from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import show_header, show_status, show_tabs
 
-OVERVIEW, STEPS, LOG = "Timeline", "All steps", "Event log"
+CONVERSATION, OVERVIEW, STEPS, LOG = "Conversation", "Timeline", "All steps", "Event log"
 
 
 def make_page(head: Head, title: str, *content: Node, badge: Node = None, under: str | None = None) -> Page:
@@ -22,9 +22,13 @@ def make_page(head: Head, title: str, *content: Node, badge: Node = None, under:
     return Page(title=f"{title} · {head.execution_id}", main=main, here=EXECUTIONS)
 
 
-def make_view(head: Head, view: str, *content: Node) -> Page:
-    """Return one of the views between which the tabs switch."""
-    card = section(".card", id="view")[header[show_views(head, view)], content]
+def show_view(visit: Visit, head: Head, view: str, *content: Node) -> Element:
+    """Return the card of one of the views between which the tabs switch."""
+    return section(".card", id="view")[header[show_views(head, view, has_agents=visit.logs.has_agents(head))], content]
+
+
+def make_view(head: Head, view: str, card: Node) -> Page:
+    """Return the page with such a card."""
     return Page(title=f"{view} · {head.execution_id}", main=(show_title(head), card), here=EXECUTIONS)
 
 
@@ -40,9 +44,13 @@ def _list_trail(head: Head) -> list[Element]:
     ]
 
 
-def show_views(head: Head, current: str) -> Element:
+def show_views(head: Head, current: str, *, has_agents: bool) -> Element:
     """Return the tabs."""
-    return show_tabs("Views of the execution", _list_views(head), current)
+    views = _list_views(head)
+    if has_agents:
+        address = views.pop(OVERVIEW)
+        views = {name: f"{address}?view={name.lower()}" for name in (CONVERSATION, OVERVIEW)} | views
+    return show_tabs("Views of the execution", views, current)
 
 
 def _list_views(head: Head) -> dict[str, str]:

@@ -14,7 +14,7 @@ from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.text.events import format_event, shorten
 from loom.kernel.text.times import show_instant
-from loom_event_store.console.execution.frame import LOG, make_page, make_view, read_head, read_number
+from loom_event_store.console.execution.frame import LOG, make_page, make_view, read_head, read_number, show_view
 from loom_event_store.console.execution.relatives import link_to_trace
 from loom_event_store.console.execution.values import show_content
 from loom_event_store.console.folded_logs import read_event, read_pages, read_trace
@@ -51,7 +51,7 @@ async def make_log_page(visit: Visit) -> Page:
         show_pager(links, note),
         show_lines("log", curl(visit.server, head, "/events")),
     )
-    return make_view(head, LOG, *content)
+    return make_view(head, LOG, show_view(visit, head, LOG, *content))
 
 
 async def _search(visit: Visit, head: Head, first: int, filters: dict[str, str]) -> tuple[list[tuple[Event, str]], int]:

@@ -18,8 +18,11 @@ from loom.kernel.text.events import shorten
 from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.execution.bars import show_timeline
-from loom_event_store.console.execution.frame import OVERVIEW, show_title, show_views
+from loom_event_store.console.execution.choices import Choices, read_choices
+from loom_event_store.console.execution.conversations import read_conversation
+from loom_event_store.console.execution.frame import CONVERSATION, OVERVIEW, show_title, show_views
 from loom_event_store.console.execution.log import show_events
+from loom_event_store.console.execution.panel import add_panel
 from loom_event_store.console.execution.relatives import read_relatives
 from loom_event_store.console.execution.values import show_failure, show_value
 from loom_event_store.console.folded_logs import VALUE_CHARS, Reading
@@ -57,11 +60,12 @@ async def make_overview(visit: Visit) -> Page:
     reading = await visit.logs.read(visit.store, visit.namespace, visit.execution_id)
     head, why, buttons = reading.head, reading.story.why, Buttons(visit.request)
     facts = _list_facts(head, reading.story.own_meta, why.now) | await read_relatives(visit, reading)
+    work = await _read_work(visit, reading)
     main = (
         show_title(head, buttons.for_execution(head, why.reasons)),
         _headline(why, reading.story.own_meta, facts, buttons, visit.server),
         bool(reading.log.latest)
-        and [_timeline(reading), _values(reading), _chain(why), _owners(reading, visit.server), _latest(reading)],
+        and [work, _values(reading), _chain(why), _owners(reading, visit.server), _latest(reading)],
     )
     return Page(title=head.execution_id, main=main, here=EXECUTIONS, live=True)
 
@@ -130,7 +134,18 @@ def _cause(cause: c.Cause) -> Element:
     ]
 
 
-def _timeline(reading: Reading) -> Element:
+async def _read_work(visit: Visit, reading: Reading) -> Element:
+    """Return the view that the reader has chosen, by default the conversation of an agent and else the timeline."""
+    choices = await read_choices(visit, reading)
+    default = CONVERSATION if reading.log.conversation.has_turns else OVERVIEW
+    if visit.query.get("view", default).title() == CONVERSATION:
+        return await add_panel(await read_conversation(visit, reading, choices), visit, choices)
+    return await add_panel(_timeline(reading, choices), visit, choices)
+
+
+def _timeline(reading: Reading, choices: Choices) -> Element:
+    has_agents = any(each.log.conversation.entries for each in choices.readings.values() if each)
+    lines = arrange(reading.rows)
     work = {
         name: format_counts(rows)
         for kind, name in (("step", "Steps"), ("child", "Children"))
@@ -139,10 +154,10 @@ def _timeline(reading: Reading) -> Element:
     return section(".card", id="timeline")[
         header[
             h2(".unseen")[OVERVIEW],
-            show_views(reading.head, OVERVIEW),
+            show_views(reading.head, OVERVIEW, has_agents=has_agents),
             span(".quiet")[" · ".join(f"{name}: {counts}" for name, counts in work.items())],
         ],
-        show_timeline(arrange(reading.rows), reading) if reading.rows else show_empty("No step yet", icon="waiting"),
+        show_timeline(lines, reading, choices) if lines else show_empty("No step yet", icon="waiting"),
     ]
 
 

@@ -8,15 +8,14 @@ from urllib.parse import urlencode
 from htpy import Element, a, button, form, input, label
 
 from loom.errors import NotFound
-from loom.ids import Instant
 from loom.kernel.explain.timeline.fold import ATTEMPTS_KEPT
 from loom.kernel.explain.timeline.layout import format_counts, name_group, put_failures_first, sort_by_task
-from loom.kernel.explain.timeline.rows import Kind, Row, State, format_lasted, format_remarks, format_task
-from loom.kernel.text.times import show_instant
-from loom_event_store.console.execution.bars import choose_tone, show_timeline
-from loom_event_store.console.execution.frame import STEPS, make_page, make_view, read_number
+from loom.kernel.explain.timeline.rows import Kind, Row, State, format_task
+from loom_event_store.console.execution.bars import choose_tone, show_alone, show_timeline
+from loom_event_store.console.execution.choices import read_choices
+from loom_event_store.console.execution.frame import STEPS, make_page, make_view, read_number, show_view
 from loom_event_store.console.execution.log import show_choice, show_event
-from loom_event_store.console.folded_logs import read_event
+from loom_event_store.console.execution.panel import add_panel, list_facts, read_events
 from loom_event_store.console.links import address_of
 from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.frame import Page
@@ -39,12 +38,14 @@ async def make_steps_page(visit: Visit) -> Page:
         for text, other in others.items()
         if other != page and 1 <= other <= pages
     }
+    shown, choices = rows[(page - 1) * ROWS_MAX : page * ROWS_MAX], await read_choices(visit, reading)
     content = (
         _form(address, filters),
-        show_timeline(rows[(page - 1) * ROWS_MAX : page * ROWS_MAX], reading) if rows else show_empty("No row matches"),
+        show_timeline(shown, reading, choices) if rows else show_empty("No row matches"),
         bool(rows) and show_pager(links, f"{format_counts(rows)}. Failures come first. Page {page:,} of {pages:,}."),
     )
-    return make_view(reading.head, STEPS, *content)
+    card = show_view(visit, reading.head, STEPS, *content)
+    return make_view(reading.head, STEPS, await add_panel(card, visit, choices))
 
 
 def _matches(row: Row, filters: dict[str, str]) -> bool:
@@ -73,23 +74,14 @@ async def make_step_page(visit: Visit) -> Page:
     row = next((row for row in reading.rows if row.seq == seq), None)
     if row is None:
         raise NotFound(f"no step of {head.execution_id} begins there: open it from the timeline")
-    events = [event for seq in row.seqs if (event := await read_event(visit.store, head, seq))]
-    facts = {
-        "Type": row.kind,
-        "Task": format_task(row.branch) or None,
-        "Began": show_instant(Instant(row.began_at)),
-        "Lasted": format_lasted(row, reading.until) or None,
-        "Remarks": format_remarks(row, reading.story.why.now) or None,
-    }
+    events, facts = await read_events(visit, row, head), list_facts(row, reading)
     earlier = a(href=f"{address_of(head)}/log?kind=STEP_RETRIED&from={row.seq}")[
         "Earlier attempts are in the event log"
     ]
     return make_page(
         head,
         row.title,
-        show_card(
-            None, show_facts(facts), show_timeline([row], reading, [row]), row.failures > ATTEMPTS_KEPT and earlier
-        ),
+        show_card(None, show_facts(facts), show_alone(row, reading), row.failures > ATTEMPTS_KEPT and earlier),
         [show_event(event, head, visit.trace_url) for event in reversed(events)],
         badge=show_status(row.state, choose_tone(row)),
         under=STEPS,

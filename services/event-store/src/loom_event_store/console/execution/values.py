@@ -11,12 +11,15 @@ from htpy import Element, Node, a, details, div, p, pre, span, strong, summary
 
 from loom.client.values import CODED
 from loom.kernel import calls as c
+from loom.kernel.explain.conversations.entries import Content
+from loom.kernel.explain.timeline.fold import TEXT_MAX
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
-from loom.kernel.model.large_values import REFERENCE
+from loom.kernel.model.large_values import REFERENCE, read_reference
 from loom.kernel.model.objects import ObjectName, Pointer, read_pointer
 from loom.kernel.model.raw_json import RawJson, split_members
+from loom.kernel.text.events import shorten
 from loom_event_store.console.execution.frame import make_page, read_head, read_number
 from loom_event_store.console.links import address_of
 from loom_event_store.console.visit import Visit
@@ -28,13 +31,14 @@ COLOURED_CHARS = 50_000
 PART_BYTES = 1 << 20  # of a large value on one page
 DEPTH_MAX = 16  # deeper levels aren't indented further
 
+_CODED_TAG = span(".tag", title="Only your workers and clients have the codec")["coded"]
 _TOKEN = re.compile(
     rf'(?P<coded>\{{"{re.escape(CODED)}":"[A-Za-z0-9+/=]*(?:"\}}|$))|(?P<large>{REFERENCE.pattern})'
     r'|(?P<text>"(?:[^"\\]|\\.?)*+"?)(?P<key>\s*:)?|(?P<empty>\{\s*\}|\[\s*\])|(?P<mark>[\[\]{},])|[^\s"\[\]{},]+',
     re.DOTALL,
 )
 _OF_LOOM = re.compile(r'^  File "[^"\n]*[/\\]loom[/\\](?:worker[/\\]|hooks\.py)[^"\n]*".*\n(?:    .*\n)*', re.MULTILINE)
-_PLACES: dict[str, str] = {
+PLACES: dict[str, str] = {
     K.EXECUTION_STARTED: "input",
     K.EXECUTION_DEBOUNCED: "input",
     K.STEP_COMPLETED: "result",
@@ -51,7 +55,7 @@ _PLACES: dict[str, str] = {
 
 def show_content(event: Event, head: Head) -> Node:
     """Return the value or failure in an event, with the whole payload folded below it."""
-    place = _PLACES.get(event.kind)
+    place = PLACES.get(event.kind)
     value = event.payload if event.kind == K.EXECUTION_FAILED else place and split_members(event.payload).get(place)
     if not value:
         return show_value(event.payload, head)
@@ -83,6 +87,30 @@ def show_value(text: str, head: Head, chars_max: int | None = None) -> Element:
     return _block([parts, is_cut and " …"])
 
 
+def show_text(content: Content | None, head: Head) -> Node:
+    """Return a prompt, an answer, or the arguments or result of a tool. Markdown and HTML in it stay text."""
+    if content is None:
+        return None
+    if content.form == "json":
+        return show_value(content.text, head, len(content.text) - 1 if content.is_cut else None)
+    return div(".prose", dir="auto")[_CODED_TAG if content.form == "coded" else content.text, content.is_cut and " …"]
+
+
+def outline_value(content: Content) -> Element:
+    """Return the beginning of a text or value on one line. An object reads `order: 17, city: "Rome"`."""
+    text = shorten(content.text, TEXT_MAX)
+    if content.form != "json":
+        return span(".outline")[text]
+    if read_reference(RawJson(text)):
+        return span(".outline")["a large value"]
+    if text.startswith('{"'):
+        text = text[1:].removesuffix("}")
+    tokens = ((token["key"] and token["text"], token[0]) for token in _TOKEN.finditer(text))
+    return span(".outline")[
+        [span(".quiet")[key[1:-1], ": "] if key else ", " if word == "," else word for key, word in tokens]
+    ]
+
+
 def _block(content: Node) -> Element:
     return pre(".value", tabindex="0")[content]
 
@@ -91,7 +119,7 @@ def _lay_out(text: str, head: Head, *, is_coloured: bool) -> Iterator[Node]:
     depth, is_short = 0, len(text) <= LINE_CHARS
     for token in _TOKEN.finditer(text):
         if token["coded"]:
-            yield span(".tag", title="Only your workers and clients have the codec")["coded"]
+            yield _CODED_TAG
         elif token["large"]:
             reference = REFERENCE.fullmatch(token[0])
             assert reference is not None

@@ -4,4 +4,5 @@
 `origins.py` finds the error and the line of the user's code behind a failure.
 
 **An operator opens an execution.** `timeline/` folds its log into rows, for the console and for `loom show`.
+`conversations/` does the same for what its agents have said and done.
 """

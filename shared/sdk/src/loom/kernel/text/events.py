@@ -20,6 +20,8 @@ from loom.kernel.store import blocked_steps, map_progress
 from loom.kernel.store.rates import WAIT_PREFIX, rate_of
 from loom.kernel.text.times import show_duration, show_instant
 
+LINE_CHARS = 200
+
 _CODED = re.compile(r'\{"loom\.coded":"[A-Za-z0-9+/=]*"\}')
 _DELAYED = K.EXECUTION_STEP_DELAYED
 
@@ -301,6 +303,12 @@ def _format_policy(group: p.Group) -> str:
             return f"any of {count} children"
         case needed:
             return f"{needed} of {count} children"
+
+
+def make_line(text: str) -> str:
+    """Return the text as one short line of printable characters."""
+    line = shorten(" ".join(text[: 10 * LINE_CHARS].split()), LINE_CHARS)
+    return "".join(char if char.isprintable() else "?" for char in line)
 
 
 def shorten(text: str, length: int) -> str:

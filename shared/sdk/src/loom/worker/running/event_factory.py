@@ -14,11 +14,12 @@ from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import blocked_steps, map_progress, shelves
+from loom.kernel.text.events import make_line
 from loom.worker.driving import defaults, receipts
 from loom.worker.driving.budgets import NoRoom
 from loom.worker.effects.bugs import is_bug
 from loom.worker.effects.commands import FIRST_BRANCH, BeginChild, ChildRequest, Command, Emit, RunStep
-from loom.worker.labels import make_label, make_line
+from loom.worker.labels import make_label
 
 
 def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:

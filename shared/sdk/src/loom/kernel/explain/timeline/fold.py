@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from loom.ids import Token
+from loom.kernel.explain.timeline.conversations import name_part, outline_answer
 from loom.kernel.explain.timeline.rows import Kind, Row, Span, State
 from loom.kernel.model import parks as p
 from loom.kernel.model.approvals import DECISION
@@ -87,7 +88,7 @@ class Timeline:
         elif type not in _UNSEEN:
             label = form.get("label")
             row = _make_step(event, form, label=_cut(label) if isinstance(label, str) else "")
-            self._begin(("step", command), row)
+            self._begin(("step", command), name_part(row, form))
             self._tokens["step", command] = event.fence
 
     def _retry_step(self, event: Event, form: Form) -> None:
@@ -121,6 +122,7 @@ class Timeline:
             return None
         else:
             state, text = "completed", "" if form.get("result") is None else format_value(form["result"])
+            text = outline_answer(form) or text
         row, at = self._end_attempt(event, form)
         note = "result replaced in a rerun" if "replaced" in form else "kept in a rerun" if "kept" in form else row.note
         self._update(("step", command), event, replace(row, state=state, ended_at=at, text=_cut(text), note=note))
@@ -382,7 +384,7 @@ def format_outcome(status: str, outcome: Any) -> str:
 def _make_step(event: Event, form: Form, label: str = "") -> Row:
     command, kind = form["command"], _KINDS.get(form.get("type", ""), "step")
     name = name_in(command).removeprefix("send ") if kind == "send" else name_in(command)
-    return _make_row(event, kind, name, command, label=label, state="running")
+    return replace(_make_row(event, kind, name, command, label=label, state="running"), command=command)
 
 
 def _make_row(event: Event, kind: Kind, name: str, command: str = "", state: State = "completed", **more: Any) -> Row:

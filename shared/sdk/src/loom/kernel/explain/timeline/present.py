@@ -9,7 +9,7 @@ from loom.ids import WorkflowKey
 from loom.kernel.calls import TokenRecord
 from loom.kernel.explain.timeline.fold import Timeline, format_outcome, make_child, read_state
 from loom.kernel.explain.timeline.rows import NOTICED_MS, Row, State
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 
 
@@ -32,6 +32,12 @@ def list_rows(
 def apply_children(rows: Iterable[Row], heads: Mapping[str, Head]) -> list[Row]:
     """Return the rows with what the heads of children add. A log only has the time at which an outcome arrived."""
     return [_apply_child(row, heads[row.child]) if row.child and row.child in heads else row for row in rows]
+
+
+def is_child_of(head: Head, row: Row) -> bool:
+    """Return whether the head still has the log of the row's child. Another execution may have an attached one's id."""
+    is_reused = "~c" not in head.execution_id and head.link == 1 and head.created_at > row.began_at
+    return head.status is not Status.DELETED and not is_reused
 
 
 def _apply_child(row: Row, child: Head) -> Row:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Literal
 
@@ -47,6 +48,8 @@ class Row:
     text: str = ""  # the beginning of its result or error
     note: str = ""
     child: str | None = None  # its id, also for a routed step
+    command: str = ""  # the id of a step
+    part: str = ""  # `model` or `tool`, for such a step of an agent
 
     @property
     def seq(self) -> int:
@@ -59,6 +62,11 @@ class Row:
     @property
     def attempt_began_at(self) -> int:
         return self.spans[-1].ended_at if self.spans else self.began_at
+
+
+def index_rows(rows: Iterable[Row]) -> dict[int, Row]:
+    """Return the rows that have events, by the sequence of their first one."""
+    return {row.seq: row for row in rows if row.seq}
 
 
 def format_task(branch: str) -> str:
