@@ -53,6 +53,9 @@ GO_PROGRAMS = $(BIN)/python -m tests.fixtures.go_programs
 JAEGER = @$(call install,$(GO_PROGRAMS) missing jaeger); $(GO_PROGRAMS) build jaeger
 HELM = @$(call install,$(GO_PROGRAMS) missing helm); $(GO_PROGRAMS) build helm
 
+# The frameworks of agents and the clients of providers are large, so only their targets install them.
+FRAMEWORKS = @$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-agents.txt
+
 # Images are built with Docker or Podman if one is installed, otherwise with Buildah.
 IMAGES = $(BIN)/python -m tools.images
 
@@ -66,7 +69,7 @@ pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
 LONG := test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions chart agents laws conformance \
-        access boot-storm failover frozen limits asks again killpoints receipts neighbours upgrade fuzz soak storm
+        access boot-storm failover frozen limits budgets asks again killpoints receipts neighbours upgrade fuzz soak storm
 
 # How long `make laws` runs the simulation.
 MINUTES       ?= 15
@@ -77,10 +80,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits asks again killpoints receipts neighbours invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits budgets asks again killpoints receipts neighbours invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-again bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+again bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm budgets conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -189,7 +192,7 @@ simulation: $(STAMP) ## Run random programs under a random operator, on virtual 
 	@$(BIN)/python -m tools.drills.simulation $(ARGS)
 
 agents: $(STAMP) ## Run agents of all frameworks in workflows, and replay them under ten hash seeds
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements-agents.txt
+	$(FRAMEWORKS)
 	$(call pytest,tests/long/test_frameworks.py) -n0 --timeout 1800
 
 up: $(STAMP) ## Start Postgres, Kafka and two replicas of each service on this machine, without Docker
@@ -290,6 +293,11 @@ bench-replicas: $(STAMP) ## Measure Loom with 1, 2 and 4 event stores, and write
 limits: $(STAMP) ## Check limits, weights and a rate while workers are killed and frozen; ARGS=0.2 is shorter
 	$(KAFKA)
 	@$(BIN)/python -u -m tools.drills.limits $(or $(ARGS),1)
+
+budgets: $(STAMP) ## Let 100 agents share a budget while workers are killed and frozen, and compare the provider's bill
+	$(KAFKA)
+	$(FRAMEWORKS)
+	@$(BIN)/python -u -m tools.drills.budgets
 
 frozen: $(STAMP) ## Freeze workers in the middle of 100 answers, and check that every reader ends with the recorded one
 	@$(BIN)/python -m tools.drills.frozen $(or $(ARGS),100)

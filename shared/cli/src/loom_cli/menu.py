@@ -7,6 +7,7 @@ from loom_cli.commands import (
     archive,
     ask,
     audit,
+    budget,
     cancel,
     conformance,
     dead_letters,
@@ -84,7 +85,7 @@ MENU: dict[str, tuple[Command, ...]] = {
         ownership.COMMAND,
         trace.COMMAND,
     ),
-    "Control what starts when": (schedule.COMMAND, queues.COMMAND, limit.COMMAND, outbox.COMMAND),
+    "Control what starts when": (schedule.COMMAND, queues.COMMAND, limit.COMMAND, budget.COMMAND, outbox.COMMAND),
     "Keep and delete executions": (
         policy.COMMAND,
         pin.COMMAND,

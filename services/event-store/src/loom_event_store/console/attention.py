@@ -11,7 +11,7 @@ from loom.ids import ExecutionRef, Instant
 from loom.kernel import calls as c
 from loom.kernel.failures.queries import make_need
 from loom.kernel.failures.text import format_count
-from loom_event_store.console.buttons import ANSWER, RERUN, RESUME, Buttons
+from loom_event_store.console.buttons import ANSWER, RERUN, RESUME, SET_BUDGET, Buttons
 from loom_event_store.console.links import (
     APPROVALS,
     SCHEDULES,
@@ -120,6 +120,8 @@ def _show_buttons(visit: Visit, need: c.Need) -> Node:
             return buttons.link(verb, need.namespace, id=need.oldest[0].execution_id)
         group = urlencode({"cause": need.failure.cause, "status": need.failure.status})
         return buttons.link(verb, need.namespace, f"{verb.label} all", group=group)
+    if need.code == "budget":
+        return buttons.link(SET_BUDGET, need.namespace, id=need.oldest[0].execution_id, key=need.key)
     if need.code == "approval" and need.count == 1:
         return buttons.to_decide(need.namespace, need.oldest[0].execution_id, need.key or "")
     return a(".button", href=_locate(need))["Review"] if need.code == "approval" else None

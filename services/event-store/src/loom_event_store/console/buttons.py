@@ -50,6 +50,7 @@ CHOOSE = replace(RERUN, label="Choose a rerun", look="")
 ANSWER = replace(RESUME, label="Keep or repeat")
 CANCEL = Verb("cancel", "Cancel", c.Cancel)
 TERMINATE = Verb("terminate", "Terminate", c.Terminate, "danger")
+SET_BUDGET = Verb("set-budget", "Raise the budget", c.SetBudget)
 PAUSE_QUEUE = Verb("pause-queue", "Pause", c.PauseQueue)
 RESUME_QUEUE = Verb("resume-queue", "Resume", c.ResumeQueue, "primary")
 PAUSE_SCHEDULE = Verb("pause-schedule", "Pause", c.PauseSchedule)
@@ -99,10 +100,12 @@ class Buttons:
         return a(class_=["button", verb.look], href=verb.address_in(namespace, **query))[label or verb.label]
 
     def _list_answers(self, head: Head, reasons: Sequence[c.Reason]) -> Iterator[Element | None]:
-        for reason in [each for each in reasons if each.code in ("approval", "message")][:REASONS_MAX]:
+        for reason in [each for each in reasons if each.code in ("approval", "budget", "message")][:REASONS_MAX]:
             place = {"id": head.execution_id, "key": reason.key}
             if reason.code == "approval":
                 yield self.link(DECIDE, head.namespace, f"Decide {reason.key}", **place)
+            elif reason.code == "budget":
+                yield self.link(SET_BUDGET, head.namespace, **place)
             else:
                 yield self.link(SEND, head.namespace, f"Send {reason.message}", **place, name=reason.message)
 

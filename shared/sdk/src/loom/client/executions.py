@@ -13,6 +13,7 @@ from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 from loom.buckets.opening import Place, open_large_values
 from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals, pack_decision
 from loom.client.audit import audit_one, audit_pages, repair_one
+from loom.client.budgets import BudgetMethods
 from loom.client.cancels import CancelPreview, plan_cancels
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
@@ -91,7 +92,7 @@ class LogEvent:
     run: int = field(default=1, compare=False)
 
 
-class Client(ScheduleMethods, QueueMethods):
+class Client(ScheduleMethods, QueueMethods, BudgetMethods):
     """Starts and controls the executions of one namespace.
 
     ```python

@@ -5,7 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 
 from loom.kernel.calls import BudgetState
-from loom.kernel.model.budgets import write_amount
+from loom.kernel.model.budgets import make_shared_id, write_amount
 
 
 def format_budget(state: BudgetState) -> str:
@@ -13,6 +13,20 @@ def format_budget(state: BudgetState) -> str:
     if state.name is None:
         return f"the budget of {state.execution_id}"
     return f'the budget "{state.name}"' + ("" if state.key is None else f" for {state.key}")
+
+
+def format_holder(state: BudgetState) -> str:
+    """Name a budget in a table: `report-7`, or `tenant for acme`. One without a readable key has its id beside it."""
+    if state.name is None:
+        return state.execution_id or state.id
+    if state.key is None:
+        return state.name if state.id == make_shared_id(state.name, None, state.unit) else f"{state.name} ({state.id})"
+    return f"{state.name} for {state.key}"
+
+
+def format_source(state: BudgetState) -> str:
+    """Name the origin of a budget's amount."""
+    return "code" if state.override is None else f"operator (code: {state.declared})"
 
 
 def format_shortage(state: BudgetState, amount: Fraction) -> str:

@@ -59,6 +59,8 @@ class Commands:
                 return commands.format("queues", "resume", queue)
             case "running-limit" | "open-limit" if queue and reason.key:
                 return commands.format("limit", "set", queue, reason.key, **{reason.code.removesuffix("-limit"): "N"})
+            case "budget":
+                return commands.format("budget set", budget_id=reason.key, amount="N")
             case "blocked":
                 return commands.format("resume", execution.execution_id)
             case "failed" if isinstance(execution, Head) and (options := _choose_rerun(execution)):
