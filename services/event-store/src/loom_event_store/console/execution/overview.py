@@ -18,14 +18,10 @@ from loom.kernel.text.events import shorten
 from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.execution.bars import show_timeline
-<<<<<<< Updated upstream
+from loom_event_store.console.execution.budgets import read_budgets
 from loom_event_store.console.execution.choices import Choices, read_choices
 from loom_event_store.console.execution.conversations import read_conversation
 from loom_event_store.console.execution.frame import CONVERSATION, OVERVIEW, show_title, show_views
-=======
-from loom_event_store.console.execution.budgets import read_budgets
-from loom_event_store.console.execution.frame import OVERVIEW, show_title, show_views
->>>>>>> Stashed changes
 from loom_event_store.console.execution.log import show_events
 from loom_event_store.console.execution.panel import add_panel
 from loom_event_store.console.execution.relatives import read_relatives
