@@ -98,7 +98,7 @@ class ScriptedModels(ModelProvider):
 CALLS = (("check_weather", {"city": "Rome"}), ("book_train", {"city": "Rome"}))
 MODELS = LoomModelProvider(ScriptedModels())
 PROGRAMS: dict[str, Callable[[], Workflow[..., Any]]] = {
-    "PydanticAI": lambda: read_workflow("PydanticAI", '"openai:gpt-5"', make_model(*CALLS)),
+    "PydanticAI": lambda: read_workflow("PydanticAI", '"openai:gpt-5.5"', make_model(*CALLS)),
     "OpenAI": lambda: read_workflow("Record only the model", "LoomModelProvider()", MODELS, page="agents-openai"),
     "LangGraph": lambda: read_workflow("LangGraph", page="agents-langchain"),
 }

@@ -22,6 +22,7 @@ EXPORTING = ("loom", "loom.testing", "loom_conformance", "loom_conformance.soak"
 """Packages whose `__all__` is public."""
 
 NAMED = {
+    "loom.agents": ("AgentOptions", "PlainAgent", "Price", "read_text"),
     "loom.agents.openai": ("LoomModelProvider",),
     "loom.agents.pydantic_ai": ("LoomDurability", "read_text"),
     "loom.clock": ("ManualClock",),

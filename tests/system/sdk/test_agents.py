@@ -82,7 +82,7 @@ FAULTS: dict[str, tuple[Any, str, Any]] = {
     "tools-unrecorded": (adapter.Steps, "execute", _run_unrecorded),
     "random-run-id": (LoomDurability, "get_default_run_id", lambda self: str(uuid.uuid4())),
     "wall-clock": (adapter, "override_now_utc", lambda clock: nullcontext()),
-    "no-approval": (adapter, "_ask_for_approval", _approve),
+    "no-approval": (adapter, "_await_message", _approve),
 }
 
 
@@ -165,7 +165,7 @@ async def test_outside_a_workflow_an_agent_runs_as_usual():
 def test_the_program_in_the_documentation_runs():
     """docs/agents.md, with a function in place of the model."""
     model = make_model(("check_weather", {"city": "Rome"}), ("book_train", {"city": "Rome"}), ("pay", {"cents": 9}))
-    travel = read_workflow("PydanticAI", '"openai:gpt-5"', model)
+    travel = read_workflow("PydanticAI", '"openai:gpt-5.5"', model)
 
     async def scenario() -> str:
         async with Loom() as env:
@@ -215,7 +215,7 @@ def test_an_agent_can_ask_for_approvals(decision, answer):
 
 def test_only_a_clear_answer_denies_a_call_and_late_readers_get_the_text():
     """A text such as `yes` must not count as a reason for denial. The answer is readable after the run."""
-    travel = read_workflow("PydanticAI", '"openai:gpt-5"', make_model(("book_train", {"city": "Rome"})))
+    travel = read_workflow("PydanticAI", '"openai:gpt-5.5"', make_model(("book_train", {"city": "Rome"})))
 
     async def scenario() -> list[str]:
         async with Loom() as env:
@@ -259,7 +259,7 @@ def test_an_agent_that_the_last_release_began_finishes_as_it_did_there(features)
 def test_a_tool_of_the_documentation_changes_deps():
     """docs/agents.md: the stops survive a crash after each step."""
     model = make_model(("add_stop", {"city": "Rome"}), ("add_stop", {"city": "Oslo"}))
-    plan = read_workflow("PydanticAI", '"openai:gpt-5"', model, name="plan")
+    plan = read_workflow("PydanticAI", '"openai:gpt-5.5"', model, name="plan")
 
     assert run_in_loom(lambda: plan.function(current_context(), "a tour"), crashes=True) == [["Rome", "Oslo"]]
 

@@ -162,6 +162,7 @@ def test_web_example_answers_within_its_timeout():
 
 PUBLIC = {
     "loom",
+    "loom.agents",
     "loom.agents.pydantic_ai",
     "loom.errors",
     "loom.flow",
@@ -298,6 +299,9 @@ async def test_billing_example_bills_every_month_with_two_calls_for_each_tenant(
 def test_every_example_is_tested_and_listed_in_the_readme():
     """Each example is one file."""
     files = {path.stem for path in EXAMPLES.glob("*.py")}
+    with_clients = (ROOT / "tests/long/agents/test_manual.py").read_text()
 
     assert files == {name for name in files if f"[{name}.py]" in (EXAMPLES / "README.md").read_text()}
-    assert files == {name for name in files if f'("{name}"' in Path(__file__).read_text()}
+    assert files == {
+        name for name in files if f'("{name}"' in Path(__file__).read_text() or f"examples/{name}.py" in with_clients
+    }

@@ -178,9 +178,9 @@ def test_virtual_time_begins_when_the_page_on_testing_says():
 def test_the_agent_in_the_readme_runs() -> None:
     """A function takes the place of its model."""
     (agent,) = list_blocks("README.md", "Run your agent in Loom")
-    assert '"openai:gpt-5"' in agent
+    assert '"openai:gpt-5.5"' in agent
     names: dict[str, Any] = {"model": TestModel(custom_output_text="Brighton")}
-    exec(agent.replace('"openai:gpt-5"', "model"), names)
+    exec(agent.replace('"openai:gpt-5.5"', "model"), names)
 
     async def scenario() -> Any:
         async with Loom() as env:

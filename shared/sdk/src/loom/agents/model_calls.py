@@ -3,20 +3,22 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
+from decimal import Decimal
 from functools import cache
 from typing import Any
 
 from opentelemetry.trace import Span
 
 from loom import tracing
+from loom.agents.budgets import bound_amounts, check_reserved, count_amounts, list_units
 from loom.agents.options import Options
 from loom.agents.prices import locate_tariff
-from loom.agents.provider_errors import advise_retry
+from loom.agents.provider_errors import advise_retry, is_free
 from loom.agents.requests import Reply, Request
 from loom.errors import NotReplaySafe
-from loom.kernel.model.conversations import Usage, list_new
+from loom.kernel.model.conversations import Message, Usage, list_new
 from loom.worker.context import current_context
 from loom.worker.conversations import as_model_call, note_answer, note_usage
 from loom.worker.effects.bugs import outline_error
@@ -63,7 +65,9 @@ async def call_model(
     call = _ModelCall(options, agent, model, provider, cache(describe), send, read)
     if current_context() is None:
         return await (send(Attempt()) if locate_step() is None else call.run_in_other_step())
-    step: Step[[], Any, Any] = Step(call.run_as_step, name, non_retryable=(*non_retryable, NotReplaySafe))
+    step: Step[[], Any, Any] = Step(
+        call.run_as_step, name, reserve=call.bound, non_retryable=(*non_retryable, NotReplaySafe)
+    )
     prompt = (lambda: list_new(call.describe().messages)) if options.transcript else None
     return await as_model_call(step, agent=agent, model=model, run=run, prompt=prompt)()
 
@@ -78,43 +82,59 @@ class _ModelCall:
     send: Callable[[Attempt], Awaitable[Any]]
     read: Callable[[Any], Reply]
 
+    def bound(self) -> dict[str, Decimal]:
+        units = list_units(self.options)
+        return bound_amounts(self.describe(), units, self.options) if units else {}
+
     async def run_as_step(self) -> Any:
-        response, reply = await self._ask(Attempt(streams=self.options.stream))
-        if reply is not None:
-            note_answer(reply.message)
-        return response
+        return await self._ask(this_step().reserved, note_answer)
 
     async def run_in_other_step(self) -> Any:
-        response, _ = await self._ask(Attempt())
-        return response
+        check_reserved(self.options)
+        return await self._ask(self.bound(), lambda _: None)
 
-    async def _ask(self, attempt: Attempt) -> tuple[Any, Reply | None]:
-        with tracing.model_call(self.agent, self.model, self.provider) as span:
-            try:
-                response = await self.send(attempt)
-            except Exception as error:
-                advise_retry(error)
-                raise
-            try:
-                self._note(reply := self.read(response), span)
-            except Exception as error:  # the response is paid for, so it must be recorded
-                logger.warning("the usage of a request to %s is unknown: %s", self.model, outline_error(error))
-                return response, None
-            return response, reply
+    async def _ask(self, bounds: Mapping[str, Decimal], show: Callable[[Message], None]) -> Any:
+        view = this_step()
+        usages: list[Usage | None] = [None]  # one request, whose usage is unknown
+        try:
+            with tracing.model_call(self.agent, self.model, self.provider) as span:
+                response = await self.send(Attempt(streams=self.options.stream, is_budgeted=bool(bounds)))
+                usages = self._note(response, span, show)
+                return response
+        except Exception as error:
+            advise_retry(error)
+            if is_free(error):
+                usages = []
+                note_usage(Usage(model=self.model, input_tokens=0, output_tokens=0, cost=0))
+            raise
+        finally:
+            view.spend(**count_amounts(usages, bounds))
 
-    def _note(self, reply: Reply, span: Span) -> None:
+    def _note(self, response: Any, span: Span, show: Callable[[Message], None]) -> list[Usage | None]:
+        """Return the usage of each request. Never raises, because the response is paid for and must be recorded."""
+        try:
+            reply = self.read(response)
+            show(reply.message)
+            usages = [self._measure(each) for each in (*reply.discarded, reply)]
+        except Exception as error:
+            logger.warning("the usage of a request to %s is unknown: %s", self.model, outline_error(error))
+            return [None]
         tracing.set_reply(span, reply.model, reply.id, reply.finish_reason)
+        for usage in filter(None, usages):
+            tracing.set_usage(span, usage)
+            note_usage(usage)
+        return usages
+
+    def _measure(self, reply: Reply) -> Usage | None:
         if not (tokens := reply.tokens).total:
-            return
-        model = reply.model or self.model
-        tariff = locate_tariff(self.options.prices or {}, (model, self.model), self.provider, reply.service_tier)
-        usage = Usage(
-            model=model,
+            return None
+        names = (reply.model or self.model, reply.asked_model or self.model)
+        tariff = locate_tariff(self.options.prices or {}, names, reply.provider or self.provider, reply.service_tier)
+        return Usage(
+            model=names[0],
             input_tokens=tokens.input_tokens,
             output_tokens=tokens.output_tokens,
             cached_tokens=tokens.cache_read_tokens,
             cost=float(tariff.charge(tokens)) if tariff else None,
             currency=tariff.currency if tariff else "USD",
         )
-        tracing.set_usage(span, usage)
-        note_usage(usage)

@@ -18,7 +18,7 @@ class AgentOptions(TypedDict, total=False):
     - `transcript`: record the prompts, too, for the console and `loom show`
     - `approvers`, `approval_timeout`: the `by` and `timeout` of a tool's approval. A timeout denies the call
     - `prices`: a `Price` for each name of a model. Other models have the prices of genai-prices
-    - `max_input_tokens`: the input that a budget reserves for a request whose size Loom can't see, as with an image
+    - `unseen_tokens`: the tokens that a budget reserves for input that Loom can't measure, such as a request's images
     """
 
     stream: bool
@@ -26,7 +26,7 @@ class AgentOptions(TypedDict, total=False):
     approvers: Sequence[str] | None
     approval_timeout: Duration | None
     prices: Mapping[str, Price] | None
-    max_input_tokens: int | None
+    unseen_tokens: int | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,11 +38,12 @@ class Options:
     approvers: Sequence[str] | None = None
     approval_timeout: Duration | None = None
     prices: Mapping[str, Price] | None = None
-    max_input_tokens: int | None = None
+    unseen_tokens: int | None = None
 
     def __post_init__(self) -> None:
-        prices, most = self.prices or {}, self.max_input_tokens
+        prices: object = self.prices or {}
+        most: object = self.unseen_tokens
         if not isinstance(prices, Mapping) or not all(isinstance(price, Price) for price in prices.values()):
             raise TypeError(f'prices must be like {{"my-model": loom.agents.Price(input=1, output=4)}}, not {prices!r}')
         if most is not None and (type(most) is not int or most < 1):
-            raise misuse(f"max_input_tokens must be a whole number of 1 or more, not {most!r}")
+            raise misuse(f"unseen_tokens must be a whole number of 1 or more, not {most!r}")

@@ -8,6 +8,8 @@ from operator import attrgetter
 from pkgutil import resolve_name
 from typing import Any
 
+from loom.agents.provider_errors import describe_break
+
 Write = Callable[[str], None]
 
 
@@ -52,7 +54,7 @@ async def _stream_message(messages: Any, request: Mapping[str, Any], write: Writ
             write(text)
         message = await stream.get_final_message()
     if message.stop_reason is None:
-        raise _describe_break()
+        raise describe_break()
     return dump(message, exclude={"content": {"__all__": {"parsed_output"}}})
 
 
@@ -67,7 +69,7 @@ async def _stream_completion(completions: Any, request: Mapping[str, Any], write
                 write(first.delta.content)
                 has_ended |= first.finish_reason is not None
     if not has_ended:
-        raise _describe_break()
+        raise describe_break()
     added = {"parsed": True, "tool_calls": {"__all__": {"index": True, "function": {"parsed_arguments"}}}}
     return dump(
         state.current_completion_snapshot, exclude_none=True, exclude={"choices": {"__all__": {"message": added}}}
@@ -84,8 +86,4 @@ async def _stream_response(responses: Any, request: Mapping[str, Any], write: Wr
                     return dump(event.response)
                 case "response.failed":
                     raise RuntimeError(f"the provider couldn't finish its response: {event.response.error}")
-    raise _describe_break()
-
-
-def _describe_break() -> ConnectionError:
-    return ConnectionError("the provider's stream ended before its response was complete")
+    raise describe_break()

@@ -28,7 +28,8 @@ class Price:
     currency: str = "USD"
 
     def __post_init__(self) -> None:
-        for amount in (self.input, self.output, self.cache_read or 0, self.cache_write or 0):
+        amounts: list[object] = [self.input, self.output, self.cache_read or 0, self.cache_write or 0]
+        for amount in amounts:
             if not isinstance(amount, int | float | Decimal) or not math.isfinite(amount) or amount < 0:
                 raise misuse(f"a price must be a number of 0 or more, not {amount!r}")
 

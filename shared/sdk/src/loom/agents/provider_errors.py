@@ -27,7 +27,17 @@ def advise_retry(error: BaseException) -> None:
 
 def is_free(error: BaseException) -> bool:
     """Return whether the provider has turned the request away. After any other error, it may bill the request."""
-    return all(failure.is_free for failure in _list_failures(error))
+    return all(is_free_status(failure.status) and not failure.is_in_stream for failure in _list_failures(error))
+
+
+def is_free_status(status: int) -> bool:
+    """Return the same for the status of a response."""
+    return (status // 100 == 4 and status not in _CUT_OFF) or status in _OVERLOADED
+
+
+def describe_break() -> ConnectionError:
+    """Return the error for a stream without its last event. Clients would return half of the answer."""
+    return ConnectionError("the provider's stream ended before its response was complete")
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,11 +49,6 @@ class _Failure:
     @property
     def is_lasting(self) -> bool:
         return self.status // 100 == 4 and self.status not in _PASSING
-
-    @property
-    def is_free(self) -> bool:
-        is_rejected = self.status // 100 == 4 and self.status not in _CUT_OFF
-        return (is_rejected or self.status in _OVERLOADED) and not self.is_in_stream
 
 
 def _list_failures(error: BaseException, causes: int = _CAUSES_MAX) -> list[_Failure]:

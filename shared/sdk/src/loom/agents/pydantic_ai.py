@@ -4,54 +4,51 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from loom.client.following import StepUpdate
+from loom.agents.options import Options
+from loom.agents.prices import Price
+from loom.agents.streams import read_text
+from loom.agents.tool_calls import Denial, ask_approval
 from loom.clock import Duration
-from loom.errors import MessageTimeout
+from loom.kernel.model.conversations import ToolCall
 from loom.worker.context import Context, current_context
+from loom.worker.conversations import under_call
+from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.step_calls.variables import workflow_only
-from loom.worker.this_step import this_step
+from loom.worker.this_step import locate_step
 
 try:
     from pydantic_ai._utils import disable_threads, override_now_utc  # made for engines like this one, but not exported
     from pydantic_ai.agent import AgentRunResult
-    from pydantic_ai.capabilities import WrapRunHandler
+    from pydantic_ai.capabilities import WrapModelRequestHandler, WrapRunHandler
     from pydantic_ai.durable_exec import (
         JSON_CODEC,
         BaseDurabilityCapability,
         DurabilityEngineSpec,
         JournalCallableOperationBackend,
-        RoleBasedOperationConfig,
         conversation_id_from_run_id,
+        replay_scope,
     )
-    from pydantic_ai.messages import (
-        ModelMessage,
-        ModelResponse,
-        PartDeltaEvent,
-        PartStartEvent,
-        TextPart,
-        TextPartDelta,
-        ToolCallPart,
-    )
-    from pydantic_ai.models import Model, ModelRequestParameters
-    from pydantic_ai.models.wrapper import WrapperModel
-    from pydantic_ai.settings import ModelSettings
+    from pydantic_ai.messages import ModelResponse, ToolCallPart
+    from pydantic_ai.models import Model, ModelRequestContext
     from pydantic_ai.tools import AgentDepsT, DeferredToolRequests, DeferredToolResults, RunContext, ToolDenied
 
-    from loom.agents.pydantic_ai_steps import Steps
+    from loom.agents.pydantic_ai_models import ReportingModel, ask_model, limit_retries
+    from loom.agents.pydantic_ai_steps import CHOSEN_MODELS, Steps
 except ImportError as error:
     raise ImportError(
         f"loom.agents.pydantic_ai needs PydanticAI ({error}): install pydantic-ai-slim 2.82 or a later 2.x"
     ) from error
 
+__all__ = ["LoomDurability", "read_text"]
+
 
 class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
     """Records what an agent does in a workflow function. Elsewhere the agent runs as usual.
 
-        agent = Agent("openai:gpt-5", name="travel", capabilities=[LoomDurability()])
+        agent = Agent("openai:gpt-5.5", name="travel", capabilities=[LoomDurability()])
 
         @loom.workflow
         async def travel(ctx: loom.Context, wish: str) -> str:
@@ -64,11 +61,11 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
     A tool that is a step can't change the data in `deps`, because a replay would lose the change. That blocks the
     execution. What it adds to `usage` is recorded.
 
-    - `stream`: report the model's text while it is written, for readers with `client.follow`
     - `models`: further models by name, which a run can choose: `agent.run(wish, model="small")`
     - `name`: the beginning of the steps' names, by default the agent's name
-    - `approvals`: ask with `ctx.approval` instead, under the tool's name. People answer with `loom decide`
-    - `approvers`, `approval_timeout`: its `by` and `timeout`; each implies `approvals`. A timeout denies the call
+    - `approvals`: ask with `ctx.approval` instead, under the tool's name. People answer with `loom decide`.
+      `approvers` and `approval_timeout` each imply it
+    - the other options are those of `AgentOptions`
 
     PydanticAI raises its UserError if the agent has no name, or if you pass further tools to a single run.
     """
@@ -92,26 +89,61 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
         approvals: bool = False,
         approvers: Sequence[str] | None = None,
         approval_timeout: Duration | None = None,
+        transcript: bool = False,
+        prices: Mapping[str, Price] | None = None,
+        unseen_tokens: int | None = None,
     ) -> None:
         super().__init__(models=models, name=name)
-        self._stream = stream
         self._uses_approvals = approvals or approvers is not None or approval_timeout is not None
-        self._approvers = approvers
-        self._approval_timeout = approval_timeout
+        self._options = Options(
+            stream=stream,
+            transcript=transcript,
+            approvers=approvers,
+            approval_timeout=approval_timeout,
+            prices=prices,
+            unseen_tokens=unseen_tokens,
+        )
 
     @property
     def in_durable_context(self) -> bool:
         """Whether a workflow function is running, and not one of its steps."""
         return current_context() is not None
 
-    def get_durable_operation_backend(self) -> JournalCallableOperationBackend[None]:
+    def get_durable_operation_backend(self) -> JournalCallableOperationBackend[Any]:
         """Return the backend that runs each request and tool call as a step."""
-        config = RoleBasedOperationConfig(model=None, event=None, capability=None, tool=None)
-        return Steps(agent_name=self.name, default_model_id=self.default_model_id, config=config)
+        return Steps(self.name, self.default_model_id, self._options)
 
     def get_wrapper_model(self, model: Model) -> Model | None:
         """Return a model that reports its text from the step that asks it, if `stream` is set."""
-        return _ReportingModel(model) if self._stream and self.in_durable_unit else None
+        return ReportingModel(model) if self._options.stream and self.in_durable_unit else None
+
+    async def wrap_model_request(
+        self, ctx: RunContext[AgentDepsT], *, request_context: ModelRequestContext, handler: WrapModelRequestHandler
+    ) -> ModelResponse:
+        """Make the request a step. If the agent runs inside a step, count the request for that one."""
+        if self.in_durable_context:
+            CHOSEN_MODELS.set([request_context.model])
+            return await super().wrap_model_request(ctx, request_context=request_context, handler=handler)
+        if locate_step() is None:
+            return await handler(request_context)
+        request, options = limit_retries(request_context, self._options), self._options
+        response: ModelResponse = await ask_model(
+            self.name, lambda: handler(request), options=options, agent=self.name, run=ctx.run_id, request=request
+        )
+        return response
+
+    async def prepare_model_request(
+        self, ctx: RunContext[AgentDepsT], request_context: ModelRequestContext
+    ) -> ModelRequestContext:
+        """Note the model that gets the request, which a hook may have replaced."""
+        if self.in_durable_context:
+            CHOSEN_MODELS.get([]).append(request_context.model)
+        return await super().prepare_model_request(ctx, request_context)
+
+    async def wrap_tool_execute(self, ctx: RunContext[AgentDepsT], *, call: ToolCallPart, **rest: Any) -> Any:
+        """Show the steps and agents of a tool with `durable=False` inside its call."""
+        with under_call(call.tool_call_id):
+            return await super().wrap_tool_execute(ctx, call=call, **rest)
 
     async def handle_deferred_tool_calls(
         self, ctx: RunContext[AgentDepsT], *, requests: DeferredToolRequests
@@ -120,20 +152,14 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
         workflow = current_context()
         if workflow is None:
             return None
-        ask = self._await_decision if self._uses_approvals else _ask_for_approval
-        answers = await asyncio.gather(*(ask(workflow, call) for call in requests.approvals))
+        answers = await asyncio.gather(*(self._ask(workflow, call) for call in requests.approvals))
         keys = [call.tool_call_id for call in requests.approvals]
         return requests.build_results(approvals=dict(zip(keys, answers, strict=True)))
 
-    async def _await_decision(self, workflow: Context, call: ToolCallPart) -> bool | ToolDenied:
-        show = {"tool": call.tool_name, "args": call.args_as_dict()}
-        try:
-            answer: bool | _Denial = await workflow.approval(
-                call.tool_name, show=show, type=bool | _Denial, by=self._approvers, timeout=self._approval_timeout
-            )
-        except MessageTimeout:
-            return ToolDenied("Nobody approved the call in time.")
-        return ToolDenied(answer.deny) if isinstance(answer, _Denial) else answer
+    async def _ask(self, workflow: Context, part: ToolCallPart) -> bool | ToolDenied:
+        call = ToolCall(id=part.tool_call_id, name=part.tool_name, arguments=part.args_as_dict())
+        answer = await (ask_approval(self._options, call) if self._uses_approvals else _await_message(workflow, call))
+        return ToolDenied(answer.deny) if isinstance(answer, Denial) else answer
 
     async def durable_sleep(self, seconds: float) -> None:
         """Wait between two polls of a provider's batch job, without a worker."""
@@ -147,12 +173,12 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
         """Run the agent by the workflow's clock, and without threads.
 
         Its messages have times, and may become arguments of a step. Sync functions such as instructions are part of the
-        workflow, like async ones.
+        workflow, like async ones. PydanticAI's own spans are dropped in a replay.
         """
         workflow = current_context()
         if workflow is None:
             return await super().wrap_run(ctx, handler=handler)
-        with workflow_only(override_now_utc(workflow.now), disable_threads()):
+        with workflow_only(override_now_utc(workflow.now), disable_threads(), replay_scope(is_replaying=_is_replaying)):
             return await super().wrap_run(ctx, handler=handler)
 
     def get_default_run_id(self) -> str | None:
@@ -170,51 +196,13 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
         return None if workflow is None else workflow.now
 
 
-def read_text(update: StepUpdate) -> str:
-    """Return what the model has written so far in this step. It is empty if the step was a tool call.
-
-        async for update in client.follow("trip"):
-            show(read_text(update))
-
-    This also works for readers that come after the step has ended.
-    """
-    if not update.ended:
-        return "".join(value for value in update.values if isinstance(value, str))
-    match update.result:
-        case {"kind": "response", "parts": list(parts)}:
-            return "".join(part["content"] for part in parts if part["part_kind"] == "text")
-    return ""
+def _is_replaying() -> bool:
+    loop = asyncio._get_running_loop()
+    return not isinstance(loop, WorkflowLoop) or loop.is_replaying or loop.is_detached
 
 
-@dataclass(frozen=True, slots=True)
-class _Denial:
-    """The answer to a request for approval that tells the model why the call was denied."""
-
-    deny: str
-
-
-async def _ask_for_approval(workflow: Context, call: ToolCallPart) -> bool | ToolDenied:
-    key = call.tool_call_id
-    await workflow.emit("approval_requested", {"key": key, "tool": call.tool_name, "args": call.args_as_dict()})
-    answer: bool | _Denial = await workflow.receive("approval", key=key, type=bool | _Denial)
-    return ToolDenied(answer.deny) if isinstance(answer, _Denial) else answer
-
-
-class _ReportingModel(WrapperModel):
-    async def request(
-        self,
-        messages: list[ModelMessage],
-        model_settings: ModelSettings | None,
-        model_request_parameters: ModelRequestParameters,
-    ) -> ModelResponse:
-        """Stream the response, and report each piece of its text."""
-        async with self.wrapped.request_stream(messages, model_settings, model_request_parameters) as response:
-            async for event in response:
-                match event:
-                    case PartStartEvent(part=TextPart(content=text)):
-                        this_step().report(text)
-                    case PartDeltaEvent(delta=TextPartDelta(content_delta=text)):
-                        this_step().report(text)
-                    case _:
-                        pass
-        return response.get()
+async def _await_message(workflow: Context, call: ToolCall) -> bool | Denial:
+    with under_call(call.id):
+        await workflow.emit("approval_requested", {"key": call.id, "tool": call.name, "args": call.arguments})
+        answer: bool | Denial = await workflow.receive("approval", key=call.id, type=bool | Denial)
+    return answer

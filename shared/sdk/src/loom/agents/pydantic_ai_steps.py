@@ -5,10 +5,12 @@ from __future__ import annotations
 import copy
 import json
 from collections.abc import Awaitable, Callable
+from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
+from pydantic_ai._agent_graph import _messages_ctx_var  # has no public form
 from pydantic_ai._enqueue import _UNIT_BODIES_RUN_HERE  # has no public form
 from pydantic_ai.durable_exec import (
     JSON_CODEC,
@@ -17,37 +19,59 @@ from pydantic_ai.durable_exec import (
     DurableOperation,
     DurableOperationId,
     JournalCallableOperationBackend,
+    ModelCompactMessagesId,
+    ModelRequestId,
     ResultCodec,
+    RoleBasedOperationConfig,
+    ToolsetCallToolId,
 )
 from pydantic_ai.messages import ToolReturn, is_multi_modal_content, tool_return_ta
+from pydantic_ai.models import Model, ModelRequestContext
 from pydantic_ai.tools import RunContext
 from pydantic_ai.usage import RunUsage
 
-from loom.agents.loans import Loan
+from loom.agents.budgets import check_reserved, list_units
+from loom.agents.options import Options
+from loom.agents.pydantic_ai_formats import show_content
+from loom.agents.pydantic_ai_models import ask_model, limit_retries
+from loom.agents.tool_calls import call_tool, lend
 from loom.errors import NotReplaySafe
+from loom.kernel.model.conversations import Message, ToolCall
 from loom.worker.context import current_context
+from loom.worker.conversations import as_chore, note_answer
 from loom.worker.steps import Step
+from loom.worker.this_step import locate_step
+
+Body = Callable[[], Awaitable[object]]
+
+CHOSEN_MODELS: ContextVar[list[Model]] = ContextVar("loom_chosen_models")
+"""The models that hooks have chosen for the request under way. The last one gets it. An operation has only its id."""
 
 
-class Steps(JournalCallableOperationBackend[None]):
-    """The backend of `LoomDurability`."""
+class Steps(JournalCallableOperationBackend[Any]):
+    """The backend of `LoomDurability`. The `config` of a call is the function that makes it a step."""
+
+    def __init__(self, agent: str, default_model_id: str | None, options: Options) -> None:
+        config = RoleBasedOperationConfig(model=None, event=None, capability=None, tool=None)
+        super().__init__(agent_name=agent, default_model_id=default_model_id, config=config)
+        self._agent = agent
+        self._options = options
 
     def bind(self, operation: DurableOperation[Any, Any, Any]) -> BoundDurableOperation[Any, Any, Any]:
         """Return the caller of an operation. All but those of the model run users' code with the run's context."""
-        direct = super().bind(operation)
+        if isinstance(operation.operation_id, ModelRequestId | ModelCompactMessagesId):
+            limited = replace(operation, handler=lambda params: operation.handler(limit_retries(params, self._options)))
+            return _Operation(super().bind(limited), partial(self._ask_model, operation.result_codec))
         if operation.config_role == "model":
-            return direct
-        handler, codec = partial(_run_isolated, operation), _OutcomeCodec(operation.result_codec)
-        return _IsolatedOperation(direct, super().bind(replace(operation, handler=handler, result_codec=codec)))
+            return _Operation(super().bind(operation), self._do_chore)
+        as_step = self._call_tool if isinstance(operation.operation_id, ToolsetCallToolId) else self._do_chore
+        guarded = replace(operation, handler=partial(_run_guarded, operation, self._options))
+        handler, codec = partial(_run_isolated, guarded), _OutcomeCodec(operation.result_codec)
+        isolated = super().bind(replace(operation, handler=handler, result_codec=codec))
+        return _Operation(super().bind(guarded), as_step, isolated)
 
     async def execute(
-        self,
-        *,
-        operation_id: DurableOperationId,
-        name: str,
-        body: Callable[[], Awaitable[object]],
-        cache_key: tuple[object, ...],
-        config: None,
+        self, *, operation_id: DurableOperationId, name: str, body: Body, cache_key: tuple[object, ...], config: Any
     ) -> object:
         """Return the recorded result of `body`. Raises StepFailed if its last attempt has failed."""
 
@@ -56,7 +80,28 @@ class Steps(JournalCallableOperationBackend[None]):
             _UNIT_BODIES_RUN_HERE.set(None)
             return await body()
 
-        return await Step(run, name, non_retryable=(*NON_RETRYABLE_ERRORS, NotReplaySafe))()
+        return await config(name, run)
+
+    async def _ask_model(self, codec: ResultCodec[Any], params: Any, name: str, send: Body) -> object:
+        request = getattr(params, "request_context", None) or ModelRequestContext(
+            model=CHOSEN_MODELS.get([params.run_context.model])[-1],
+            messages=params.messages,
+            model_settings=params.model_settings,
+            model_request_parameters=params.model_request_parameters,
+        )
+        run, options = params.run_context.run_id, self._options
+        return await ask_model(
+            name, send, options=options, agent=self._agent, run=run, request=request, load=codec.load
+        )
+
+    async def _call_tool(self, params: Any, name: str, run: Body) -> object:
+        call = ToolCall(id=params.ctx.tool_call_id or "", name=params.name)
+        return await call_tool(name, agent=self._agent, call=call, run=run, non_retryable=NON_RETRYABLE_ERRORS)
+
+    async def _do_chore(self, params: Any, name: str, run: Body) -> object:
+        step: Step[[], object, Any] = Step(run, name, non_retryable=(*NON_RETRYABLE_ERRORS, NotReplaySafe))
+        words = name.removeprefix(f"{self._agent}__").removeprefix("model.").rpartition(".")[2].replace("_", " ")
+        return await as_chore(step, agent=self._agent, name=words)()
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,37 +113,55 @@ class _Outcome:
 
 
 @dataclass(frozen=True, slots=True)
-class _IsolatedOperation(BoundDurableOperation[Any, Any, Any]):
-    """An operation that changes the run only through its recorded outcome (replay rules 4)."""
+class _Operation(BoundDurableOperation[Any, Any, Any]):
+    """An operation whose calls are steps. `isolated` changes the run only through its outcome (replay rules 4)."""
 
     direct: BoundDurableOperation[Any, Any, Any]
-    isolated: BoundDurableOperation[Any, Any, _Outcome]
+    as_step: Callable[[Any, str, Body], Awaitable[object]]
+    isolated: BoundDurableOperation[Any, Any, _Outcome] | None = None
 
     @property
     def operation(self) -> DurableOperation[Any, Any, Any]:
         return self.direct.operation
 
     async def __call__(self, params: Any, *, config: object | None = None) -> Any:
-        workflow = current_context()
-        if workflow is None or workflow.replay < 4:
+        workflow, config = current_context(), partial(self.as_step, params)
+        if self.isolated is None or workflow is None or workflow.replay < 4:
             return await self.direct(params, config=config)
         outcome = await self.isolated(params, config=config)
         getattr(params, _name_context(params)).usage.incr(outcome.usage)
         return outcome.result
 
 
+async def _run_guarded(operation: DurableOperation[Any, Any, Any], options: Options, params: Any) -> Any:
+    """Run users' code. Under a budget, refuse the agents that it runs, also those without `LoomDurability`."""
+    if locate_step() is not None and list_units(options):
+        _messages_ctx_var.set(cast(Any, _RunGuard(options)))
+    return await operation.handler(params)
+
+
+@dataclass(frozen=True, slots=True)
+class _RunGuard:
+    """Takes the place of `capture_run_messages`, the only state that every run reads before its first request."""
+
+    options: Options
+
+    @property
+    def used(self) -> bool:
+        check_reserved(self.options)
+        return True
+
+
 async def _run_isolated(operation: DurableOperation[Any, Any, Any], params: Any) -> _Outcome:
     """Run the operation with a usage of its own. Raises NotReplaySafe if it has changed `deps` or `metadata`."""
     field = _name_context(params)
     run: RunContext[Any] = getattr(params, field)
-    loan, before = Loan({"deps": run.deps, "metadata": run.metadata}), copy.copy(run.usage)
-    own = replace(run, usage=copy.copy(before), **loan.values)
-    try:
+    before, tool = copy.copy(run.usage), getattr(params, "name", None)
+    instead = "`async def` and `durable=False` for this tool in new executions, or keep this data in a database"
+    originals = {"deps": run.deps, "metadata": run.metadata}
+    with lend(originals, tool=tool, instead=instead if tool else "a hook for this change") as lent:
+        own = replace(run, usage=copy.copy(before), **lent)
         result = await operation.handler(replace(params, **{field: own}))
-    except Exception:
-        _refuse_change(loan, params)
-        raise
-    _refuse_change(loan, params)
     return _Outcome(result, own.usage - before)
 
 
@@ -107,13 +170,13 @@ def _name_context(params: object) -> str:
     return "ctx" if hasattr(params, "ctx") else "run_context"
 
 
-def _refuse_change(loan: Loan, params: object) -> None:
-    if (path := loan.locate_change()) is None:
-        return
-    if tool := getattr(params, "name", None):
-        instead = "`async def` and `durable=False` for this tool in new executions, or keep this data in a database"
-        raise NotReplaySafe(f"the change of {path} by the tool {tool}, which a replay would lose,", instead)
-    raise NotReplaySafe(f"the change of {path} in a step, which a replay would lose,", "a hook for this change")
+def _note_result(result: Any) -> None:
+    """Show people what the model gets from a tool. Other operations have other results."""
+    match getattr(result, "kind", None):
+        case "tool_return" | "tool_content_result":
+            note_answer(Message(role="tool", content=show_content(_read_return_value(result))))
+        case "model_retry" | "tool_failed":
+            note_answer(Message(role="tool", content=result.message, is_error=True))
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,6 +187,7 @@ class _OutcomeCodec(ResultCodec[_Outcome]):
 
     def dump(self, value: _Outcome) -> object:
         result = _convert_return_value(value.result, _as_model_sees)
+        _note_result(result)
         notes: dict[str, object] = {}
         if value.usage.has_values() or value.usage.unmeasured_requests:
             notes["usage"] = JSON_CODEC.dump(RunUsage, value.usage)

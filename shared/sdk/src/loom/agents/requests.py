@@ -48,7 +48,10 @@ class Reply:
 
     message: Message
     tokens: Tokens
-    model: str | None = None
+    model: str | None = None  # as the provider names it, often with a date
+    asked_model: str | None = None  # with `provider`: only needed for the reply of a fallback
+    provider: str | None = None
     id: str | None = None
     finish_reason: str | None = None
     service_tier: str | None = None
+    discarded: Sequence[Reply] = ()  # of the models that were asked first, and may bill that

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from loom.agents.formats import read_reply
 from loom.client.following import StepUpdate
 
@@ -20,5 +22,6 @@ def read_text(update: StepUpdate) -> str:
         case {"kind": "response", "parts": list(parts)} | {"response": {"kind": "response", "parts": list(parts)}}:
             return "".join(part["content"] for part in parts if part["part_kind"] == "text")
         case {"output": [{"type": _}, *_]} | {"choices": [{"message": {}}, *_]} | {"role": "assistant", "content": _}:
-            return str(read_reply(update.result).message.content)
+            with suppress(TypeError, AttributeError):  # the result of another step, which only resembles a response
+                return str(read_reply(update.result).message.content)
     return ""

@@ -6,11 +6,13 @@ import math
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from random import Random
-from typing import Literal
+from typing import Literal, TypeVar
 
 from loom.clock import Duration, ms_left
 from loom.errors import Fatal, RetryAfter
 from loom.misuse import misuse
+
+E = TypeVar("E", bound=BaseException)
 
 _DOUBLINGS_MAX = 64  # keeps `factor ** attempt` from overflowing
 _EXPECTED_MAX = 10_000  # attempts within a duration. With its park, each adds three events to a log that holds 50,000
@@ -130,9 +132,10 @@ def read_retry(option: object) -> Retry:
     return option if isinstance(option, Retry) else NO_RETRY
 
 
-def give_up(error: BaseException) -> None:
-    """Make the attempt that raises this error the last one. Unlike after Fatal, `then="block"` still applies."""
+def give_up(error: E) -> E:
+    """Return the error, marked to make its attempt the last one. Unlike after Fatal, `then="block"` still applies."""
     vars(error)[_GIVEN_UP] = True
+    return error
 
 
 def ask_for_pause(error: BaseException, headers: Iterable[str]) -> None:
