@@ -191,9 +191,9 @@ laws: $(STAMP) ## Simulate all of Loom for MINUTES=15, then check 500 random wor
 simulation: $(STAMP) ## Run random programs under a random operator, on virtual time; ARGS="--minutes 1" is shorter, ARGS="--seed 7" repeats one
 	@$(BIN)/python -m tools.drills.simulation $(ARGS)
 
-agents: $(STAMP) ## Run agents of all frameworks in workflows, and replay them under ten hash seeds
+agents: $(STAMP) ## Run agents of all frameworks with real clients, and kill their workers at each write
 	$(FRAMEWORKS)
-	$(call pytest,tests/long/test_frameworks.py) -n0 --timeout 1800
+	$(call pytest,tests/long/test_frameworks.py tests/long/agents) --timeout 1800
 
 up: $(STAMP) ## Start Postgres, Kafka and two replicas of each service on this machine, without Docker
 	$(KAFKA)

@@ -9,6 +9,8 @@ OPENAI_MODEL = "gpt-5.5"
 ANTHROPIC_MODEL = "claude-sonnet-5"
 
 ADAPTERS = {
+    "pydantic-ai-openai": "pydantic_ai:build_openai",
+    "pydantic-ai-anthropic": "pydantic_ai:build_anthropic",
     "plain-chat": "plain:build_chat",
     "plain-responses": "plain:build_responses",
     "plain-anthropic": "plain:build_anthropic",
