@@ -23,6 +23,7 @@ from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.storage.rows import Row
 from loom_servicekit.database.postgres import Connection, Database
+from loom_servicekit.database.tables import Elsewhere
 
 
 class FrequentCalls:
@@ -80,7 +81,7 @@ class FrequentCalls:
 
         try:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))
-        except (Busy, asyncpg.PostgresError) as error:
+        except (Busy, Elsewhere, asyncpg.PostgresError) as error:
             if isinstance(error, Busy) and (len(calls) == 1 or not runs):  # a full pool has no room for single calls
                 raise
             return [None] * len(calls)  # nothing was written; the kernel decides each call on its own

@@ -24,6 +24,7 @@ from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
 from loom.kernel.store.flow_control import QueueRef
+from loom_event_store.placements import Placements
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
@@ -33,6 +34,7 @@ from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
 from loom_event_store.postgres.keyed_lock import KeyedLock
+from loom_event_store.postgres.placements import read_placements
 from loom_event_store.postgres.shared_reads import SharedReads
 from loom_event_store.postgres.statements import STATEMENTS, Statements
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations
@@ -208,6 +210,10 @@ class PostgresEventStore(SqlEventStore):
 
     async def _read_clock(self) -> Instant:
         return Instant(await self._ask(lambda at: at.number("instant")))
+
+    async def read_placements(self) -> Placements:
+        """Read the map of namespaces to shards. A standby answers, too."""
+        return await self._ask(read_placements)
 
     async def read_outbox(self, after: int, limit: int) -> tuple[tuple[int, Envelope], ...]:
         return await self._ask(lambda at: at.all("read_outbox", rows.numbered_envelope_from, after=after, limit=limit))

@@ -24,7 +24,15 @@ from loom.stores.connections import READ_ONLY, NoResponse, abort, is_lost, run_o
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database.connecting import FAULTS, NO_RESPONSE, connect
 from loom_servicekit.database.roles import ROLE_SETTINGS
-from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_statements
+from loom_servicekit.database.tables import (
+    CannotWrite,
+    Elsewhere,
+    OutcomeUnknown,
+    Request,
+    Row,
+    Statement,
+    read_statements,
+)
 from loom_servicekit.settings import Pooler
 
 if TYPE_CHECKING:
@@ -48,6 +56,7 @@ MEANINGS: dict[str, tuple[type[LoomError], str]] = {
         StoreUnavailable,
         "the transaction is not READ COMMITTED: run `loom migrate`, which configures the role",
     ),
+    "LM002": (Elsewhere, "the namespace lives on another shard"),
     "40001": (Busy, "the transaction conflicted with another one"),
     "40P01": (Busy, "the transaction was aborted to resolve a deadlock"),
     "55P03": (Busy, "timed out waiting for a lock"),

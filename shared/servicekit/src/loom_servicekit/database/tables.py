@@ -25,6 +25,18 @@ class OutcomeUnknown(StoreUnavailable):
     """The storage failed during a call, which took effect completely or not at all. Read before you retry."""
 
 
+class Elsewhere(StoreUnavailable):
+    """The namespace lives on another shard, so nothing was written. Clients of all versions retry."""
+
+    def __init__(self, detail: str = "", **extensions: Any) -> None:
+        super().__init__(detail, **{**extensions, "elsewhere": True})
+
+
+def is_elsewhere(error: BaseException) -> bool:
+    """Return whether the error is Elsewhere, or was before it crossed the network."""
+    return isinstance(error, StoreUnavailable) and bool(error.extensions.get("elsewhere"))
+
+
 Row: TypeAlias = Mapping[str, Any]
 Request: TypeAlias = tuple[str, Mapping[str, Any]]
 """The name of a statement, and its parameters."""

@@ -1,0 +1,22 @@
+-- The map of namespaces to shards. Only the database's owner can change it.
+
+-- name: read_placements (postgres)
+SELECT name, url, is_own, ARRAY(SELECT namespace FROM own.placements WHERE shard = name ORDER BY 1) AS namespaces
+  FROM own.shards ORDER BY name;
+
+-- name: lock_placements (postgres)
+-- waits for every transaction that has passed the fence, but for no reader
+LOCK TABLE own.placements IN EXCLUSIVE MODE;
+
+-- name: clear_placements (postgres)
+WITH cleared AS (DELETE FROM own.shards) DELETE FROM own.placements;
+
+-- name: write_shards (postgres)
+INSERT INTO own.shards (name, url, is_own)
+SELECT name, url, name = :own FROM unnest(:names::text[], :urls::text[]) AS given (name, url);
+
+-- name: write_placements (postgres)
+INSERT INTO own.placements (namespace, shard) SELECT * FROM unnest(:namespaces::text[], :shards::text[]);
+
+-- name: plan_fence (postgres)
+SELECT own.plan_fence();
