@@ -80,6 +80,7 @@ INTERNAL = {
     "LoomDurability": {
         "durable_sleep", "engine_spec", "get_default_conversation_id", "get_default_run_id",
         "get_durable_operation_backend", "get_run_clock", "get_wrapper_model", "handle_deferred_tool_calls",
+        "prepare_model_request", "wrap_model_request", "wrap_tool_execute",
         "in_durable_context", "wrap_run",
     },
     "MemoryEventStore": {"commit", "overwrite", "rows", "tx"},

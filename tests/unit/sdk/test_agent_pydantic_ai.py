@@ -1,5 +1,7 @@
 """PydanticAI follows the shared rules. `make agents` shows the same with real clients."""
 
+import asyncio
+
 import pytest
 from pydantic_ai import Agent, BinaryContent, ModelRetry, Tool
 from pydantic_ai.capabilities import Hooks, Instrumentation
@@ -12,6 +14,7 @@ from pydantic_ai.usage import RequestUsage
 import loom
 from loom.agents import Price
 from loom.agents.pydantic_ai import LoomDurability
+from loom.worker.context import current_context
 from tests.fixtures.sdk.agent_programs import make_model
 from tests.fixtures.sdk.agent_runs import ForgetfulStore, list_members, read_spent, start_agent, until_end
 from tests.fixtures.sdk.virtually import virtually
@@ -161,3 +164,22 @@ async def test_a_streamed_run_pays_for_its_usage(env):
     await start_agent(env, run, budget=TOKENS)
 
     assert await until_end(env) == await read_spent(env) > 0
+
+
+@virtually
+async def test_the_workflow_s_context_can_be_the_deps(env):
+    """Its clock moves while the tool runs, which is no change by the tool."""
+
+    async def look() -> str:
+        return await asyncio.sleep(5, "sun")
+
+    agent = Agent(make_model(("look", {})), name="travel", tools=[look], capabilities=[LoomDurability()])
+
+    async def run(prompt):
+        ctx = current_context()
+        result, _ = await asyncio.gather(agent.run(prompt, deps=ctx), ctx.sleep(1))
+        return result.output
+
+    await start_agent(env, run)
+
+    assert await until_end(env) == "sun"

@@ -20,6 +20,8 @@ from typing import Any
 
 from pydantic import BaseModel
 
+from loom.worker.context import Context
+
 _SCALARS = frozenset({NoneType, bool, int, float, str, bytes})
 _CONTAINERS = (dict, list, tuple, set, frozenset, deque, bytearray)
 _CLIENT_METHODS = ("close", "aclose", "connect", "__enter__", "__aenter__", "__del__")
@@ -61,7 +63,7 @@ def _classify(value: object) -> _Kind:
 
 @lru_cache(maxsize=1024)
 def _classify_class(cls: type) -> _Kind:
-    is_client = any(hasattr(cls, method) for method in _CLIENT_METHODS)
+    is_client = cls is Context or any(hasattr(cls, method) for method in _CLIENT_METHODS)
     if issubclass(cls, (*_CONTAINERS, BaseModel, SimpleNamespace)) or dataclasses.is_dataclass(cls):
         return _Kind.CLIENT_RECORD if is_client else _Kind.RECORD
     packages = {base.__module__.partition(".")[0] for base in cls.__mro__[:-1]} - _HARMLESS_PACKAGES
