@@ -14,6 +14,7 @@ from loom.kernel.model.events import NewEvent
 from tests.fixtures.console_server import serve_console
 from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, check_refused, event
 from tests.fixtures.paths import ROOT
+from tools.sample.agent import TICKET, write_ticket
 from tools.sample.day import write_sample
 from tools.sample.stage import open_sample
 
@@ -64,6 +65,16 @@ async def take_sample(page: Page, path: Path) -> None:
             await take(page, name)
 
 
+async def take_conversation(page: Page, path: Path) -> None:
+    """Take the picture of an agent's conversation."""
+    await asyncio.to_thread(write_ticket, path)
+    async with open_sample(path) as store, serve_console(store) as console:
+        await page.set_viewport_size({"width": WIDTH, "height": 1200})
+        await page.emulate_media(color_scheme="light")
+        await page.goto(f"{console.url}/console/executions/shop/{TICKET}")
+        await page.locator("#conversation").screenshot(path=IMAGES / "conversation.png")
+
+
 async def take_owners(page: Page) -> None:
     """Take the picture of a refused write."""
     harness = StoreHarness()
@@ -82,6 +93,7 @@ async def main() -> None:
         await take_owners(page)
         with TemporaryDirectory() as folder:
             await take_sample(page, Path(folder) / "shop.db")
+            await take_conversation(page, Path(folder) / "ticket.db")
 
 
 if __name__ == "__main__":

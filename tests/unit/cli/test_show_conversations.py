@@ -202,3 +202,25 @@ def test_only_all_prints_a_long_conversation_whole():
     assert ("$0.7000" in totals, "10 earlier entries" in totals, len(talk)) == (True, True, 120)
     assert talk[-1].endswith("(--all shows the rest)")
     assert whole == ["chat", "  | " + "x" * 9_000] * 70
+
+
+def test_a_child_that_is_attached_twice_counts_once():
+    """It has only spent the money once."""
+    driver = start()
+    driver.harness.start_owned(id="shared", namespace="default").append(*make_turn(0))
+    for key in "ab":
+        driver.harness.do(c.Attach(**driver.writer, batch_id=key, child_key=key, child_id="shared", chain="*"))
+
+    assert "cost $0.0100" in show(driver.harness.store)[0]
+
+
+def test_a_tool_that_is_called_again_keeps_its_first_step():
+    """Frameworks do that after an approval for which the tool itself has asked."""
+
+    @loom.workflow
+    async def twice(ctx):
+        await say("chat", None, call := ToolCall(id="1", name="pay"))
+        await use(call, "ask first")
+        await use(call, "paid")
+
+    assert show(run(twice))[1] == ["chat", "tool pay", "  < paid", "    step pay", '      | "ask first"']

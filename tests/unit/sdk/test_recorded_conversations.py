@@ -190,3 +190,12 @@ def test_the_new_messages_follow_the_last_answer():
 
     assert list_new([first]) == [first]
     assert list_new([first, answer, result, answer, result, first]) == [result, first]
+
+
+def test_a_prompt_that_its_codec_makes_too_large_is_left_out():
+    """The store would reject the event."""
+    codec = SimpleNamespace(encode=lambda data: data * 10, decode=lambda data: data[: len(data) // 10])
+
+    result, (start, end), _ = play(asking("x" * 100_000), codec=codec)
+
+    assert (result, "input" in start, "answer" in end) == ("result", False, False)
