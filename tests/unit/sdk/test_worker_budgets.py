@@ -194,8 +194,7 @@ async def test_the_call_with_the_result_has_the_settlement(env, after):
     calls = watch_calls(env)
     await run(env, body)
 
-    (settling,) = (call for call in calls if getattr(call, "settlements", ()))
-    assert settling.events[0].kind == "STEP_COMPLETED"
+    assert [call.events[0].kind for call in calls if getattr(call, "settlements", ())] == ["STEP_COMPLETED"]
     assert sum(isinstance(call, c.DeclareBudgets) for call in calls) == 1
 
 

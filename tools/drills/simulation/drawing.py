@@ -48,6 +48,8 @@ def draw_story(seed: int) -> s.Story:
     """Return the story of this seed."""
     story = _Author(seed).write()
     may_have_bucket = bool(story.codec) and not story.old_rules
+    if not story.short_logs:
+        story = replace(story, budget=Random(f"budgeted {seed}").choices([0, 2, 5], [17, 1, 2])[0])
     return replace(story, bucket=may_have_bucket and Random(f"objects {seed}").random() < 0.25)
 
 

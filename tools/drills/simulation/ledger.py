@@ -149,6 +149,7 @@ class Attempt(Entry):
     undo: str | None = None
     undoes: str | None = None
     is_stale: bool = False
+    is_billed: bool = False  # a message costs nothing
 
     @property
     def receipt(self) -> str:

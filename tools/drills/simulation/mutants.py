@@ -16,7 +16,7 @@ from loom.kernel.explain import queries
 from loom.kernel.reruns import copies, inbox, shelving, slots
 from loom.kernel.reruns import rules as reruns
 from loom.kernel.retention import rules as retention
-from loom.kernel.rules import again, approvals, cancel_deadlines, messages, outcomes, rates, start
+from loom.kernel.rules import again, approvals, budgets, cancel_deadlines, messages, outcomes, rates, start
 from loom.kernel.schedules import firing_plans
 from loom.kernel.store.change import Change
 from loom.worker.approvals import Approvals
@@ -150,6 +150,9 @@ MUTANTS = {
     "rerun that needs no slot": Mutant(
         "limits_hold", 38, _change_result(slots, "place_run", lambda head: replace(head, shares_slot=True))
     ),
+    "room for everybody": Mutant("budgets_hold", 18, patch_function("fits", always_true, budgets)),
+    "child without budgets": Mutant("budgets_hold", 18, _change_result(start, "inherit_budgets", lambda _: ())),
+    "no sweep of budgets": Mutant("nothing_stands_still", 98, _change_result(budgets, "list_admitted", lambda _: ())),
     "permit for everybody": Mutant("the_rate_holds", 5, patch_function("decide_turn", _grant_every_permit, rates)),
     "one line for all priorities": Mutant(
         "priorities_hold_at_the_rate", 1714, patch_function("rank_of", lambda *_: 0, rates)

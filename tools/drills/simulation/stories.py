@@ -185,6 +185,7 @@ class Story:
     `transactions`: each step commits with a receipt, unless steps are routed.
     `errands`: the calls of a customer, beside the actions.
     `bucket`: every coded value becomes an object.
+    `budget`: the amount for each family, or 0 for no budgets. All families together have twice as much.
     """
 
     actions: tuple[Action, ...] = ()
@@ -200,4 +201,5 @@ class Story:
     transactions: bool = False
     errands: tuple[Errand, ...] = ()
     bucket: bool = False
+    budget: int = 0
     seed: int = 0

@@ -7,6 +7,7 @@ from contextlib import nullcontext
 from dataclasses import dataclass
 
 from loom.testing import run_virtually
+from tools.drills.simulation.budgets import raise_budgets
 from tools.drills.simulation.embedded import EmbeddedWorld, isolate_processes
 from tools.drills.simulation.errands import run_errands
 from tools.drills.simulation.ledger import Ledger
@@ -36,6 +37,8 @@ def play(story: Story) -> Trial:
         await world.start()
         try:
             errands = world.spawn(run_errands(story.errands, world.client, ledger))
+            if story.budget:
+                world.spawn(raise_budgets(world.client, ledger))
             for action in story.actions:
                 await operator.act(action)
             await operator.finish()

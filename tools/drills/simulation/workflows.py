@@ -14,6 +14,7 @@ from loom.kernel.model.heads import Head
 from loom.worker.registry import Workflow
 from loom.worker.this_step import ThisStep
 from tools.drills.simulation import programs as p
+from tools.drills.simulation.budgets import RESERVED, USED, declare_budgets
 from tools.drills.simulation.database import Connection, Database
 from tools.drills.simulation.ledger import Applied, Attempt, Committed, Diary, Ledger, family_of, is_within
 from tools.drills.simulation.store import draw
@@ -31,13 +32,14 @@ FAILURES = (loom.StepFailed, loom.ChildFailed, TimeoutError)
 class Shop:
     """The programs by their place, and a service that applies each idempotency key once.
 
-    `mended`: the families whose steps no longer have their trouble. `routed`: as in `Story`. With a `database`, an
-    effect is a commit instead.
+    `mended`: the families whose steps no longer have their trouble. `routed` and `budget`: as in `Story`. With a
+    `database`, an effect is a commit instead.
     """
 
     current: ClassVar[Shop]  # for the steps with a queue, which can't be methods
 
-    def __init__(self, ledger: Ledger, routed: str = "", database: Database | None = None) -> None:
+    def __init__(self, ledger: Ledger, routed: str = "", database: Database | None = None, budget: int = 0) -> None:
+        self.budget = budget
         Shop.current = self
         self.routed = routed
         self.ledger = ledger
@@ -52,6 +54,8 @@ class Shop:
         @loom.workflow(retry=RETRY)
         async def order(ctx: loom.Context, program: str, place: str, first: int, notes: dict[str, int]) -> str:
             place = place or f"at{ctx.scheduled_at:%H%M%S}"
+            if self.budget:
+                declare_budgets(ctx, self.budget)
             await _Interpreter(self, ctx, deploys).run(program, place, first)
             return place
 
@@ -82,6 +86,7 @@ class Shop:
         step = loom.this_step()
         takes, trouble = job.pop("takes"), job.pop("trouble")
         head, run = self._locate_runner(step), self.ledger.list_runs(step.execution_id)[-1]
+        job["is_billed"] = True
         job["is_stale"] = head.ended or head.token > step.fence
         attempt = Attempt(execution_id=step.execution_id, name=step.name, key=step.idempotency_key, **job)
         self.ledger.add(attempt)
@@ -90,6 +95,7 @@ class Shop:
         if attempt.pace == "refused" and step.attempt == 1:
             raise RetryAfter(str(RATE_S + 10))
         await asyncio.sleep(takes + 0.05 + draw(attempt.what) / 1000)  # timers of one moment may fire in any order
+        step.spend(coins=USED)
         is_troubled = family_of(attempt.execution_id) not in self.mended
         if trouble == "declined":
             raise loom.Fatal("declined")
@@ -177,6 +183,7 @@ class _Interpreter:
         pace = "" if step.pace == "costly" and self._ctx.replay < 7 else step.pace
         rate = (COSTLY_RATE if pace == "costly" else RATE) if step.rated else None
         options: dict[str, Any] = {"rate": rate, "heartbeat": HEARTBEAT_S if pace else None}
+        options |= {"reserve": {"coins": RESERVED}} if self._shop.budget else {}
         function = self._shop.make_step(self._shop.serve, name=step.name, label=what, **options)
         undo = self._shop.make_step(self._shop.undo, label=f"{what}/undo", **options)
         if step.name in ROUTED and self._shop.routed in ("always", ("even", "odd")[self._deploys % 2]):

@@ -57,7 +57,8 @@ class World:
         self.store = WatchedStore(story, ledger)
         self.timers = MemoryTimerStore(LoopClock())
         self.codec = {"": None, "keyed": Keys(), "nonce": KeysWithNonces()}[story.codec]
-        self.shop = Shop(ledger, story.routed, Database() if story.transactions and not story.routed else None)
+        database = Database() if story.transactions and not story.routed else None
+        self.shop = Shop(ledger, story.routed, database, story.budget)
         self.bucket = MemoryBucket() if story.bucket else None
         if self.codec is not None and story.bucket:
             self.codec.padding = PADDING

@@ -1,12 +1,14 @@
-"""Laws about limits, the rate and priorities."""
+"""Laws about limits, budgets, the rate and priorities."""
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from itertools import pairwise
 
 from tools.drills.simulation import stories as s
-from tools.drills.simulation.ledger import Acted, Attempt, Claimed, Recorded, Run
+from tools.drills.simulation.budgets import RESERVED, USED, Raised
+from tools.drills.simulation.ledger import Acted, Attempt, Claimed, Recorded, Run, family_of
 from tools.drills.simulation.trials import Trial
 from tools.drills.simulation.workflows import RATE_S
 
@@ -36,6 +38,20 @@ def limits_hold(trial: Trial) -> Iterator[str]:
                 yield f"{entry.run.id} has begun beside {', '.join(sorted(families))}, with open={open}"
 
 
+def budgets_hold(trial: Trial) -> Iterator[str]:
+    """An attempt only begins if its reservation fits beside what all earlier ones have used, also lost ones (I73)."""
+    amounts: dict[str | None, int] = {None: 2 * trial.story.budget}
+    used: Counter[str | None] = Counter()
+    for entry in trial.ledger.entries if trial.story.budget else ():
+        if isinstance(entry, Raised):
+            amounts[entry.family] = entry.amount
+        elif isinstance(entry, Attempt) and entry.is_billed:
+            for payer in (family_of(entry.execution_id), None):
+                if used[payer] + RESERVED > (amount := amounts.get(payer, trial.story.budget)):
+                    yield f"{entry.what} began when {payer or 'the shop'} had used {used[payer]} of {amount}"
+                used[payer] += USED
+
+
 def the_rate_holds(trial: Trial) -> Iterator[str]:
     """Attempts under the rate begin no closer than its interval, or two after a costly one."""
     for earlier, later in pairwise(each for each in trial.ledger.select(Attempt) if each.rated):
@@ -46,9 +62,9 @@ def the_rate_holds(trial: Trial) -> Iterator[str]:
 def priorities_hold_at_the_rate(trial: Trial) -> Iterator[str]:
     """A step that only waits for the rate isn't overtaken by steps of a lower priority. Cleanups go first.
 
-    A step loses its turn if it comes late, as it does after a lost hint.
+    A step loses its turn if it comes late, as it does after a lost hint or a wait for a budget.
     """
-    if trial.story.lossy or any(isinstance(action, HOLDS) for action in trial.story.actions):
+    if trial.story.lossy or trial.story.budget or any(isinstance(action, HOLDS) for action in trial.story.actions):
         return
     starts = [each for each in trial.ledger.select(Recorded) if not each.is_result]
     attempts = [each for each in trial.ledger.select(Attempt) if each.rated]
@@ -63,7 +79,7 @@ def priorities_hold_at_the_rate(trial: Trial) -> Iterator[str]:
             yield f"{attempt.what} has waited behind {len(lower)} steps of a lower priority"
 
 
-LAWS = (limits_hold, the_rate_holds, priorities_hold_at_the_rate)
+LAWS = (limits_hold, budgets_hold, the_rate_holds, priorities_hold_at_the_rate)
 
 
 def _priority_of(run: Run) -> int:
