@@ -140,6 +140,11 @@ def locks_of(call: Any) -> Locks:
     return Locks(frozenset({(call.namespace, call.execution_id)}), call=call)
 
 
+def name_budget_locks(call: Any) -> list[str]:
+    """Return `namespace/id` for each budget that the call may write, in order."""
+    return [f"{call.namespace}/{id}" for id in sorted(budgets.list_locked(call))]
+
+
 def _ids_of_children(call: c.StartChild | c.StartChildren) -> Iterator[ExecutionId]:
     """Yield the ids that the children will have, which follow from the parent's incarnation and their keys."""
     assert call.credential is not None
@@ -203,14 +208,14 @@ async def _lock(statements: Statements, locks: Locks) -> LockedView:
         await statements.run("lock_schedules", names=locks.schedules)
     if locks.store:
         await statements.run("lock_store")
+    if ids := name_budget_locks(locks.call):
+        await statements.run("lock_budgets", ids=ids)
     names = sorted(locks.names)
     found = await statements.all("lock_heads", rows.head_from, **_columns(names))
     view = LockedView({**dict.fromkeys(names), **{(head.namespace, head.execution_id): head for head in found}})
     await _check_absent(statements, locks, view)
     if isinstance(call := locks.call, c.RequestPermit):
         await statements.run("lock_rate", namespace=call.namespace, rate=call.rate, key=call.key or "")
-    if ids := budgets.list_locked(call):
-        await statements.run("lock_budgets", ids=sorted(ids))
     edges = locks.edges | _edges_of(locks.call, view.heads)
     if edges:
         await _lock_edges(statements, view, edges)

@@ -1,4 +1,4 @@
-"""A lock for each execution. Its calls wait here, where they don't hold a connection that other executions need."""
+"""A lock for each execution or budget. Its calls wait here, where they don't hold a connection that others need."""
 
 from __future__ import annotations
 
@@ -28,7 +28,9 @@ class KeyedLock:
             async with asyncio.timeout(self._wait_s):
                 await self._wait_for(key, waiter)
         except TimeoutError:
-            raise Busy(f"earlier calls for this execution took more than {self._wait_s:g} s: try again") from None
+            raise Busy(
+                f"earlier calls for this execution or budget took more than {self._wait_s:g} s: try again"
+            ) from None
 
     async def _wait_for(self, key: Hashable, waiter: asyncio.Future[None]) -> None:
         try:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Hashable, Mapping
 from contextlib import nullcontext
 from functools import partial
 from random import Random, SystemRandom
@@ -32,7 +32,7 @@ from loom_event_store.postgres.canary import does_fence_hold
 from loom_event_store.postgres.claims import claim_runnable, free_expired
 from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
-from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel
+from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel, name_budget_locks
 from loom_event_store.postgres.keyed_lock import KeyedLock
 from loom_event_store.postgres.placements import read_placements
 from loom_event_store.postgres.shared_reads import SharedReads
@@ -114,17 +114,16 @@ class PostgresEventStore(SqlEventStore):
 
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
         """Decide a call. If the connection is lost, make it again, provided that the store recognises the retry."""
-        key = (type(call), call.namespace, call.execution_id) if isinstance(call, ONE_AT_A_TIME) else None
-        if isinstance(call, c.Start) and call.if_exists in ("again", "replace"):
-            key = (c.Send, call.namespace, call.execution_id)  # each may rename the rows that the others wait for
-        if key:
-            await self._lock.acquire(key)
+        held = []
         try:
+            for key in _list_turns(call):
+                await self._lock.acquire(key)
+                held.append(key)
             if (answer := await self._frequent.make(call)) is not None:
                 return Change((), answer)
             return await self._database.run(partial(self._decide_on, call=call), again=is_recognised(call))
         finally:
-            if key:
+            for key in held:
                 self._lock.release(key)
 
     async def _decide_on(self, connection: Connection, call: c.Call[Any]) -> Change | Refusal:
@@ -282,3 +281,11 @@ class PostgresEventStore(SqlEventStore):
 
     async def raise_epoch(self) -> int:
         return await self._ask(lambda at: at.number("raise_epoch", reason="a test"))
+
+
+def _list_turns(call: c.Call[Any]) -> list[Hashable]:
+    """Return the keys at which a call queues in this process, in the order in which it must take them."""
+    if isinstance(call, c.Start) and call.if_exists in ("again", "replace"):
+        return [(c.Send, call.namespace, call.execution_id)]  # each may rename the rows that the others wait for
+    own = [(type(call), call.namespace, call.execution_id)] if isinstance(call, ONE_AT_A_TIME) else []
+    return [*own, *name_budget_locks(call)]

@@ -1,7 +1,8 @@
 -- Budgets, their reservations, and the parks that wait for them.
 
 -- name: lock_budgets (postgres)
--- Advisory locks, because the rows may not exist yet. They are taken after the heads, and before any edge.
+-- Advisory locks, because the rows may not exist yet. They are taken before any head, or a wait for a busy budget would
+-- keep its caller from renewing leases.
 SELECT pg_advisory_xact_lock(hashtext('loom.budgets'), key)
   FROM (SELECT DISTINCT hashtext(id) AS key FROM unnest(:ids::text[]) AS id ORDER BY key) AS keys;
 

@@ -54,7 +54,8 @@ def declare_budgets(view: View, call: c.DeclareBudgets, tx: TxContext) -> Change
     for budget in budgets:
         if budget not in head.budgets:
             row = redeclare(read_row(view, changes.head, budget.id), budget)
-            changes.write(*write_and_wake(view, tx, WriteBudget(row)))
+            if row != view.budget(row.namespace, row.id):
+                changes.write(*write_and_wake(view, tx, WriteBudget(row)))
     return changes.change(c.BudgetsDeclared(budgets=budgets))
 
 
@@ -214,7 +215,7 @@ def _list_due(view: View, row: BudgetRow, limit: int) -> list[c.Due]:
 
 def _list_waiters(view: View, row: BudgetRow, limit: int) -> list[Head]:
     fitting = view.fitting_waiters(row.namespace, row.id, float(row.free), limit)
-    raising = view.raising_waiters(row.namespace, row.id, limit)
+    raising = view.raising_waiters(row.namespace, row.id, limit) if row.is_watched else ()  # their parks have set it
     return list({head.incarnation: head for head in (*fitting, *raising)}.values())
 
 
