@@ -139,3 +139,24 @@ async def test_a_declined_card_is_not_tried_again(env):
 
     assert await (await env.client.start(names["checkout"], "4242")).result() == "declined"
     assert payments.charge.await_count == 2
+
+
+@virtually
+async def test_one_worker_serves_tenants_in_all_sixteen_namespaces(env):
+    """A tenant's namespace is the same in every process."""
+
+    async def ship(item):
+        return f"shipped {item}"
+
+    names = {"loom": loom, "client": env.client, "warehouse": AsyncMock(ship=ship)}
+    await run_section(PAGE, "Tenants over sixteen namespaces", names)
+    working = asyncio.create_task(names["worker"].run())
+    clients = [names["client_of"](f"tenant-{number}") for number in range(64)]
+
+    started = [await client.start(names["fulfil"], str(number)) for number, client in enumerate(clients)]
+
+    assert [await each.result() for each in started] == [f"shipped {number}" for number in range(64)]
+    assert {client.namespace for client in clients} == {f"orders-{number}" for number in range(16)}
+    assert await loom.Client(env.memory, namespace="orders-14").result("acme-17") == "shipped anvil"
+    names["worker"].stop()
+    await working

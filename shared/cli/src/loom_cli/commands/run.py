@@ -31,7 +31,7 @@ from loom_cli.commands.result import report_end
 from loom_cli.commands.start import make_id
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_log_level, declare_server, duration, start_logging
-from loom_cli.frame.command import Command, Session, describe_url, embed
+from loom_cli.frame.command import Command, Session, describe_url, embed, point_at
 from loom_cli.frame.inputs import ask_with_notes, read_arguments
 from loom_cli.frame.output import Output
 from loom_cli.frame.values import open_values
@@ -201,6 +201,11 @@ async def _run_workflows(args: Namespace, session: Session, code: _Code) -> Exit
     except (ValueError, TypeError) as error:
         output.note(f"loom: usage: {error}")
         return Exit.USAGE
+    first, *others = _list_namespaces(args)
+    if others and args.start:
+        output.note(f"loom: usage: --start runs one execution in one namespace: pass --namespace {first}")
+        return Exit.USAGE
+    output.commands = point_at(output.commands, args.url, first)
     if args.start and len(code.workflows) > 1:
         place = split_target(args.target)[0]
         names = ", ".join(quote(f"{place}:{_name_among(each, code.workflows)}") for each in code.workflows)
@@ -241,6 +246,10 @@ def _open_store(args: Namespace, *, leads: bool) -> AbstractAsyncContextManager[
     return embed(args.url, leads=leads) if is_database(args.url) else HttpEventStore(args.url)
 
 
+def _list_namespaces(args: Namespace) -> list[str]:
+    return [name.strip() for name in args.namespace.split(",")]
+
+
 def _split(args: Namespace, code: _Code, options: dict[str, Any]) -> list[tuple[list[Work], dict[str, Any]]]:
     work: list[Work] = [*code.workflows, *code.steps]
     return split_by_queue(work, options) if _serves_all_queues(args) else [(work, options)]
@@ -251,7 +260,7 @@ def _make_workers(args: Namespace, store: EventStore, code: _Code) -> list[Worke
         codec=code.codec,
         name=args.name,
         queue=args.queue,
-        namespace=args.namespace,
+        namespace=_list_namespaces(args),
         ttl_ms=args.lease,
         concurrency=args.concurrency,
         drain_ms=args.drain,
@@ -375,6 +384,8 @@ If a worker crashes, others take over when its leases expire. If something resta
 for this in `~/.local/state/loom` (or in `XDG_STATE_HOME`), readable only by you.
 
 The worker also runs the steps whose `queue` is its --queue. With --start, it runs those of all queues.
+
+To serve several namespaces, put commas between them: `--namespace orders-0,orders-1`. They share the --concurrency.
 
 With the URL of a Postgres database, the worker also runs the services of an embedded Loom.
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from loom.buckets.opening import Place, open_large_values
 from loom.buckets.port import Bucket
 from loom.client.executions import UNCHOSEN, Client
@@ -9,8 +11,15 @@ from loom.client.values import Codec
 from loom.ids import Namespace
 
 
-def choose_namespace(store: object, option: str) -> Namespace:
-    """Return the worker's namespace. Raises ValueError if the option and a client name different ones."""
+def choose_namespaces(store: object, option: str | Iterable[str]) -> tuple[Namespace, ...]:
+    """Return the worker's namespaces. Raises ValueError if there are none, or if a client names another one."""
+    names = [option] if isinstance(option, str) else list(dict.fromkeys(option))
+    if not names or not all(names):
+        raise ValueError(f"the worker's namespaces are {names}: name at least one, and leave no name empty")
+    return tuple(_choose_namespace(store, name) for name in names)
+
+
+def _choose_namespace(store: object, option: str) -> Namespace:
     if not isinstance(store, Client) or store.namespace == "default":
         return Namespace("default" if option is UNCHOSEN else option)
     if option is not UNCHOSEN and option != store.namespace:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import math
 import secrets
 from collections.abc import Coroutine, Iterable
 from contextlib import ExitStack
@@ -17,7 +18,7 @@ from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client, open_store
 from loom.client.values import Codec
 from loom.errors import Contended, Invalid
-from loom.ids import GrantSecret
+from loom.ids import GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.gates import REPLAY
@@ -25,7 +26,7 @@ from loom.kernel.model.objects import OBJECT_BYTES
 from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded
-from loom.worker.client_options import choose_bucket, choose_codec, choose_namespace
+from loom.worker.client_options import choose_bucket, choose_codec, choose_namespaces
 from loom.worker.descriptions import publish_workflows
 from loom.worker.flow_control import Declaration
 from loom.worker.isolation.quarantine import Quarantine
@@ -51,6 +52,7 @@ from loom.worker.warm import DEFAULT_WARM, Warm
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll
 WAITING_MAX = 1_000  # executions held in memory beyond `concurrency`: they wait, but can't park yet
 LEAVE_MS = 3_000  # added to the drain limit and the current poll: time to cancel steps and release executions
+RESERVED_S = 0.5  # how long a poll keeps a place from other namespaces; its own may be on a shard that is down
 UNKNOWN_DELAY_MS = 60_000  # before an execution can be claimed again whose workflow this worker doesn't have
 
 logger = logging.getLogger(__name__)
@@ -76,7 +78,7 @@ class Worker:
       leaves other workflows and steps to other workers
     - `name`: for a worker that is restarted on the same machine. After a crash the next one with this name continues
       its executions at once, instead of waiting for their leases to expire. Only one live worker can have a name
-    - `queue`, `namespace`: where it looks for executions
+    - `queue`, `namespace`: where it looks for executions. A list of namespaces shares the `concurrency`
     - `ttl_ms`: the length of a lease, after which another worker takes over from one that died. Make it longer than
       your database's failover
     - `concurrency`: how many steps run at a time. The worker claims an execution only if it could run a step for it;
@@ -103,7 +105,7 @@ class Worker:
         *,
         name: str | None = None,
         queue: str = "default",
-        namespace: str = UNCHOSEN,
+        namespace: str | Iterable[str] = UNCHOSEN,
         ttl_ms: int = 60_000,
         concurrency: int = 10,
         drain_ms: int = 20_000,
@@ -121,7 +123,7 @@ class Worker:
         self._workflows = register(list_workflows(workflows, queue))
         self._schedules = list_declared(self._workflows.values(), queue)
         self._queue = queue
-        self._namespace = choose_namespace(store, namespace)
+        self._namespaces = choose_namespaces(store, namespace)
         self._ttl_ms = ttl_ms
         self._concurrency = concurrency
         self._places = Places(concurrency, self._release_runs)
@@ -137,12 +139,16 @@ class Worker:
         self.cache = WarmCache(warm)
         self._receipt_salt = ""
         self._gates = Gates(self._store)
-        self._declaration = Declaration(self._store, self._namespace, self._queue, self._workflows.values())
+        self._declarations = {
+            each: Declaration(self._store, each, queue, self._workflows.values()) for each in self._namespaces
+        }
         self._runs: dict[asyncio.Task[None], Run] = {}
         self._quarantine: Quarantine | None = None
         self._stopping = asyncio.Event()
         self._has_ended_run = asyncio.Event()
         self._why_unready: str | None = "not started"
+        self._ready: set[Namespace] = set()  # those whose last call has succeeded
+        self._why_incompatible: str | None = None
 
     @property
     def why_unready(self) -> str | None:
@@ -196,7 +202,7 @@ class Worker:
         threads = StepThreads(self._concurrency)
         await renewals.start()
         try:
-            limits = await self._wait_for_store(declares=trial is None)
+            limits = await self._wait_for_store()
             if limits is not None:
                 is_store_shared = isinstance(renewals, ThreadedLeaseRenewer)  # other processes can reach it
                 tries_alone = process is not None and trial is None and is_store_shared
@@ -241,20 +247,32 @@ class Worker:
         warn_of_constraints(self._workflows.values())
         if self._name:
             await self._name.shorten_old_leases(self._store, runtime.limits.lease_min_ms)
+        if runtime.tries_alone:
+            self._quarantine = Quarantine(runtime)
+            await self._quarantine.start()
         async with asyncio.TaskGroup() as tasks:
-            if isinstance(self._store, SharedStore):  # only that has clients which need descriptions
-                publishing = publish_workflows(self._store, self._namespace, self._queue, self._workflows.values())
-                tasks.create_task(self._wait_unless_stopping(publishing))
-                tasks.create_task(self._wait_unless_stopping(self._declaration.repeat()))
-            if self._schedules:
-                declaring = declare_schedules(self._store, self._namespace, self._schedules)
-                tasks.create_task(self._wait_unless_stopping(declaring))
-            if runtime.tries_alone:
-                self._quarantine = Quarantine(runtime, partial(self._make_claim_call, 1, 0, quarantined=True))
-                tasks.create_task(self._quarantine.run())
-            while not self._stopping.is_set():
-                await self._claim_some(runtime)
+            for namespace in self._namespaces[1:]:
+                tasks.create_task(self._serve(namespace, runtime, tasks))
+            await self._serve(self._namespaces[0], runtime, tasks)
         await self._finish()
+        if self._why_incompatible:
+            raise IncompatibleStore(self._why_incompatible)
+
+    async def _serve(self, namespace: Namespace, runtime: WorkerRuntime, tasks: asyncio.TaskGroup) -> None:
+        """Claim the work of one namespace until `stop`. It waits for no other one, whose shard may be down."""
+        if not await self._declare_limits(namespace):
+            return
+        self._mark_ready(namespace)
+        if isinstance(self._store, SharedStore):  # only that has clients which need descriptions
+            publishing = publish_workflows(self._store, namespace, self._queue, self._workflows.values())
+            tasks.create_task(self._wait_unless_stopping(publishing))
+            tasks.create_task(self._wait_unless_stopping(self._declarations[namespace].repeat()))
+        if self._schedules:
+            tasks.create_task(self._wait_unless_stopping(declare_schedules(self._store, namespace, self._schedules)))
+        if self._quarantine:
+            tasks.create_task(self._quarantine.run(partial(self._make_claim_call, namespace, 1, 0, quarantined=True)))
+        while not self._stopping.is_set():
+            await self._claim_some(namespace, runtime)
 
     async def _take_over(self, trial: Trial, runtime: WorkerRuntime) -> None:
         """Run the one execution for which this process was started."""
@@ -277,7 +295,7 @@ class Worker:
 
     # Start.
 
-    async def _wait_for_store(self, *, declares: bool) -> Limits | None:
+    async def _wait_for_store(self) -> Limits | None:
         """Return the store's limits once it responds, or None if the worker is stopped before.
 
         Raises IncompatibleStore if its version doesn't fit.
@@ -288,35 +306,47 @@ class Worker:
                 if reason := await why_unguarded(self._store):
                     raise IncompatibleStore(reason)
                 info = await self._store.ask(c.ReadStore())
-                if declares and (reason := await self._declaration.put_in_force()):
-                    raise IncompatibleStore(reason)
             except Contended as error:
                 await self._pause_after(error, attempt)
                 attempt += 1
             else:
-                self._mark_ready()
                 self._gates.note(info)
                 return info.limits
         return None
 
+    async def _declare_limits(self, namespace: Namespace) -> bool:
+        """Return True once the limits are in force, or False if the worker stops. It stops if they can't be."""
+        attempt = 0
+        while not self._stopping.is_set():
+            try:
+                if (reason := await self._declarations[namespace].put_in_force()) is None:
+                    return True
+                self._why_incompatible = reason
+                self.stop()
+            except Contended as error:
+                await self._pause_after(error, attempt)
+                attempt += 1
+        return False
+
     # The claim loop.
 
-    async def _claim_some(self, runtime: WorkerRuntime) -> None:
+    async def _claim_some(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         if len(self._runs) >= self._concurrency + WAITING_MAX:
             self._has_ended_run.clear()
             await self._wait_unless_stopping(self._has_ended_run.wait())
         elif self._places.free:
-            await self._claim_for_free_places(runtime)
+            await self._claim_for_free_places(namespace, runtime)
         elif await self._wait_unless_stopping(self._places.take()):
-            await self._claim_for_free_place(runtime)
+            await self._claim_for_free_place(namespace, runtime)
 
-    async def _claim_for_free_places(self, runtime: WorkerRuntime) -> None:
-        """Poll for as many executions as there are free places, and wait for work.
+    async def _claim_for_free_places(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
+        """Poll for the namespace's share of the free places, and wait for work.
 
         Steps may take the places meanwhile. An execution that no longer gets one is released for other workers.
         """
         requested_at = asyncio.get_running_loop().time()
-        claims = await self._poll(min(self._places.free, CLAIMS_MAX), self._poll_wait_ms)
+        share = math.ceil(self._places.free / len(self._namespaces))
+        claims = await self._poll(namespace, min(share, CLAIMS_MAX), self._poll_wait_ms)
         for claimed in claims.items:
             if self._places.free:
                 await self._places.take()
@@ -327,23 +357,27 @@ class Worker:
         if not claims.items and polled_ms < self._poll_wait_ms / 2:  # the store doesn't wait for work
             await self._pause(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
-    async def _claim_for_free_place(self, runtime: WorkerRuntime) -> None:
+    async def _claim_for_free_place(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Poll once, without waiting, for an execution that can have the place that has just become free."""
-        requested_at = asyncio.get_running_loop().time()
-        claims = await self._poll(1, wait_ms=0)
+        loop, seat = asyncio.get_running_loop(), Seat(self._places)
+        requested_at = loop.time()
+        with ExitStack() as stack:
+            if len(self._namespaces) > 1:
+                stack.callback(loop.call_later(RESERVED_S, seat.keep, False).cancel)
+            claims = await self._poll(namespace, 1, wait_ms=0)
         for claimed in claims.items:
-            await self._dispatch(claimed, requested_at, runtime, Seat(self._places))
+            await self._dispatch(claimed, requested_at, runtime, seat)
         if not claims.items:
-            self._places.put_back()
+            seat.keep(False)
             if not self._places.free:
                 await self._pause(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
-    async def _poll(self, most: int, wait_ms: int) -> c.Claims:
+    async def _poll(self, namespace: Namespace, most: int, wait_ms: int) -> c.Claims:
         """Poll once and return the claimed executions. Retry after any error, until the worker is stopped.
 
         Each retry has the same grant secret, so it returns what an attempt claimed whose response was lost.
         """
-        call = self._make_claim_call(most, wait_ms)
+        call = self._make_claim_call(namespace, most, wait_ms)
         attempt = 0
         while True:
             try:
@@ -355,16 +389,19 @@ class Worker:
                     call = replace(call, tails_from=None)
                 if self._stopping.is_set():
                     return c.Claims(items=())
+                self._ready.discard(namespace)
                 await self._pause_after(error, attempt)
                 attempt += 1
             else:
-                self._mark_ready()
+                self._mark_ready(namespace)
                 return claims
 
-    def _make_claim_call(self, most: int, wait_ms: int, *, quarantined: bool = False) -> c.ClaimRunnable:
+    def _make_claim_call(
+        self, namespace: Namespace, most: int, wait_ms: int, *, quarantined: bool = False
+    ) -> c.ClaimRunnable:
         wants_tails = self._gates.has_replay_5 and self.cache.limits.executions_max > 0 and not quarantined
         return c.ClaimRunnable(
-            namespace=self._namespace,
+            namespace=namespace,
             queue=self._queue,
             workflows=tuple(self._workflows),
             max=most,
@@ -381,11 +418,11 @@ class Worker:
         await self.cache.wait_for_park(claimed.head.incarnation)
         workflow = self._workflows.get(claimed.head.workflow_key)
         if self._stopping.is_set() or workflow is None:
-            self._places.put_back()
+            seat.keep(False)
             return await self._release(claimed, None if workflow else UNKNOWN_DELAY_MS)
         if self._name:
             self._name.keep(claimed.credential)
-        self._declaration.warn_if_ungrouped(claimed.head)
+        self._declarations[claimed.head.namespace].warn_if_ungrouped(claimed.head)
         run = Run(workflow, claimed, requested_at, runtime, seat)
         bare = replace(claimed, log=None)  # the run keeps it while the execution waits
         task = asyncio.create_task(self._run_claimed(run, bare, seat), name=f"run {claimed.head.execution_id}")
@@ -422,15 +459,17 @@ class Worker:
 
     # Pauses.
 
-    def _mark_ready(self) -> None:
-        if self._why_unready is not None:
-            logger.info("worker %s is ready and claims work from %s/%s", self.owner, self._namespace, self._queue)
+    def _mark_ready(self, namespace: Namespace) -> None:
+        if namespace not in self._ready:
+            self._ready.add(namespace)
+            logger.info("worker %s is ready and claims work from %s/%s", self.owner, namespace, self._queue)
         self._why_unready = None
 
     async def _pause_after(self, error: Exception, attempt: int) -> None:
         if attempt == 0:
             logger.warning("worker %s failed to claim work, retrying: %s", self.owner, error)
-        self._why_unready = f"{type(error).__name__}: {error}"
+        if not self._ready:
+            self._why_unready = f"{type(error).__name__}: {error}"
         await self._pause(full_jitter_ms(attempt, self._rng))
 
     async def _pause(self, ms: float) -> None:

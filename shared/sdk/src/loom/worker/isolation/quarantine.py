@@ -20,9 +20,8 @@ logger = logging.getLogger("loom.worker.quarantine")
 class Quarantine:
     """Claims quarantined executions of a worker's workflows and runs each in a process of its own, until `stop`."""
 
-    def __init__(self, runtime: WorkerRuntime, poll: Callable[[], c.ClaimRunnable]) -> None:
+    def __init__(self, runtime: WorkerRuntime) -> None:
         self._runtime = runtime
-        self._poll = poll
         # This renewer runs on the worker's loop. If that is blocked, the other renewer releases all leases that it has,
         # but the process of a trial isn't affected and must keep its lease.
         self._renewals = LeaseRenewer(runtime.store, runtime.rng, runtime.ttl_ms)
@@ -30,26 +29,29 @@ class Quarantine:
         self._stopping = asyncio.Event()
         self._witnesses: set[Witness] = set()
 
+    async def start(self) -> None:
+        """Start to renew the leases of trials."""
+        await self._renewals.start()
+
     def stop(self) -> None:
         """Release the executions that are running now, after their current steps."""
         self._stopping.set()
         for witness in self._witnesses:
             witness.stop()
 
-    async def run(self) -> None:
+    async def run(self, poll: Callable[[], c.ClaimRunnable]) -> None:
         """Poll for quarantined executions: at once after one was found, otherwise every few seconds."""
-        await self._renewals.start()
         async with asyncio.TaskGroup() as trials:
             while not self._stopping.is_set():
-                claimed = None if self._room.locked() else await self._claim()
+                claimed = None if self._room.locked() else await self._claim(poll())
                 if claimed is None:
                     await self._pause()
                 else:
                     trials.create_task(self.try_alone(claimed))
 
-    async def _claim(self) -> c.Claimed | None:
+    async def _claim(self, call: c.ClaimRunnable) -> c.Claimed | None:
         try:
-            claims = await self._runtime.store.ask(self._poll())
+            claims = await self._runtime.store.ask(call)
         except Exception as error:
             logger.debug("polling for quarantined executions failed: %s", error)
             return None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Protocol
 
 from loom.ids import Credential
@@ -38,3 +39,11 @@ class Lease:
         self.listener = listener
         self.renewals = 0  # how many succeeded
         self.mark: str | None = None  # cursor of the last report about pending work
+
+
+def group_by_namespace(leases: Iterable[Lease]) -> list[list[Lease]]:
+    """Return the leases of each namespace, because a call only covers one."""
+    groups: dict[str, list[Lease]] = {}
+    for lease in leases:
+        groups.setdefault(lease.credential.namespace, []).append(lease)
+    return list(groups.values())

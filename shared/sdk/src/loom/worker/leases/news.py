@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom.stores.event_store import EventStore
-from loom.worker.leases.lease import Lease
+from loom.worker.leases.lease import Lease, group_by_namespace
 
 SETTLE_S = 0.1  # before a new execution joins the poll; most have parked or ended by then
 IDLE_S = 1.0  # between two polls, if the store responds at once instead of waiting for news
@@ -44,11 +44,12 @@ class NewsPoll:
         """Poll until cancelled. Start a new poll when there are executions that the current one doesn't cover."""
         while True:
             watched = tuple(islice(self._leases, TOGETHER_MAX))
-            polling = asyncio.ensure_future(self._poll(watched))
+            polls = [asyncio.ensure_future(self._poll(leases)) for leases in group_by_namespace(watched)]
             try:
                 await self._wait_for_unwatched(frozenset(watched))
             finally:
-                polling.cancel()
+                for poll in polls:
+                    poll.cancel()
 
     async def _wait_for_unwatched(self, watched: frozenset[Lease]) -> None:
         """Return when the next poll could cover an execution that has been running for SETTLE_S."""
@@ -60,7 +61,7 @@ class NewsPoll:
     def _count_held(self, leases: Collection[Lease]) -> int:
         return sum(lease in self._leases for lease in leases)
 
-    async def _poll(self, watched: tuple[Lease, ...]) -> None:
+    async def _poll(self, watched: Collection[Lease]) -> None:
         attempt = 0
         while leases := {lease.credential.execution_id: lease for lease in watched if lease in self._leases}:
             requested_at = asyncio.get_running_loop().time()

@@ -1,7 +1,7 @@
 """Renewal of a worker's leases, every third of their length.
 
 It runs on a thread of its own, so that a step which blocks the worker's loop doesn't lose the leases. One call renews
-all leases that are due.
+all leases of a namespace that are due.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom.stores.event_store import EventStore
-from loom.worker.leases.lease import Lease
+from loom.worker.leases.lease import Lease, group_by_namespace
 from loom.worker.leases.news import SETTLE_S, NewsPoll
 from loom.worker.leases.watchdog import Watchdog
 
@@ -92,7 +92,7 @@ class LeaseRenewer:
         async with asyncio.TaskGroup() as tasks:
             while True:
                 self._is_sooner.clear()
-                if leases := self._take_due():
+                for leases in group_by_namespace(self._take_due()):
                     tasks.create_task(self._renew_together(leases))
                 self._next_due = min(self._leases.values(), default=math.inf)
                 with suppress(TimeoutError):
