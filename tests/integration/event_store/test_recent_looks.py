@@ -364,7 +364,7 @@ MUTANTS = {
         "self.begin(call) or self._locate(call)",
     ),
     write_between_two_polls_needs_no_hint: (wakeups, "_is_end_of_run", "c.Append", "object"),
-    gap_in_the_hints_undoes_all_looks: (LongPolls, "_notify_all", "self.looks.forget_all()", ""),
+    gap_in_the_hints_undoes_all_looks: (LongPolls, "notify_all", "self.looks.forget_all()", ""),
     retry_gets_what_it_holds_at_once: (RecentLooks, "_take_queue", '("", call.grant_secret)', '("",)'),
     retry_of_a_poll_that_failed_reads_at_once: (RecentLooks, "_take_queue", '("", call', "(None, call"),
     retry_of_a_poll_that_was_cut_off_reads_at_once: (

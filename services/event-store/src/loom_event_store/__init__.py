@@ -5,7 +5,7 @@
 - `console/` has the web console, and `monitoring/` the backgrounds that measure the store.
 - `webhooks/` has the route for signed starts.
 - `clients/` has the short routes for applications and browsers.
-- `api/` has the routes of the protocol.
+- `api/` has the routes of the protocol, and `routing/` takes requests to the shard of their namespace.
 - `postgres/` and `sqlite/` are the two event stores.
 - `polls/` holds long polls and wakes them. `storage/` has what both stores share.
 

@@ -20,6 +20,9 @@ from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
+from loom_event_store.routing.own_store import OwnNamespaces
+from loom_event_store.routing.router import Router
+from loom_event_store.routing.shard_map import ShardMap
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.webhooks import route as webhooks
 from loom_servicekit.api.schemas import schemas_of
@@ -47,35 +50,44 @@ def build_service(
 
     `owner` names this process in leader leases and in the fleet, at random by default. If all services run in this
     process, pass the `notifying` store that they write to. Their writes then wake the relay and long polls, as those of
-    the routes do. With `is_alone`, the relay doesn't poll for the writes of other processes. Turn `forwards` off if
-    this process serves retention's routes itself.
+    the routes do, and the service only serves its own shard.
+
+    With `is_alone`, the relay doesn't poll for the writes of other processes. Turn `forwards` off if this process
+    serves retention's routes itself.
     """
     owner = owner or new_owner()
     relay = Relay(store, store, bus, owner, is_alone=is_alone)
-    polls, ends = LongPolls(store, bus), EndHints(bus)
+    shards = ShardMap(store, settings.shard)
+    router = Router(shards, forwards=notifying is None)
+    own = store if shards.is_fixed else OwnNamespaces(store, shards)
+    polls, ends = LongPolls(own, bus), EndHints(bus)
+    shards.on_change = polls.notify_all
     proxy = RetentionProxy(settings.retention_url)
     stats_loop = StatsLoop(store)
 
     on_write = Wakeups(polls, ends, relay, stats_loop.note_write).on_write
     if notifying is not None:
         notifying.on_write = on_write
-    backend = Backend(store, settings.limits, polls, on_write)
+    backend = Backend(own, settings.limits, polls, on_write, router)
     return Service(
         name="event-store",
         routes=(
-            *clients.add_routes(backend, routes(store, settings.limits, polls, on_write)),
+            *map(router.extend, clients.add_routes(backend, routes(own, settings.limits, polls, on_write))),
             webhooks.make_route(backend, settings.webhooks),
-            *(proxy.routes if forwards else ()),
+            *map(router.extend, proxy.routes if forwards else ()),
         ),
-        routers=(console.router(store, settings.trace_url), actions.router(backend)),
+        routers=(console.router(store, router, settings.trace_url), actions.router(backend)),
         background=(
             polls,
             ends,
-            relay,
+            router,
             proxy,
-            Heartbeats(store, "event-store", owner, requires_store=False),
-            BacklogWatch(store, owner),
-            stats_loop,
+            *shards.defer(
+                relay,
+                Heartbeats(store, "event-store", owner, requires_store=False),
+                BacklogWatch(store, owner),
+                stats_loop,
+            ),
         ),
         schemas=schemas_of(FORWARDED if forwards else ()) | clients.add_schemas(schemas_of(PATHS, settings.limits)),
         pages=PAGES,

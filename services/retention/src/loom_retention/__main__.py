@@ -25,7 +25,10 @@ def main() -> None:
 async def serve(settings: RetentionSettings) -> None:
     """Open the catalogue and the event store's client, and serve until SIGINT or SIGTERM."""
     log.info("retention keeps executions for these times, unless a policy has others: %s", show_times(settings.keep))
-    async with open_tables(settings, SCHEMA) as (tables, checks), HttpEventStore(settings.event_store_url) as store:
+    async with (
+        open_tables(settings, SCHEMA) as (tables, checks),
+        HttpEventStore(settings.event_store_url, own_shard=True) as store,
+    ):
         service = build_service(settings, store=store, catalogue=SqlCatalogue(tables), owner=new_owner())
         await serve_until_stopped([*checks, service], settings, title="Loom retention")
 

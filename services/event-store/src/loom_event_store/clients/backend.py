@@ -11,6 +11,7 @@ from loom.stores.event_store import EventStore
 from loom_event_store.clients.capacity import Capacity
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.wakeups import OnWrite
+from loom_event_store.routing.router import Router
 
 A = TypeVar("A")
 
@@ -23,6 +24,7 @@ class Backend:
     limits: Limits
     polls: LongPolls
     on_write: OnWrite
+    router: Router
     capacity: Capacity = field(default_factory=Capacity)
 
     async def ask(self, call: c.Call[A], /) -> A:

@@ -6,6 +6,8 @@ import secrets
 from typing import Any
 from urllib.parse import quote
 
+from starlette.responses import Response
+
 from loom.client.requests import check_replied
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL
@@ -18,6 +20,7 @@ from loom_event_store.clients.operations import Operation, describe_text, refer_
 from loom_event_store.clients.parameters import duration, idempotency_key, text
 from loom_event_store.clients.values import OBJECT, show_value
 from loom_event_store.clients.waits import Wait
+from loom_servicekit.database.tables import Elsewhere
 
 ASK_WAIT_MS = 30_000
 
@@ -32,25 +35,33 @@ async def ask_execution(backend: Backend, request: ClientRequest) -> Any:
     request.require(Scope.READ)
     message_id, wait_ms = request.get(NEW_ID) or secrets.token_hex(16), request.get(ASK_WAIT)
     await backend.ask(await messages.build_message(backend, request, message_id))
-    return await _respond(backend, request, message_id, ASK_WAIT_MS if wait_ms is None else wait_ms)
+    wait = Wait(backend, request, ASK_WAIT_MS if wait_ms is None else wait_ms)
+    try:
+        return await _respond(backend, request, message_id, wait)
+    except Elsewhere:
+        return await wait.follow(_respond_later(request, message_id, "waiting"))
 
 
 async def get_reply(backend: Backend, request: ClientRequest) -> Any:
     """Return the reply to an earlier request."""
-    return await _respond(backend, request, request[MESSAGE_ID], request.get(WAIT) or 0)
+    return await _respond(backend, request, request[MESSAGE_ID], Wait(backend, request, request.get(WAIT) or 0))
 
 
-async def _respond(backend: Backend, request: ClientRequest, message_id: str, wait_ms: int) -> Any:
+async def _respond(backend: Backend, request: ClientRequest, message_id: str, wait: Wait) -> Any:
     """Return the reply, or a 202 if there is none in time. Raises RequestRejected or Unanswered."""
     call = c.ReadReply(namespace=request.namespace, execution_id=request.execution_id, message_id=message_id)
-    wait = Wait(backend, request, wait_ms)
     reply = await wait.poll(call)
     while not reply.is_final and wait.left_ms:
         reply = await wait.poll(call)
-    document = {"id": call.execution_id, "message_id": message_id, "status": reply.status}
     if not reply.is_final:
-        return respond_later(document, request, f"/executions/{call.execution_id}/replies/{quote(message_id, safe='')}")
+        return _respond_later(request, message_id, reply.status)
+    document = {"id": call.execution_id, "message_id": message_id, "status": reply.status}
     return document | await show_value(backend, request, "reply", check_replied(reply, call).payload or NULL)
+
+
+def _respond_later(request: ClientRequest, message_id: str, status: str) -> Response:
+    document = {"id": request.execution_id, "message_id": message_id, "status": status}
+    return respond_later(document, request, f"/executions/{request.execution_id}/replies/{quote(message_id, safe='')}")
 
 
 SCHEMAS = {

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import secrets
-from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from starlette.responses import Response
@@ -27,6 +27,7 @@ from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.parameters import WAIT, choice, duration, flag, idempotency_key, number, tag, text
 from loom_event_store.clients.values import write_value
 from loom_event_store.clients.waits import Wait
+from loom_servicekit.database.tables import Elsewhere
 
 FIRST_POLL_MS = 1_000  # each further one takes twice as long; a blocked execution is noticed when one ends
 
@@ -62,12 +63,18 @@ async def start_workflow(backend: Backend, request: ClientRequest) -> Response:
         request.require(Scope.READ)
     started, warning = await _start(backend, request)
     more = {"warning": warning} if warning else {}
-    if wait_ms is not None:
-        request.forget_body()
-        with suppress(Contended):  # an error would make the client start a second execution
-            return await _await_result(backend, request, started, Wait(backend, request, wait_ms), **more)
     chain = _choose_chain(request, started)
-    return results.respond_unfinished(request, started.execution.execution_id, chain, status=started.status, **more)
+    accept = partial(results.respond_unfinished, request, started.execution.execution_id, chain, status=started.status)
+    if wait_ms is None:
+        return accept(**more)
+    request.forget_body()
+    wait = Wait(backend, request, wait_ms)
+    try:
+        return await _await_result(backend, request, started, wait, **more)
+    except Elsewhere:
+        return await wait.follow(accept(**more))
+    except Contended:  # an error would make the client start a second execution
+        return accept(**more)
 
 
 def _choose_chain(request: ClientRequest, started: c.Started) -> Chain | None:

@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Sequence
 from itertools import groupby
 
 from htpy import Node, details, div, h2, p, section, summary
 
+from loom.errors import StoreUnavailable
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.failures.text import PARTIAL, format_count, format_headline
+from loom.kernel.text.shards import format_missing
 from loom.wire.scopes import Scope
 from loom_event_store.console import charts
 from loom_event_store.console.attention import show_failures, show_needs
 from loom_event_store.console.links import HOME
 from loom_event_store.console.navigation import NEAR_MAX, read_namespaces
+from loom_event_store.console.shards import ask_anywhere, get_router
 from loom_event_store.console.visit import Visit
 from loom_event_store.storage.stats import ALL
 from loom_event_store.storage.store import locate_stats
@@ -38,24 +42,41 @@ _ADVICE = "Failures, open approvals and queues without a worker appear here."
 async def make_home(visit: Visit) -> Page:
     """Return the page for the chosen namespace, or for all that the reader may read."""
     namespaces = await _choose_namespaces(visit)
-    calls = [c.ListNeeds()] if namespaces is None else [c.ListNamespaceNeeds(namespace=each) for each in namespaces]
-    found = [await visit.store.ask(call) for call in calls[:NEAR_MAX]]
+    calls = (
+        [c.ListNeeds(partial=True)]
+        if namespaces is None
+        else [c.ListNamespaceNeeds(namespace=each) for each in namespaces]
+    )
+    found = await asyncio.gather(*(_read_needs(visit, call) for call in calls[:NEAR_MAX]))
+    missing = sorted({shard for each in found for shard in each.missing_shards})
     items = tuple(need for each in found for need in each.items)
-    title, now = format_headline(items), found[0].now if found else Instant(0)
+    title = "Not all shards respond" if missing else format_headline(items)
+    now = max((each.now for each in found), default=Instant(0))
     folded = [group for each in found for group in each.other_failures]
     others = [each.others for each in found]
     if namespaces and len(namespaces) > 1:
         others = [f"In {namespace}: {text} " for namespace, text in zip(namespaces, others, strict=False)]
     main = (
         show_header(title, about=others),
+        bool(missing) and p(role="alert")[format_missing(missing)],
         len(calls) > NEAR_MAX and p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."],
         any(each.is_partial for each in found) and p(".quiet")[PARTIAL],
         _show_sections(visit, items, now),
-        not items and not folded and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
+        not (items or folded or missing) and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
         _show_other_failures(visit, folded, now),
         await _show_charts(visit, [ALL] if namespaces is None else namespaces[:NEAR_MAX], now),
     )
     return Page(title=title, main=main, here=HOME, live=True)
+
+
+async def _read_needs(visit: Visit, call: c.ListNeeds | c.ListNamespaceNeeds) -> c.Needs:
+    try:
+        return await ask_anywhere(visit, call)
+    except StoreUnavailable:
+        placements = get_router(visit).shards.placements
+        if isinstance(call, c.ListNeeds) or placements.is_here(call.namespace):
+            raise
+        return c.Needs(now=Instant(0), items=(), others="Unknown.", missing_shards=(placements.locate(call.namespace),))
 
 
 async def _choose_namespaces(visit: Visit) -> Sequence[Namespace] | None:
@@ -99,6 +120,8 @@ def _count(groups: Sequence[c.FailureGroup]) -> str:
 async def _show_charts(visit: Visit, namespaces: Sequence[str], now: Instant) -> Node:
     if (stats := locate_stats(visit.store)) is None:
         return None
+    if visit.chosen is None and get_router(visit).list_others():
+        return p(".quiet")["Each shard keeps its own statistics. Choose a namespace to see its charts."]
     span = charts.choose_span(visit)
     found = [tally for each in namespaces for tally in await stats.read(span, now, each)]
     kinds = (charts.STARTS, charts.ENDS, charts.FAILURES, charts.BACKLOG)

@@ -8,12 +8,13 @@ from contextlib import suppress
 from htpy import Element, a, details, div, form, input, li, span, summary, td, tr, ul
 from starlette.responses import Response
 
-from loom.errors import Deleted, Invalid, NotFound
+from loom.errors import Deleted, Invalid, NotFound, StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.wire.scopes import Scope
 from loom_event_store.console.links import EXECUTIONS, HOME, PAGES, address_of, listing_of, section_of
 from loom_event_store.console.listing import CURRENT
+from loom_event_store.console.shards import ask_anywhere, list_foreign_namespaces
 from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.assets import publish
 from loom_servicekit.pages.frame import Frame, Page, show_page
@@ -26,7 +27,8 @@ NEAR_MAX = 20  # namespaces that the switch lists, and in which a jump looks for
 
 async def read_namespaces(visit: Visit) -> tuple[Namespace, ...]:
     """Return the namespaces that the reader may read. In an empty store this is `default`."""
-    found = (await visit.store.ask(c.ListNamespaces())).items or (Namespace("default"),)
+    own = (await visit.store.ask(c.ListNamespaces())).items
+    found = sorted({*own, *await list_foreign_namespaces(visit)}) or [Namespace("default")]
     return tuple(namespace for namespace in found if visit.allows(Scope.READ, namespace))
 
 
@@ -52,16 +54,23 @@ async def locate_jump(visit: Visit) -> str:
     """Return the address of the execution with the text as its id, else of those with it as a tag, else as a prefix."""
     wanted, chosen = visit.query.get("id", "").strip(), visit.query.get("namespace")
     namespaces = sorted(await read_namespaces(visit), key=lambda name: name != chosen)[:NEAR_MAX]
+    outage = None
     for namespace in namespaces:
         try:
-            return address_of(await visit.store.ask(c.ReadHead(namespace=namespace, execution_id=ExecutionId(wanted))))
+            return address_of(
+                await ask_anywhere(visit, c.ReadHead(namespace=namespace, execution_id=ExecutionId(wanted)))
+            )
         except (NotFound, Deleted, Invalid):
             continue
+        except StoreUnavailable as error:  # another shard may have the execution
+            outage = error
     for namespace in namespaces:
-        with suppress(Invalid):
+        with suppress(Invalid, StoreUnavailable):
             call = c.ListExecutions(namespace=namespace, statuses=CURRENT, tags=(wanted,), limit=1)
-            if (await visit.store.ask(call)).items:
+            if (await ask_anywhere(visit, call)).items:
                 return listing_of(namespace, tag=wanted)
+    if outage is not None:
+        raise outage
     return listing_of(namespaces[0], prefix=wanted) if namespaces else EXECUTIONS
 
 

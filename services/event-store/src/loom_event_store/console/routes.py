@@ -7,8 +7,9 @@ from functools import partial
 
 from fastapi import APIRouter
 from starlette.requests import Request
-from starlette.responses import Response
+from starlette.responses import JSONResponse, Response
 
+from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
 from loom_event_store.console import approvals, executions, home, queues, schedules, workflows
@@ -16,10 +17,13 @@ from loom_event_store.console.execution import log, overview, steps, values
 from loom_event_store.console.folded_logs import FoldedLogs
 from loom_event_store.console.links import HOME, PAGES, section_of
 from loom_event_store.console.navigation import locate_jump, read_namespaces, show_framed, show_namespaces
+from loom_event_store.console.shards import NAMESPACES, get_router, serve_on_owner
 from loom_event_store.console.visit import MakePage, Visit
+from loom_event_store.routing.router import Router
 from loom_servicekit.access.gate import needs
 from loom_servicekit.http.addresses import redirect
 from loom_servicekit.pages.errors import show_error
+from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.live import is_stream, stream_changes
 
 MAKERS: dict[str, MakePage] = {
@@ -43,7 +47,7 @@ MAKERS: dict[str, MakePage] = {
 """A page needs the scope `read` in the namespace of its path. If the path names none, the page checks that."""
 
 
-def router(store: EventStore, trace_url: str | None = None) -> APIRouter:
+def router(store: EventStore, shards: Router, trace_url: str | None = None) -> APIRouter:
     """Return the routes of the console. They aren't part of the API."""
     routes = APIRouter(include_in_schema=False)
     logs = FoldedLogs()
@@ -52,7 +56,8 @@ def router(store: EventStore, trace_url: str | None = None) -> APIRouter:
         @routes.get(path)
         @needs(Scope.READ, anywhere=anywhere, on_error=show_error)
         async def read_page(request: Request) -> Response:
-            return await respond(Visit(store, request, logs=logs, trace_url=trace_url))
+            visit = Visit(store, request, logs=logs, trace_url=trace_url)
+            return await serve_on_owner(shards, request, partial(respond, visit))
 
     for path, make in MAKERS.items():
         add(path, partial(_serve, make), anywhere="{namespace}" not in path)
@@ -60,13 +65,28 @@ def router(store: EventStore, trace_url: str | None = None) -> APIRouter:
         if section != HOME:
             add(f"/{section}", partial(_choose_namespace, section), anywhere=True)
     add("/console/jump", _jump, anywhere=True)
+    add(NAMESPACES, _list_namespaces, anywhere=True)
     return routes
 
 
 async def _serve(make: MakePage, visit: Visit) -> Response:
     if is_stream(visit.request):
-        return await stream_changes(visit.request, partial(make, visit))
-    return await show_framed(await make(visit), visit)
+        return await stream_changes(visit.request, partial(_make_confirmed, make, visit))
+    return await show_framed(await _make_confirmed(make, visit), visit)
+
+
+async def _make_confirmed(make: MakePage, visit: Visit) -> Page:
+    """Neither a page nor its error counts if the namespace has moved meanwhile."""
+    try:
+        return await make(visit)
+    finally:
+        await get_router(visit).shards.confirm(visit.chosen)
+
+
+async def _list_namespaces(visit: Visit) -> Response:
+    await get_router(visit).shards.confirm(None)
+    found = await visit.store.ask(c.ListNamespaces())
+    return JSONResponse([name for name in found.items if visit.allows(Scope.READ, name)])
 
 
 async def _choose_namespace(section: str, visit: Visit) -> Response:

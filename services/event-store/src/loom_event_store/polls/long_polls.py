@@ -18,6 +18,7 @@ from loom.stores.event_store import EventStore, is_enough
 from loom_event_store.polls.recent_looks import RecentLooks
 from loom_event_store.polls.waiting_claims import HandsOver, WaitingClaims
 from loom_servicekit.bus.port import MessageBus, Subscription
+from loom_servicekit.http.hang_ups import wait_for_hang_up
 
 HELD_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
 LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
@@ -90,7 +91,7 @@ class LongPolls:
     async def start(self) -> None:
         self.stopping = False
         self._subscription = self._bus.subscribe(
-            (NotifyResume, ChildDone), self._on_hint, group=None, on_gap=self._notify_all
+            (NotifyResume, ChildDone), self._on_hint, group=None, on_gap=self.notify_all
         )
 
     async def stop(self) -> None:
@@ -206,8 +207,8 @@ class LongPolls:
         for kind in queues if message_ids is None else queues.keys() & message_ids:
             queues[kind].notify_next()
 
-    def _notify_all(self) -> None:
-        """Let one poll of every queue ask the store, because hints may have been lost."""
+    def notify_all(self) -> None:
+        """Let one poll of every queue ask the store, because hints may have been lost or a namespace has moved."""
         self.looks.forget_all()
         for subject in {*self._queues, *self._watchers}:
             self._notify(subject)
@@ -311,8 +312,7 @@ class LongPolls:
 
 
 async def _wait_for_hang_up(receive: Receive, waiter: asyncio.Event) -> None:
-    while (await receive())["type"] != "http.disconnect":
-        pass
+    await wait_for_hang_up(receive)
     waiter.set()
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 
 from starlette.responses import Response
 
@@ -33,17 +34,18 @@ def make_route(backend: Backend, webhooks: Sequence[Webhook]) -> Route:
     """Return the route. It checks signatures even without access control, and a key doesn't replace one."""
     by_name = {webhook.name: webhook for webhook in webhooks}
 
-    async def act(call: None, request: Request) -> Response:
+    async def act(call: None, request: Request) -> object:
         if (webhook := by_name.get(request.names["webhook"])) is None:
             raise NotFound("no webhook has this name: correct the URL, or add the name to LOOM_WEBHOOKS")
-        return await _receive(backend, webhook, request)
+        receive = partial(_receive, backend, webhook, _admit(webhook, request))
+        request.names = {**request.names, "namespace": webhook.namespace}
+        return await backend.router.act_on_owner(TEMPLATE, receive, call, request)
 
     return Route(method="POST", template=TEMPLATE, need=Need(None), act=act, operation=_OPERATION)
 
 
-async def _receive(backend: Backend, webhook: Webhook, request: Request) -> Response:
+async def _receive(backend: Backend, webhook: Webhook, signed: Signed, call: None, request: Request) -> Response:
     """The argument isn't checked. An execution that blocks on it can be resumed, but a refused delivery may be lost."""
-    signed = _admit(webhook, request)
     if request.query:
         raise Invalid("a webhook takes no query, because nobody signs it: remove it from the URL")
     argument = read_argument(request.body, webhook.provider.form_field, backend.limits)

@@ -9,24 +9,28 @@ from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.failures.text import PARTIAL, format_headline
 from loom.kernel.text.commands import Commands
+from loom.kernel.text.shards import format_missing
 from loom.kernel.text.times import show_duration
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.arguments import declare_partial, declare_server
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Block, FieldsBlock, TextBlock
 
 
 def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--all-namespaces", action="store_true", help="cover every namespace")
+    declare_partial(parser)
     declare_server(parser)
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
-    call = c.ListNeeds() if args.all_namespaces else c.ListNamespaceNeeds(namespace=args.namespace)
+    call = c.ListNeeds(partial=args.partial) if args.all_namespaces else c.ListNamespaceNeeds(namespace=args.namespace)
     async with session.connect(args.url) as server:
         found = await server.store.ask(call)
     blocks = (block for need in found.items for block in _show(need, found.now, session.output.commands))
     session.output.result(found, TextBlock(f"{format_headline(found.items)}. {found.others}"), *blocks)
+    if found.missing_shards:
+        session.output.warn(format_missing(found.missing_shards))
     if found.is_partial:
         session.output.note(PARTIAL)
     return Exit.COMPLETED

@@ -10,14 +10,20 @@ from loom.errors import LoomError
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.text.flow_control import format_pause
+from loom.kernel.text.shards import format_missing
 from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import declare_nothing, declare_server, filled_text
+from loom_cli.frame.arguments import declare_nothing, declare_partial, declare_server, filled_text
 from loom_cli.frame.command import Act, Command, Session
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 
 HINT_LATE_MS = 10_000
+
+
+def _declare(parser: ArgumentParser) -> None:
+    declare_partial(parser)
+    declare_server(parser)
 
 
 def _declare_queue(parser: ArgumentParser) -> None:
@@ -46,8 +52,10 @@ async def warn_if_unknown(store: EventStore, args: Namespace, output: Output) ->
 
 async def _list(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
-        found = await server.store.ask(c.ListQueues())
+        found = await server.store.ask(c.ListQueues(partial=args.partial))
     session.output.result(found, queues_table(found))
+    if found.missing_shards:
+        session.output.warn(format_missing(found.missing_shards))
     if found.hint_since is not None and found.now - found.hint_since > HINT_LATE_MS:
         late = show_duration(found.now - found.hint_since)
         doctor = session.output.commands.format("doctor")
@@ -90,6 +98,4 @@ ACTS = (
     Act("pause", "pause a queue; executions that have a worker go on", _declare_queue, partial(_switch, c.PauseQueue)),
     Act("resume", "end the pause of a queue", _declare_queue, partial(_switch, c.ResumeQueue)),
 )
-COMMAND = Command(
-    "queues", "list the queues and their waiting executions, or pause one", declare_server, _list, acts=ACTS
-)
+COMMAND = Command("queues", "list the queues and their waiting executions, or pause one", _declare, _list, acts=ACTS)

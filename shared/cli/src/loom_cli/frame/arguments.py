@@ -33,6 +33,11 @@ def declare_server(parser: ArgumentParser, without_namespace: str = "default") -
     )
 
 
+def declare_partial(parser: ArgumentParser) -> None:
+    """Add --partial to a list across namespaces."""
+    parser.add_argument("--partial", action="store_true", help="if a shard is down, list the others instead of failing")
+
+
 def declare_execution(parser: ArgumentParser) -> None:
     """Add the execution's id, --url and --namespace."""
     parser.add_argument("execution", metavar="ID", help="execution ID")

@@ -26,7 +26,8 @@ class HttpEventStore(SharedStore):
     """An `EventStore` that calls the REST API at `url`. It also makes retention's calls, which that API forwards.
 
     `key`: an API key. Defaults to LOOM_API_KEY, or to the content of the file in LOOM_API_KEY_FILE. `transport`: sends
-    the requests instead of the network, for example to an ASGI application in tests.
+    the requests instead of the network, for example to an ASGI application in tests. `own_shard`: the server
+    neither forwards calls nor asks other shards.
 
     Methods raise StoreUnavailable if the server can't be reached or sends an invalid response. The call may have taken
     effect then.
@@ -39,9 +40,12 @@ class HttpEventStore(SharedStore):
         key: str | None = None,
         transport: Transport | None = None,
         attempts: int = ATTEMPTS,
+        own_shard: bool = False,
     ) -> None:
-        self._http = HttpClient(url, key=key, transport=transport, attempts=attempts)
-        self._open_clone = None if transport else lambda: HttpEventStore(url, key=key, attempts=attempts)
+        self._http = HttpClient(url, key=key, transport=transport, attempts=attempts, own_shard=own_shard)
+        self._open_clone = (
+            None if transport else lambda: HttpEventStore(url, key=key, attempts=attempts, own_shard=own_shard)
+        )
         self._has_network = transport is None
         self._polls: WeakKeyDictionary[asyncio.AbstractEventLoop, Polls] = WeakKeyDictionary()
 

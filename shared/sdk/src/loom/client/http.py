@@ -28,7 +28,7 @@ from loom.kernel.calls import (
 )
 from loom.retention.sweeps import SweepNow
 from loom.wire.batches import BatchedResponse
-from loom.wire.codec import KEY_HEADER, body_of, decode_answer, headers_of, url_of
+from loom.wire.codec import KEY_HEADER, NOWHERE, VIA_HEADER, body_of, decode_answer, headers_of, url_of
 from loom.wire.paths import Path
 
 RESPONSE_S = 10.0
@@ -56,7 +56,13 @@ class HttpClient:
     """
 
     def __init__(
-        self, url: str, *, key: str | None = None, transport: Transport | None = None, attempts: int = ATTEMPTS
+        self,
+        url: str,
+        *,
+        key: str | None = None,
+        transport: Transport | None = None,
+        attempts: int = ATTEMPTS,
+        own_shard: bool = False,
     ) -> None:
         self._url = url.rstrip("/")
         self._server = urlsplit(url).netloc.rpartition("@")[2]  # without credentials, for messages
@@ -64,6 +70,7 @@ class HttpClient:
         self._transport = transport or BatchingTransport(self._url, self._connections)
         self._key = ApiKey.from_environ() if key is None else ApiKey(key)
         self._attempts = attempts
+        self._via = {VIA_HEADER: NOWHERE} if own_shard else {}
 
     async def ask(self, path: Path, call: Call[A]) -> A:
         """Make a call and return its answer.
@@ -125,7 +132,7 @@ class HttpClient:
         return Request(
             method=method,
             url=self._url + url,
-            headers={**kind, **headers, **self._key.header()},
+            headers={**kind, **headers, **self._via, **self._key.header()},
             body=body,
             timeout_s=RESPONSE_S + wait_ms / 1000,
             is_held=wait_ms > 0,

@@ -25,6 +25,8 @@ from loom.wire.shapes import FAULTS_MAX, parse_request, parser_of
 
 KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
+VIA_HEADER = "Loom-Via"  # the shards that have forwarded a request
+NOWHERE = "*"  # its value for a request that only concerns the shard that gets it
 BYTES_TYPE = "application/octet-stream"
 
 _quote = json.encoder.encode_basestring

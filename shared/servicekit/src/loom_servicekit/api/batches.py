@@ -32,6 +32,7 @@ METHOD_CHARS, HEADERS_CHARS = 16, 8_192  # caches of metrics and traces keep the
 PATH_CHARS = 65_535  # the most that the server accepts in a request of its own
 LINES = "application/x-ndjson"
 
+_OF_BATCH = frozenset({b"authorization", b"loom-via"})
 _OWN_HEADERS = frozenset({"idempotency-key", "loom-credential", "traceparent", "tracestate"})
 _HEADERS = [(name.lower().encode(), text.encode()) for name, text in {**STREAM_HEADERS, "Content-Type": LINES}.items()]
 
@@ -70,7 +71,7 @@ def _request_of(call: BatchedCall, batch: Request) -> Request:
         raise Invalid(f"{raw_path[:60]!a} can't be in a batch: write the percent-encoded path of a call")
     if len(call.method) > METHOD_CHARS or sum(map(len, call.headers.values())) > HEADERS_CHARS:
         raise Invalid("the method or the headers of a call are too long for a batch: send this call alone")
-    headers = [(b"content-type", JSON), *(header for header in batch.headers if header[0] == b"authorization")]
+    headers = [(b"content-type", JSON), *(header for header in batch.headers if header[0] in _OF_BATCH)]
     for name, value in call.headers.items():
         if (key := name.lower()) not in _OWN_HEADERS:
             raise Invalid(f"{name[:60]!a} can't be a header of a call in a batch")

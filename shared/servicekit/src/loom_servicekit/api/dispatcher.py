@@ -18,6 +18,7 @@ from loom.kernel.model.raw_json import encode
 from loom.old_spellings import respell_route
 from loom.wire.codec import BYTES_TYPE
 from loom_servicekit.access.gate import Gate, admit_call
+from loom_servicekit.access.judge import Caller
 from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.http.addresses import redirect_without_slash
 from loom_servicekit.http.bodies import BODY, drop_body, may_wait, take_room
@@ -108,21 +109,26 @@ class ApiRequests:
         if scope["type"] != "http" or not scope["path"].startswith(PREFIX):
             return await self._app(scope, receive, send)
         respell_route(scope)
-        request = Request(
-            method=scope["method"],
-            path=scope["path"],
-            raw_path=scope["raw_path"],
-            query=scope["query_string"],
-            headers=scope["headers"],
-            body=scope[BODY],
-            caller=None if self._gate is None else await self._gate.identify(scope),
-            receive=receive,
-            may_wait=partial(may_wait, scope),
-            drop_body=partial(drop_body, scope),
-            take_room=partial(take_room, scope),
-        )
+        request = make_request(scope, receive, None if self._gate is None else await self._gate.identify(scope))
         response = await self._dispatcher.dispatch(request, scope[MEASUREMENT])
         await response(scope, receive, send)
+
+
+def make_request(scope: Scope, receive: Receive, caller: Caller | None) -> Request:
+    """Return the request of an ASGI scope whose body has been read."""
+    return Request(
+        method=scope["method"],
+        path=scope["path"],
+        raw_path=scope["raw_path"],
+        query=scope["query_string"],
+        headers=scope["headers"],
+        body=scope[BODY],
+        caller=caller,
+        receive=receive,
+        may_wait=partial(may_wait, scope),
+        drop_body=partial(drop_body, scope),
+        take_room=partial(take_room, scope),
+    )
 
 
 def _respond_with(answer: Any, status: int) -> Response:

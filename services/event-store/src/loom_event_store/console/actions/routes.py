@@ -17,6 +17,7 @@ from loom_event_store.console.actions import approvals, budgets, executions, flo
 from loom_event_store.console.actions.form import Form
 from loom_event_store.console.actions.questions import Dialog, show_question
 from loom_event_store.console.buttons import ACTIONS
+from loom_event_store.console.shards import serve_on_owner
 from loom_servicekit.access.gate import admit_scope, needs
 from loom_servicekit.pages.errors import show_error
 from loom_servicekit.pages.frame import HEADERS
@@ -33,7 +34,8 @@ def router(backend: Backend) -> APIRouter:
         @routes.api_route(path, methods=[method])
         @needs(scope, on_error=show_error)
         async def serve(request: Request) -> Response:
-            return await respond(Form(backend, request, await request.body()))
+            form = Form(backend, request, await request.body())
+            return await serve_on_owner(backend.router, request, partial(respond, form))
 
     for dialog in ALL:
         path = f"/{ACTIONS}/{{namespace}}/{dialog.verb.name}"

@@ -50,6 +50,7 @@ class Needs:
     others: str
     other_failures: tuple[FailureGroup, ...] = ()
     is_partial: bool = False
+    missing_shards: tuple[str, ...] = ()
 
 
 @strict_dataclass
@@ -60,6 +61,8 @@ class ListNeeds(Query[Needs]):
     an approval. Paused queues and schedules in trouble are listed, too, perhaps without executions.
     The call reads a limited number of rows, however many executions there are.
     """
+
+    partial: bool = False
 
 
 @strict_dataclass

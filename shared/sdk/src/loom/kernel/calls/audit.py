@@ -187,6 +187,7 @@ class AuditFindings:
 
     items: tuple[AuditFinding, ...]
     cursor: str | None = None
+    missing_shards: tuple[str, ...] = ()
 
 
 @strict_dataclass
@@ -204,6 +205,7 @@ class ListAllFindings(Query[AuditFindings]):
 
     cursor: str | None = None
     limit: int = 100
+    partial: bool = False
 
 
 @lenient_dataclass

@@ -179,11 +179,14 @@ class Queues:
     now: Instant
     items: tuple[Backlog, ...]
     hint_since: Instant | None
+    missing_shards: tuple[str, ...] = ()
 
 
 @strict_dataclass
 class ListQueues(Query[Queues]):
     """List the queues of all namespaces that are paused or have executions, and how long the oldest has waited."""
+
+    partial: bool = False
 
 
 @lenient_dataclass

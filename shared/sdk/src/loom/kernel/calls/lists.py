@@ -87,8 +87,11 @@ class CountExecutions(Query[Counts]):
 @lenient_dataclass
 class Namespaces:
     items: tuple[Namespace, ...]
+    missing_shards: tuple[str, ...] = ()
 
 
 @strict_dataclass
 class ListNamespaces(Query[Namespaces]):
-    pass
+    """List the namespaces in which an execution was ever started."""
+
+    partial: bool = False
