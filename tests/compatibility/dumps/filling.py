@@ -15,6 +15,7 @@ from loom.kernel.model.budget_waits import Demand
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
 from loom.retention.archives import Manifest
+from loom.retention.erasures import Erasure
 from loom.retention.sweeps import Report
 from loom.stores.timer_store import REDRIVE, WAKE, ClaimDue, Schedule, TimerKey, TimerStore
 from loom_conformance import Subject
@@ -25,6 +26,8 @@ from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
 from loom_event_store.storage.stats import SETTLE_MS
 from loom_retention.catalogue import Catalogue
+from loom_retention.erasure.frames import Copy
+from loom_retention.erasure.index import Search
 from tests.fixtures.policies import set_policy
 
 UNREACHED = ("INSERT INTO {at}namespaces (name, limits, paused) VALUES ('dumped', NULL, {false})",)
@@ -125,7 +128,7 @@ async def fill_timers(timers: TimerStore) -> None:
 
 
 async def fill_catalogue(catalogue: Catalogue) -> None:
-    """Write a policy, a sweep report and an archive entry."""
+    """Write a policy, a sweep report, an archive entry and an erasure under way."""
     await set_policy(catalogue, {"completed": 5}, "n")
     await catalogue.write_sweep(Report(started_at=Instant(1), dry_run=False, finished=True, counts={}, items=()))
     manifest = Manifest(
@@ -145,6 +148,11 @@ async def fill_catalogue(catalogue: Catalogue) -> None:
     )
     await catalogue.archives.begin_batch("n/batch", Instant(2))
     await catalogue.archives.extend_batch("n/batch", 1, [manifest])
+    erasure = Erasure(id="e", namespace="n", subject="nobody", requested_at=3, state="running")
+    await catalogue.erasures.add(erasure)
+    await catalogue.erasures.open_notes(erasure).write({"root": ["8"]})
+    copy = Copy(batch="n/batch", incarnation=7, execution_id="e", root=7, subject=None, created_at=1)
+    await catalogue.copies.write_search("n", Search("n/batch", 3, None), [copy], [])
 
 
 async def _fill_lanes(harness: Harness) -> None:

@@ -51,6 +51,7 @@ RETURNED = {
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",
         "RerunResult", "Resumed", "Sent", "Status", "Why",
     ),
+    "loom.retention": ("Erasure", "Remnant"),
     "loom.testing": ("Crash", "Ending", "Report"),
     "loom": ("Embedded", "ExecutionRef"),
 }  # fmt: skip

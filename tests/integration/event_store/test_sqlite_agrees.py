@@ -156,6 +156,8 @@ class Script:
                 c.AcceptRow(row=head.row_id, reason="known"),
                 c.DeleteEnded(namespace=head.namespace, items=logs, reason="a rule"),
                 c.Postpone(namespace=head.namespace, items=logs),
+                c.EraseExecutions(namespace=head.namespace, requested_at=head.status_at, items=logs),
+                c.EraseValues(namespace=head.namespace, digests=("a" * 64,)),
                 c.Rerun(**seen, last_seq=head.last_seq, batch_id=self._key(), dry_run=self.random.random() < 0.3),
                 c.Migrate(**seen, last_seq=head.last_seq, code_version="2"),
             )

@@ -107,6 +107,8 @@ CALLS = (
     c.ContinueAsNew(**AT, batch_id="k", credential=HELD, workflow="w", code_version="2"),
     c.DeleteEnded(namespace=SHOP, items=(c.SeenLog(execution_id="e", incarnation=1, last_seq=2),), reason="why"),
     c.Postpone(namespace=SHOP, items=()),
+    c.EraseExecutions(namespace=SHOP, requested_at=1, schedules=("nightly",), subject="ada"),
+    c.EraseValues(namespace=SHOP, digests=("a" * 64,)),
     c.Purge(),
     c.AcceptRow(row=17, reason="why"),
     c.Evict(**SEEN, token=Token(1), reason="why"),

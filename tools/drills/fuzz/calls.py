@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REDRIVES
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.schedules.firing_plans import plan_firing
-from loom.retention import archives, policies, sweeps
+from loom.retention import archives, erasures, policies, sweeps
 from loom.retention import paths as r
 from loom.retention.policies import OwnPolicy
 from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule, TimerKey
@@ -262,6 +262,23 @@ async def _delete_ended(harness: Harness) -> c.DeleteEnded:
 @makes(c.Postpone)
 async def _postpone(harness: Harness) -> c.Postpone:
     return c.Postpone(namespace=harness.namespace, items=await read_logs(await harness.start_ended()))
+
+
+@makes(c.ListErasable)
+async def _list_erasable(harness: Harness) -> c.ListErasable:
+    await harness.start_ended(subject="customer-17")
+    return c.ListErasable(namespace=harness.namespace, subject="customer-17", requested_at=await harness.now(), limit=1)
+
+
+@makes(c.EraseExecutions)
+async def _erase_executions(harness: Harness) -> c.EraseExecutions:
+    logs = await read_logs(await harness.start_ended())
+    return c.EraseExecutions(namespace=harness.namespace, requested_at=await harness.now(), items=logs)
+
+
+@makes(c.EraseValues)
+async def _erase_values(harness: Harness) -> c.EraseValues:
+    return c.EraseValues(namespace=harness.namespace, digests=("5e" * 32,))
 
 
 @makes(c.Purge)
@@ -735,6 +752,23 @@ async def _write_default_policy(harness: Harness) -> policies.WriteDefaultPolicy
 @makes(r.READ_KEEPING)
 async def _read_keeping(harness: Harness) -> policies.ReadKeeping:
     return policies.ReadKeeping(**(await harness.start_ended()).at)
+
+
+@makes(r.ERASE)
+async def _erase(harness: Harness) -> erasures.Erase:
+    await harness.start_ended(subject="customer-18")
+    return erasures.Erase(namespace=harness.namespace, subject="customer-18", reason="ticket 4411")
+
+
+@makes(r.READ_ERASURE)
+async def _read_erasure(harness: Harness) -> erasures.ReadErasure:
+    receipt = await harness.store.ask(erasures.Erase(namespace=harness.namespace, subject="customer-19", dry_run=False))
+    return erasures.ReadErasure(namespace=harness.namespace, erasure_id=receipt.id)
+
+
+@makes(r.LIST_ERASURES)
+async def _list_erasures(harness: Harness) -> erasures.ListErasures:
+    return erasures.ListErasures(namespace=(await _read_erasure(harness)).namespace, limit=1)
 
 
 @makes(r.READ_SWEEPS)

@@ -14,6 +14,7 @@ from loom.kernel.model.heads import ENDED, Status
 from loom.kernel.model.objects import ObjectName, Pointer
 from loom.kernel.model.parks import children_of
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.times import LAST
 from loom.kernel.schedules.firing_plans import plan_firing
 from loom.kernel.store.digests import digest_of_text
 from loom.wire.paths import PATHS
@@ -389,6 +390,27 @@ def delete_ended(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def postpone(scenario: Scenario) -> Iterator[Any]:
     return (c.Postpone(namespace=scenario.namespace, items=logs) for logs in _list_sets(scenario))
+
+
+@_offer
+def list_erasable(scenario: Scenario) -> Iterator[Any]:
+    for head in (driver.head for driver in _everybody(scenario)):
+        yield c.ListErasable(
+            namespace=head.namespace, requested_at=LAST, execution_id=head.execution_id, root=head.root
+        )
+
+
+@_offer
+def erase_executions(scenario: Scenario) -> Iterator[Any]:
+    for logs in _list_sets(scenario):
+        tombstones = tuple(log.incarnation for log in logs)
+        yield c.EraseExecutions(namespace=scenario.namespace, requested_at=LAST, items=logs, tombstones=tombstones)
+
+
+@_offer
+def erase_values(scenario: Scenario) -> Iterator[Any]:
+    digests = (digest_of_text("data"), hashlib.sha256(_POINTER).hexdigest())
+    yield c.EraseValues(namespace=scenario.namespace, digests=digests, with_pointers=True)
 
 
 @_offer

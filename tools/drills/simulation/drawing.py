@@ -46,11 +46,20 @@ PARTNERS = {
 
 def draw_story(seed: int) -> s.Story:
     """Return the story of this seed."""
-    story = _Author(seed).write()
+    story = _add_erasure(_Author(seed).write())
     may_have_bucket = bool(story.codec) and not story.old_rules
     if not story.short_logs:
         story = replace(story, budget=Random(f"budgeted {seed}").choices([0, 2, 5], [17, 1, 2])[0])
     return replace(story, bucket=may_have_bucket and Random(f"objects {seed}").random() < 0.25)
+
+
+def _add_erasure(story: s.Story) -> s.Story:
+    rng, actions = Random(f"erasure {story.seed}"), list(story.actions)
+    if rng.random() < 0.1:
+        first = next(place for place, action in enumerate(actions) if isinstance(action, s.Start))
+        erase = s.Erase(rng.randrange(6), force=rng.random() < 0.2, after=rng.choice((0, 1, 3, 6, 20)))
+        actions.insert(rng.randint(first + 1, len(actions)), erase)
+    return replace(story, actions=tuple(actions))
 
 
 class _Author:

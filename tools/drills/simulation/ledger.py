@@ -18,6 +18,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.routed_steps import read_route
+from loom.retention.erasures import Erasure
 from tools.drills.simulation.stories import Action, Send, Start
 
 E = TypeVar("E", bound="Entry")
@@ -299,6 +300,7 @@ class Ledger:
         self.runs: dict[int, Run] = {}
         self.spared: set[str] = set()
         self.met_deleted = False
+        self.erasures: list[Erasure] = []
 
     def add(self, entry: E) -> E:
         self.entries.append(entry)

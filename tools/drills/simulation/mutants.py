@@ -19,6 +19,7 @@ from loom.kernel.retention import rules as retention
 from loom.kernel.rules import again, approvals, budgets, cancel_deadlines, messages, outcomes, rates, start
 from loom.kernel.schedules import firing_plans
 from loom.kernel.store.change import Change
+from loom.stores.memory import Rows
 from loom.worker.approvals import Approvals
 from loom.worker.driving.undos import Undos
 from loom.worker.effects.cancels import Cancels
@@ -162,6 +163,11 @@ MUTANTS = {
     "repair that repairs nothing": Mutant("loom_stays_sound", 38, patch_decision(c.Repair, _write_nothing)),
     "warm execution without its key": Mutant(
         "warm_is_as_cold", 108, patch_function("are_readable", always_true, KeySamples)
+    ),
+    "erasure that skips children": Mutant(
+        "erasures_take_all_and_no_more",
+        1,
+        _change_result(Rows, "erasable", lambda heads: [head for head in heads if not head.parent_key]),
     ),
     "deletion that takes the outcome": Mutant(
         "retention_changes_nothing", 2784, patch_function("release_edges", _empty_all_edges, retention)

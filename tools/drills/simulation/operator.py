@@ -22,8 +22,10 @@ from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns.entries import name_in
+from loom.retention.erasures import Erase
 from loom_cli.__main__ import run as run_command
 from loom_cli.frame.command import Server
+from loom_retention.sweep_loop import LEADER_TTL_MS
 from tools.drills.simulation import stories as s
 from tools.drills.simulation.ledger import (
     BY_OPERATOR,
@@ -86,6 +88,8 @@ class Operator:
             if events != (events := sum(len(run.events) for run in self._ledger.runs.values())) or has_timer:
                 still_since = read_time()
             await asyncio.sleep(2 * LOOK_S)
+        for erasure in await self._world.catalogue.erasures.read_open(1) if self._ledger.erasures else ():
+            await asyncio.sleep(erasure.pause_ms / 1000 + LEADER_TTL_MS / 1000 + PATIENCE_S)  # for its next round
 
     # Callers.
 
@@ -157,6 +161,11 @@ class Operator:
     async def _terminate(self, action: s.Terminate) -> None:
         for run in await self._pick(action, _is_live):
             await self._client.terminate(run.id)
+
+    async def _erase(self, action: s.Erase) -> None:
+        for run in await self._pick(action, lambda run: run.head.subject is not None):
+            call = Erase(namespace=self._client.namespace, subject=run.head.subject, force=action.force, dry_run=False)
+            self._ledger.erasures.append(await self._world.erasures.erase(call))
 
     async def _rerun(self, action: s.Rerun) -> None:
         def fits(run: Run) -> bool:

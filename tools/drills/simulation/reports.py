@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from loom.client.executions import LogEvent
 from loom.errors import NotFound, Shredded
 from loom.kernel import calls as c
+from loom.retention.erasures import Erasure
 from tools.drills.simulation.errands import CUSTOMER
 from tools.drills.simulation.ledger import Accepted, Ledger
 from tools.drills.simulation.operator import SCHEDULE
@@ -23,6 +24,7 @@ class Reports:
     replies: dict[str, c.Reply] = field(default_factory=dict)
     firings: tuple[c.Firing, ...] = ()
     findings: tuple[c.AuditFinding, ...] = ()
+    erasures: list[Erasure] = field(default_factory=list)
     waiting_errands: int = 0  # the messages that wait for the customer's next run
 
 
@@ -30,6 +32,7 @@ async def read_reports(world: World, ledger: Ledger) -> Reports:
     """Ask Loom about each execution and request, about the schedule, and for an audit."""
     client = world.make_client(world.store)
     reports = Reports(findings=await client.audit(full=True))
+    reports.erasures = [await world.catalogue.erasures.locate(each.namespace, each.id) for each in ledger.erasures]
     for run in ledger.list_newest():
         if not run.is_deleted:
             reports.whys[run.id] = await client.why(run.id)

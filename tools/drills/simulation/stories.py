@@ -136,6 +136,14 @@ class DestroyKey(Action):
 
 
 @dataclass(frozen=True)
+class Erase(Action):
+    """Erase the subject of an order."""
+
+    pick: int = 0
+    force: bool = False
+
+
+@dataclass(frozen=True)
 class Repair(Action):
     """Damage the head of a parked execution, as manual SQL would, and have the audit repair it."""
 

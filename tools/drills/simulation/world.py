@@ -24,8 +24,10 @@ from loom.testing.virtual_time import LoopClock
 from loom.worker.warm import Warm
 from loom_event_store.polls.relay import Relay
 from loom_retention.app import build_service as build_retention
-from loom_retention.policy import Policies
+from loom_retention.archive.reading import ArchiveReader
+from loom_retention.erasure.routes import ErasureRequests
 from loom_retention.settings import RetentionSettings
+from loom_retention.store import SqlCatalogue
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.replicas.heartbeats import Heartbeats
@@ -41,7 +43,8 @@ from tools.drills.simulation.errands import errand
 from tools.drills.simulation.ledger import Crashed, Ledger, read_time
 from tools.drills.simulation.objects import PADDING, FlakyBucket
 from tools.drills.simulation.store import Link, WatchedStore, draw
-from tools.drills.simulation.stories import KillWorker, Story
+from tools.drills.simulation.stories import Erase, KillWorker, Story
+from tools.drills.simulation.tables import MemoryTables
 from tools.drills.simulation.workflows import Shop
 
 LEASE_MS = 12_000  # a worker hears of a cancel request at its next renewal, within a third of this
@@ -64,6 +67,11 @@ class World:
             self.codec.padding = PADDING
         self.client = self.make_client(Link(self.store, story))
         self._bus = LossyBus(story)
+        self._tables = MemoryTables()
+        self.catalogue = tables = SqlCatalogue(self._tables)
+        reader = ArchiveReader(None, tables.archives)
+        self.erasures = ErasureRequests(self.store, tables.erasures, tables.copies, None, reader, self._wake_retention)
+        self._retentions: list[Service] = []
         self._deploys = 0
         self._processes = count()
         self._workers: list[tuple[loom.Worker, Link, asyncio.Task[None]]] = []
@@ -84,6 +92,7 @@ class World:
             task.cancel()
         ends = await asyncio.gather(*self._tasks, return_exceptions=True)
         await self._stop_services()
+        self._tables.close()
         for end in ends:
             if isinstance(end, Exception):
                 raise end
@@ -171,9 +180,11 @@ class World:
                 **shared,
             ),
         ]
-        if self.story.keep:
+        if self.story.keep or any(isinstance(action, Erase) for action in self.story.actions):
             settings = self._choose_retention()
-            services.append(build_retention(settings, store=store, catalogue=NoCatalogue(), owner=owner))
+            with patch("loom_retention.app.open_bucket", lambda *_: self.bucket):
+                services.append(build_retention(settings, store=store, catalogue=self.catalogue, owner=owner))
+            self._retentions.append(services[-1])
         return [*map(_drop_heartbeats, services)]
 
     async def _stop_services(self) -> None:
@@ -182,10 +193,16 @@ class World:
             link.is_cut = True
             await lifecycle.stop()
 
+    def _wake_retention(self) -> None:
+        for service in self._retentions:
+            service.background[-1].wake()
+
     def _choose_retention(self) -> RetentionSettings:
         short_ms, long_ms = self.story.keep * 1000, self.story.keep * 1000 * FAILED_LAST_LONGER
         keep = RetentionPolicy(completed=short_ms, continued=short_ms, failed=long_ms, cancelled=long_ms)
-        return RetentionSettings(dev=True, keep=keep, retention_every_ms=SWEEP_MS)
+        return RetentionSettings(
+            dev=True, keep=keep if short_ms else RetentionPolicy(), large_values="bucket", retention_every_ms=SWEEP_MS
+        )
 
 
 def _drop_heartbeats(service: Service) -> Service:
@@ -207,22 +224,6 @@ class LossyBus(InProcessBus):
     def _count_copies(self, envelope: Envelope) -> int:
         luck = draw(self._story.seed, envelope.hint.key, envelope.created_at)
         return (0, 1, 1, 2)[int(4 * luck)] if self._story.lossy else 1
-
-
-class NoCatalogue:
-    """The tables of a retention service without policies and archive. Real ones would need threads."""
-
-    def __init__(self) -> None:
-        self.archives = self
-
-    async def read_policies(self, settings: RetentionPolicy) -> Policies:
-        return Policies(settings=settings)
-
-    async def read_samples(self) -> tuple[()]:
-        return ()
-
-    async def write_sweep(self, report: object) -> None:
-        pass
 
 
 class Keys(KeyedCodec):

@@ -10,6 +10,8 @@ from loom.stores.event_store import EventStore
 from loom_retention.archive import Archive
 from loom_retention.archive.reading import ArchiveReader
 from loom_retention.catalogue import Catalogue
+from loom_retention.erasure.eraser import Eraser
+from loom_retention.erasure.routes import ErasureRequests
 from loom_retention.policy import Policies, list_warnings
 from loom_retention.routes import describe_bodies, routes
 from loom_retention.settings import RetentionSettings
@@ -42,10 +44,13 @@ def build_service(
         every_ms=settings.retention_every_ms,
         has_default_file=settings.has_default_file,
         keeps_lease=keeps_lease,
+        eraser=Eraser(store, catalogue.erasures, catalogue.copies, bucket, large_values),
     )
+    reader = ArchiveReader(bucket, catalogue.archives)
+    erasures = ErasureRequests(store, catalogue.erasures, catalogue.copies, bucket, reader, schedule.wake)
     return Service(
         name="retention",
-        routes=(*routes(store, catalogue, schedule, settings.keep), *ArchiveReader(bucket, catalogue.archives).routes),
+        routes=(*routes(store, catalogue, schedule, settings.keep), *reader.routes, *erasures.routes),
         background=(Heartbeats(store, "retention", owner, requires_store=True), schedule),
         schemas=describe_bodies(settings.keep),
     )

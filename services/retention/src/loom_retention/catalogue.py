@@ -7,13 +7,17 @@ from typing import Protocol
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom_retention.archive.catalogue import ArchiveCatalogue
+from loom_retention.erasure.catalogue import ErasureCatalogue
+from loom_retention.erasure.index import CopyIndex
 from loom_retention.policy import Policies, Target
 
 
 class Catalogue(Protocol):
-    """The policies, the newest sweeps, and the archived logs."""
+    """The policies, the newest sweeps, the archived logs, and the erasures."""
 
     archives: ArchiveCatalogue
+    erasures: ErasureCatalogue
+    copies: CopyIndex
 
     async def read_policies(self, settings: RetentionPolicy) -> Policies: ...
 

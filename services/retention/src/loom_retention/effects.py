@@ -18,7 +18,7 @@ CHECKED_MAX = 10_000  # executions whose pins a dry run reads, so that it respon
 
 async def count_effect(store: EventStore, before: Policies, after: Policies, target: Target) -> PolicyEffect:
     """Count the expired executions in the cohorts whose time the change of one target's policy shortens."""
-    now, expired, pinned, checked = await _read_clock(store), 0, 0, 0
+    now, expired, pinned, checked = await read_clock(store), 0, 0, 0
     async for cohort in read_cohorts(store, target.namespace):
         cutoff = cohort.rule_in(after).ended_before(now)
         if cutoff <= max(cohort.oldest_at, cohort.rule_in(before).ended_before(now)):
@@ -39,7 +39,7 @@ async def read_keeping(store: EventStore, policies: Policies, call: ReadKeeping)
     if not head.ended:
         raise IllegalTransition(f"{head.execution_id} is {head.display_status}: only ended executions expire")
     pinned = await _why_pinned(store, head)
-    now = await _read_clock(store)
+    now = await read_clock(store)
     pins = (await store.ask(c.ReadPins(namespace=call.namespace, execution_id=call.execution_id))).items
     rule = policies.rule_of(Target(head.namespace, head.workflow), head.status)
     return explain_keeping(head, rule, pinned, [pin for pin in pins if is_in_force(pin, now)], now)
@@ -72,5 +72,6 @@ async def _why_pinned(store: EventStore, head: Head) -> str | None:
     return None
 
 
-async def _read_clock(store: EventStore) -> Instant:
+async def read_clock(store: EventStore) -> Instant:
+    """Return the event store's time."""
     return (await store.ask(c.ReadStore())).now or Instant(0)

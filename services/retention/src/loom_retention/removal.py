@@ -44,7 +44,7 @@ class Remover:
         for head, why in pinned:
             self._report.add(head, "kept", why)
         if pinned:
-            items = _list_logs(head for head, _ in pinned)
+            items = list_logs(head for head, _ in pinned)
             await self._store.ask(c.Postpone(namespace=page[0].head.namespace, items=items))
         heads, digests = await self._audit([each.head for each in page if not each.pinned])
         if self._archive is not None:
@@ -94,7 +94,7 @@ class Remover:
 
     async def _delete(self, heads: list[Head]) -> None:
         """Delete the executions in one call. If that fails, halve them: they may be too large, or one is bad."""
-        call = c.DeleteEnded(namespace=heads[0].namespace, items=_list_logs(heads), reason=self._reason)
+        call = c.DeleteEnded(namespace=heads[0].namespace, items=list_logs(heads), reason=self._reason)
         try:
             self._report_deletions(heads, await self._store.ask(call))
         except Exception as error:
@@ -138,5 +138,6 @@ def why_unsound(head: Head, report: c.AuditReport) -> str | None:
     return None if report.seq <= head.last_seq else "its log has changed since it was listed"
 
 
-def _list_logs(heads: Iterable[Head]) -> tuple[c.SeenLog, ...]:
+def list_logs(heads: Iterable[Head]) -> tuple[c.SeenLog, ...]:
+    """Return the executions as a call that deletes names them."""
     return tuple(c.SeenLog(execution_id=h.execution_id, incarnation=h.incarnation, last_seq=h.last_seq) for h in heads)

@@ -13,6 +13,8 @@ from loom.old_spellings import respell_record
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
 from loom_retention.archive.catalogue import ArchiveCatalogue
+from loom_retention.erasure.catalogue import ErasureCatalogue
+from loom_retention.erasure.index import CopyIndex
 from loom_retention.policy import Policies, Target, Times
 from loom_servicekit.database.tables import Tables
 
@@ -27,6 +29,8 @@ class SqlCatalogue:
     def __init__(self, tables: Tables) -> None:
         self._tables = tables
         self.archives = ArchiveCatalogue(tables)
+        self.erasures = ErasureCatalogue(tables)
+        self.copies = CopyIndex(tables)
 
     async def read_policies(self, settings: RetentionPolicy) -> Policies:
         rows = await self._tables.read("read_policies")

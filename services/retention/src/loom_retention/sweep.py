@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
 
 from loom import metrics, tracing
@@ -21,16 +20,11 @@ from loom_retention.objects import delete_objects
 from loom_retention.policy import Rule
 from loom_retention.removal import Remover, check_store
 from loom_retention.reports import ReportBuilder
+from loom_retention.turns import Deposed, Proceed, check_leadership
 
 log = logging.getLogger(__name__)
 
 PAGE = 500
-
-Proceed = Callable[[], Awaitable[bool]]
-
-
-class _Deposed(Exception):
-    """Another replica has become the leader."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -47,8 +41,7 @@ class _Sweep:
     has_failed: bool = False
 
     async def check_leadership(self) -> None:
-        if not await self.proceed():
-            raise _Deposed
+        await check_leadership(self.proceed)
 
 
 class Sweeper:
@@ -84,7 +77,7 @@ class Sweeper:
             await self._sweep_cohorts(sweep)
             if not dry_run:
                 await self._tidy_up(sweep)
-        except _Deposed:
+        except Deposed:
             return sweep.report.report(now, dry_run=dry_run, finished=False)
         return sweep.report.report(now, dry_run=dry_run, finished=not sweep.has_failed)
 
@@ -104,7 +97,7 @@ class Sweeper:
             await sweep.check_leadership()
             try:
                 await self._sweep_cohort(sweep, cohort)
-            except _Deposed:
+            except Deposed:
                 raise
             except Exception:
                 await check_store(self._store)

@@ -13,6 +13,7 @@ from loom.kernel.calls import ReadStore
 from loom.retention.sweeps import Report
 from loom.stores.event_store import EventStore
 from loom_retention.catalogue import Catalogue
+from loom_retention.erasure.eraser import Eraser
 from loom_retention.sweep import Sweeper
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.replicas.leadership import Leadership
@@ -28,6 +29,7 @@ class SweepLoop:
 
     With `has_default_file` it refuses to sweep an event store on Postgres, because it wouldn't know the policies there.
     Without `keeps_lease`, the replica only leads during a round, so that a request may reach any of them.
+    The `eraser` runs before each look at the time, and between the pages of a sweep, which may take hours.
     """
 
     def __init__(
@@ -40,7 +42,9 @@ class SweepLoop:
         every_ms: int,
         has_default_file: bool = False,
         keeps_lease: bool = True,
+        eraser: Eraser | None = None,
     ) -> None:
+        self._eraser = eraser
         self._keeps_lease = keeps_lease
         self._store = store
         self._has_default_file = has_default_file
@@ -61,16 +65,34 @@ class SweepLoop:
     def why_unready(self) -> str | None:
         return self._loop.why_unready()
 
-    async def step(self) -> None:
-        """Sweep if this replica is the leader and a sweep is due."""
+    def wake(self) -> None:
+        """Look for work now."""
+        self._loop.wake()
+
+    async def step(self) -> int | None:
+        """In the leader, erase and sweep if that is due. Return the milliseconds until a round that is due soon."""
         async with self._open_round():
             if not await self._leadership.acquire_or_renew():
                 metrics.RETENTION_BACKLOG.clear()
                 metrics.PINNED_OLDEST.clear()
-            elif self._leadership.is_due(self._every_ms):
+                return None
+            is_due = self._leadership.is_due(self._every_ms)
+            wait_ms = await self._erase(recovers=is_due)
+            if is_due and self._leadership.is_leader:
                 report = await self._sweep(dry_run=False, postponed=False)
                 if report.finished:
                     self._leadership.mark_run()
+            return wait_ms if wait_ms is not None and wait_ms < min(self._every_ms, LOOK_MS) else None
+
+    async def _erase(self, *, recovers: bool = False) -> int | None:
+        if self._eraser is None:
+            return None
+        return await self._eraser.run(self._leadership.acquire_or_renew, recovers=recovers)
+
+    async def _proceed(self) -> bool:
+        if await self._leadership.acquire_or_renew():
+            await self._erase()
+        return self._leadership.is_leader
 
     async def sweep(self, *, dry_run: bool) -> Report:
         """Sweep now, and look at postponed executions too. Raises LeaseHeld if another replica is the leader."""
@@ -98,7 +120,7 @@ class SweepLoop:
 
     async def _sweep(self, *, dry_run: bool, postponed: bool) -> Report:
         report = await self._sweeper.run(
-            self._leadership.now(), dry_run=dry_run, postponed=postponed, proceed=self._leadership.acquire_or_renew
+            self._leadership.now(), dry_run=dry_run, postponed=postponed, proceed=self._proceed
         )
         await self._catalogue.write_sweep(report)
         if report.counts and not dry_run:

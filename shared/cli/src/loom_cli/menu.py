@@ -13,6 +13,8 @@ from loom_cli.commands import (
     dead_letters,
     decide,
     delete,
+    erase,
+    erasures,
     evict,
     fail,
     features,
@@ -92,6 +94,8 @@ MENU: dict[str, tuple[Command, ...]] = {
         unpin.COMMAND,
         archive.COMMAND,
         delete.COMMAND,
+        erase.COMMAND,
+        erasures.COMMAND,
         receipts.COMMAND,
     ),
     "Operate an installation": (

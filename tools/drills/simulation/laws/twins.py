@@ -27,7 +27,7 @@ def warm_is_as_cold(trial: Trial) -> Iterator[str]:
 
 def retention_changes_nothing(trial: Trial) -> Iterator[str]:
     """The effects and ends are the same without retention, unless the operator wants something that it has deleted."""
-    has_deleted = any(run.is_deleted for run in trial.ledger.runs.values())
+    has_deleted = trial.story.keep and any(run.is_deleted for run in trial.ledger.runs.values())
     if has_deleted and not trial.ledger.met_deleted and not trial.story.embedded:
         yield from _compare(trial.ledger, play(replace(trial.story, keep=FOR_EVER_S)).ledger, "without retention")
 

@@ -16,7 +16,7 @@ from loom.retention.paths import PATHS
 from loom.wire.paths import Path
 from loom_servicekit.api.routes import Request, Route, route_of
 
-_REQUEST_HEADERS = frozenset({b"authorization", b"cookie"})
+_REQUEST_HEADERS = frozenset({b"authorization", b"cookie", b"idempotency-key"})
 _OWN_HEADERS = {"Content-Type": "application/json", "Connection": "close"}  # a retry may then reach another replica
 _RESPONSE_HEADERS = ("Content-Type", "Content-Disposition", "X-Content-Type-Options", "Retry-After", "WWW-Authenticate")
 

@@ -108,7 +108,7 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), store=True)
         case c.AcquireLeadership() | c.ResignLeadership():
             return Locks(frozenset(), leader_lease=call.name)
-        case c.PutValue() | c.Purge() | c.AcceptFindings() | c.AcceptRow() | c.DescribeWorkflows():
+        case c.PutValue() | c.Purge() | c.EraseValues() | c.AcceptFindings() | c.AcceptRow() | c.DescribeWorkflows():
             return Locks(frozenset())
         case c.DeclareSchedules():
             return Locks(frozenset(), schedules=tuple(f"{call.namespace}/{item.name}" for item in call.items))
@@ -120,6 +120,9 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), call=call)
         case c.DeleteEnded() | c.Postpone():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items))
+        case c.EraseExecutions():
+            schedules = tuple(f"{call.namespace}/{name}" for name in call.schedules)
+            return Locks(frozenset((call.namespace, item.execution_id) for item in call.items), schedules=schedules)
         case c.AppendBatch():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items), call=call)
         case c.RenewBatch():

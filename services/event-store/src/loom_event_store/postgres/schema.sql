@@ -136,6 +136,8 @@ CREATE INDEX heads_deleted ON event_store.heads (status_at) WHERE status = 'dele
 CREATE INDEX heads_expiring ON event_store.heads (
     namespace, workflow, status, ended_at, head, coalesce(postponed_until, 0), postponed_until
 ) WHERE status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL;
+-- list_erasable
+CREATE INDEX heads_by_subject ON event_store.heads (namespace, subject, head) WHERE subject IS NOT NULL;
 -- retention: executions by the time they ended
 CREATE INDEX heads_ended ON event_store.heads (namespace, ended_at, head) WHERE ended_at IS NOT NULL;
 
@@ -220,6 +222,7 @@ CREATE TABLE event_store.inbox (
 );
 
 CREATE UNIQUE INDEX inbox_in_order ON event_store.inbox (head, inbox_seq);
+CREATE INDEX inbox_by_sender ON event_store.inbox (sender) WHERE sender IS NOT NULL;
 CREATE INDEX inbox_waiting ON event_store.inbox (head, name, inbox_seq) WHERE consumed_at_seq IS NULL;
 
 -- The calls and messages of the last day for ids that runs use one after another. `SeenKey` describes the columns.
@@ -293,6 +296,8 @@ CREATE TABLE event_store.large_values (
     digest       text COLLATE "C" NOT NULL,
     bytes        bytea NOT NULL,
     unused_since bigint, -- null while an execution uses it
+    stored_again_at bigint, -- the last write that found it here; an erasure spares it for a day
+    never_used   boolean, -- true until its first use, which an erasure also waits a day for
     PRIMARY KEY (namespace, digest)
 );
 CREATE INDEX large_values_to_purge ON event_store.large_values (unused_since)

@@ -8,6 +8,7 @@ from typing import Any, assert_never, cast
 
 from loom.kernel.audit.rows import WriteAudit, WriteRepair
 from loom.kernel.decide import JsonWrite
+from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
@@ -76,6 +77,8 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("forget_values", rows.plain_row(write))
         case k.RemovePointer():
             return _row("remove_pointer", rows.plain_row(write))
+        case RemoveValues():
+            return _row("remove_values", rows.plain_row(write))
         case k.WriteHint():
             return _row("hint", rows.hint_row(write))
         case k.WriteGrant(head=head, grant=grant):

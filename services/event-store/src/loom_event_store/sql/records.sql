@@ -67,8 +67,9 @@ SELECT own.write_value_v1(:namespace, :digest, :data, :at);
 
 -- name: write_value (sqlite)
 -- if it exists, it is kept for another day
-INSERT INTO large_values (namespace, digest, bytes, unused_since) VALUES (:namespace, :digest, :data, :at)
-ON CONFLICT (namespace, digest) DO UPDATE SET unused_since = :at WHERE unused_since IS NOT NULL;
+INSERT INTO large_values (namespace, digest, bytes, unused_since, never_used) VALUES (:namespace, :digest, :data, :at, 1)
+ON CONFLICT (namespace, digest) DO UPDATE
+SET stored_again_at = :at, unused_since = CASE WHEN unused_since IS NOT NULL THEN :at END;
 
 -- name: write_transcript (postgres)
 SELECT own.write_transcript_v1(:head, :ref, :fence, :digest, :data);
@@ -94,7 +95,7 @@ VALUES (:head, :step, :start, :values, :fence, :reported_at);
 INSERT INTO value_uses (head, namespace, digest) VALUES (:head, :namespace, :digest) ON CONFLICT DO NOTHING;
 
 -- name: mark_value_used (sqlite)
-UPDATE large_values SET unused_since = NULL WHERE namespace = :namespace AND digest = :digest;
+UPDATE large_values SET unused_since = NULL, never_used = NULL WHERE namespace = :namespace AND digest = :digest;
 
 -- name: move_value_uses (sqlite)
 -- those of the messages that have moved

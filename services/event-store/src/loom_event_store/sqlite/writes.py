@@ -8,6 +8,7 @@ from typing import assert_never, cast
 
 from loom.kernel.audit.rows import AuditRow, WriteAudit, WriteRepair
 from loom.kernel.decide import AnyWrite
+from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
@@ -91,6 +92,10 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
             statements.run("forget_values", **rows.plain_row(write))
         case k.RemovePointer():
             statements.run("remove_pointer", **rows.plain_row(write))
+        case RemoveValues(namespace=namespace, digests=digests):
+            for digest in digests:
+                statements.run("remove_archive_use", namespace=namespace, digest=digest)
+                statements.run("remove_value", namespace=namespace, digest=digest)
         case k.WriteHint():
             statements.run("write_hint", **rows.hint_row(write))
         case k.WriteGrant(head=head, grant=grant):

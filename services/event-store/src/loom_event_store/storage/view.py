@@ -25,10 +25,10 @@ from loom.kernel.store.seen_keys import SeenKey
 from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge
 from loom_event_store.storage import rows
 from loom_event_store.storage.budgets import SqlBudgetView
+from loom_event_store.storage.erasure import SqlErasureView
 from loom_event_store.storage.failures import SqlFailureView, range_of
 from loom_event_store.storage.flow_control import SqlFlowControlView, queue_from
 from loom_event_store.storage.rows import GREATEST, Row
-from loom_event_store.storage.schedules import SqlScheduleView
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
 
@@ -38,7 +38,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlScheduleView):
+class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod

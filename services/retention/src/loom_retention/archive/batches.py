@@ -19,6 +19,9 @@ from loom_retention.archive.catalogue import ArchiveCatalogue
 OBJECT_BYTES = 8 << 20
 """An object ends with the frame that reaches this size. It is in memory until then."""
 
+READ_BYTES_MAX = 1 << 30
+PROBE = "loom-probe"
+
 
 class Batch:
     """Packs frames into objects. Their names are random, so that a former leader can't overwrite another's.
@@ -71,6 +74,29 @@ async def put_verified(bucket: Bucket, file: str, data: bytes) -> None:
     await bucket.put(file, data)
     if await bucket.read(file, 0, len(data)) != data:
         raise BucketUnavailable(f"{bucket.location}/{file} came back with other bytes than were written")
+
+
+async def probe(bucket: Bucket) -> None:
+    """Raise BucketUnavailable unless a small object can be written and read."""
+    await put_verified(bucket, PROBE, b"Loom checks with this object that it can write and read.\n")
+
+
+async def locate_object(bucket: Bucket, file: str) -> bytes | None:
+    """Return a whole object, or None if it is missing. Raises BucketUnavailable.
+
+    To a key that may not list the bucket, S3 denies access to a missing object. So that counts if the key works.
+    """
+    try:
+        data = await bucket.read(file, 0, READ_BYTES_MAX)
+    except BucketUnavailable as error:
+        if str(error).endswith("AccessDenied"):
+            await probe(bucket)
+        elif not isinstance(error.__cause__, FileNotFoundError):
+            raise
+        return None
+    if len(data) == READ_BYTES_MAX:
+        raise BucketUnavailable(f"{bucket.location}/{file} is too large to be read at once")
+    return data
 
 
 @contextmanager

@@ -12,7 +12,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.store.validation import GREATEST
 from loom.old_spellings import respell_record
 from loom.retention.archives import Manifest
-from loom_servicekit.database.tables import Request, Tables
+from loom_servicekit.database.tables import Request, Row, Tables
 
 ORPHANS_MAX = 1_000  # batches that one sweep removes
 SAMPLED = 1_000  # entries
@@ -41,12 +41,12 @@ class ArchiveCatalogue:
             incarnation=None if incarnation is None else int(incarnation),
             limit=limit or GREATEST,
         )
-        return tuple(_manifest.validate_json(respell_record(row["manifest"])) for row in rows)
+        return parse_manifests(rows)
 
     async def read_samples(self) -> tuple[Manifest, ...]:
         """Return a recent entry, and then an old one. Fewer if there aren't two."""
         rows = await self._tables.read("read_samples", limit=SAMPLED)
-        return tuple(_manifest.validate_json(respell_record(row["manifest"])) for row in rows)
+        return parse_manifests(rows)
 
     async def begin_batch(self, batch: str, now: Instant) -> None:
         """Announce the first object of a batch."""
@@ -68,7 +68,12 @@ class ArchiveCatalogue:
 
     async def forget_batch(self, batch: str) -> None:
         """Remove a batch whose objects are deleted."""
-        await self._tables.write(("forget_batch", {"batch": batch}))
+        await self._tables.write(("forget_batch", {"batch": batch}), ("forget_copies", {"batch": batch}))
+
+
+def parse_manifests(rows: Iterable[Row]) -> tuple[Manifest, ...]:
+    """Return the entries in these rows, whichever release has written them."""
+    return tuple(_manifest.validate_json(respell_record(row["manifest"])) for row in rows)
 
 
 def _write_entry(batch: str, manifest: Manifest) -> Request:

@@ -14,13 +14,12 @@ from loom.buckets.port import Bucket, BucketUnavailable
 from loom.errors import NotFound, StoreUnavailable
 from loom.retention import archives as c
 from loom.retention.paths import CHECK_ARCHIVE, READ_ARCHIVE, READ_ARCHIVES
-from loom_retention.archive.batches import put_verified
+from loom_retention.archive.batches import probe
 from loom_retention.archive.catalogue import ArchiveCatalogue
 from loom_retention.archive.losses import why_unreadable
 from loom_servicekit.api.routes import Route, routes_of
 
 PAGE_BYTES = 2 << 20  # of format 1, whose only frame may have any size; a page ends with the line that reaches this
-PROBE = "loom-probe"
 PROBE_S = 8  # less than a caller waits for the response
 
 
@@ -62,7 +61,7 @@ class ArchiveReader:
         fault = warning = None
         try:
             async with asyncio.timeout(PROBE_S):
-                await put_verified(self._bucket, PROBE, b"Loom checks with this object that it can write and read.\n")
+                await probe(self._bucket)
                 warning = await why_unreadable(self._bucket, self._catalogue)
         except BucketUnavailable as error:
             fault = str(error)

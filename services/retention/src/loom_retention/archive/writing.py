@@ -90,7 +90,7 @@ class Archive:
         return failures
 
     async def _keep_objects(self, names: Sequence[ObjectName]) -> None:
-        """Have the store keep objects forever. A copy only has their pointers, and Loom never deletes a copy."""
+        """Have the store keep objects. A copy only has their pointers, and only an erasure deletes a copy."""
         for first in range(0, len(names), TOGETHER_MAX):
             await self._store.ask(c.Purge(archived=tuple(names[first : first + TOGETHER_MAX])))
 

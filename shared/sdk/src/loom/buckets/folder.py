@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -24,7 +25,10 @@ class Folder:
 
     def _write(self, file: Path, data: bytes) -> None:
         (self._path / file.parent).mkdir(parents=True, exist_ok=True)
-        (self._path / file).write_bytes(data)
+        if not (target := self._path / file).exists():
+            target.write_bytes(data)
+        elif target.read_bytes() != data:
+            _replace(target, data)
         for path in (file, *file.parents):  # a new file only lasts if its folders do
             descriptor = os.open(self._path / path, os.O_RDONLY)
             try:
@@ -51,3 +55,15 @@ class Folder:
             yield
         except OSError as error:
             raise BucketUnavailable(f"can't {verb} {self.location}/{file}: {error.strerror or error}") from error
+
+
+def _replace(target: Path, data: bytes) -> None:
+    """Replace a file so that a crash leaves the old or the new bytes. Remove the drafts of earlier crashes."""
+    for left in target.parent.glob(f"{target.name}.*.draft"):
+        left.unlink(missing_ok=True)
+    draft = target.with_name(f"{target.name}.{secrets.token_hex(8)}.draft")
+    with draft.open("wb") as opened:
+        opened.write(data)
+        opened.flush()
+        os.fsync(opened.fileno())
+    draft.replace(target)

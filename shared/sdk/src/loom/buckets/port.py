@@ -15,7 +15,7 @@ class Bucket(Protocol):
     location: str
 
     async def put(self, file: str, data: bytes) -> None:
-        """Store an object durably."""
+        """Store an object durably. If one has this path, readers get either that or the new one, whole."""
 
     async def read(self, file: str, offset: int, length: int) -> bytes:
         """Return a part of an object, which is shorter if the object is."""

@@ -15,6 +15,7 @@ from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals,
 from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.client.budgets import BudgetMethods
 from loom.client.cancels import CancelPreview, plan_cancels
+from loom.client.erasure import ErasureMethods
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.failures import read_failure
@@ -92,7 +93,7 @@ class LogEvent:
     run: int = field(default=1, compare=False)
 
 
-class Client(ScheduleMethods, QueueMethods, BudgetMethods):
+class Client(ScheduleMethods, QueueMethods, BudgetMethods, ErasureMethods):
     """Starts and controls the executions of one namespace.
 
     ```python

@@ -26,13 +26,14 @@ from loom.kernel.calls import (
     Renew,
     RenewBatch,
 )
+from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
 from loom.wire.batches import BatchedResponse
 from loom.wire.codec import KEY_HEADER, NOWHERE, VIA_HEADER, body_of, decode_answer, headers_of, url_of
 from loom.wire.paths import Path
 
 RESPONSE_S = 10.0
-SWEEP_MS = 600_000  # the response to a sweep comes at its end
+SWEEP_MS = 600_000  # the response to a sweep or to an erasure's preview comes at its end
 ATTEMPTS = 4
 BACKOFF_S, BACKOFF_CAP_S = 0.05, 1.0
 
@@ -87,7 +88,7 @@ class HttpClient:
             url,
             body=body,
             headers=headers,
-            wait_ms=SWEEP_MS if isinstance(call, SweepNow) else wait_ms,
+            wait_ms=SWEEP_MS if isinstance(call, SweepNow | Erase) else wait_ms,
             template=path.template,
             may_share=_may_share(path, call),
         )
@@ -208,7 +209,7 @@ def _may_share(path: Path, call: Call[Any]) -> bool:
     if isinstance(call, ReadPark):
         return True
     return (
-        not isinstance(call, (*_URGENT, SweepNow))
+        not isinstance(call, (*_URGENT, SweepNow, Erase))
         and path.method != "GET"
         and not path.long_poll
         and not path.has_bytes

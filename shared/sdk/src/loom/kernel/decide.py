@@ -15,6 +15,9 @@ from loom.kernel import calls as c
 from loom.kernel.audit import queries as audit_queries
 from loom.kernel.audit import repair
 from loom.kernel.audit.rows import AuditView, WriteAudit, WriteRepair
+from loom.kernel.erasure import queries as erasure_queries
+from loom.kernel.erasure import rules as erasure_rules
+from loom.kernel.erasure.rows import ErasureView, RemoveValues
 from loom.kernel.explain import flow_control as queue_queries
 from loom.kernel.explain import queries as explain_queries
 from loom.kernel.failures import attention
@@ -62,7 +65,7 @@ from loom.kernel.store.flow_control import WriteLimits, WriteQueue
 A = TypeVar("A")
 
 
-class StoreView(AuditView, ScheduleView, FailureView, Protocol):
+class StoreView(AuditView, ErasureView, ScheduleView, FailureView, Protocol):
     """All reads that a store implements: those of the core, and those of the features."""
 
 
@@ -95,6 +98,8 @@ DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.DeleteEnded: retention_rules.delete_ended,
     c.Postpone: retention_rules.postpone,
     c.Purge: retention_rules.purge,
+    c.EraseExecutions: erasure_rules.erase_executions,
+    c.EraseValues: erasure_rules.erase_values,
     c.SetPin: pins.set_pin,
     c.RemovePin: pins.remove_pin,
     c.SetNote: pins.set_note,
@@ -170,6 +175,7 @@ ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ListEndedWorkflows: retention_rules.list_ended_workflows,
     c.ListEnded: retention_rules.list_ended,
     c.CountEnded: retention_rules.count_ended,
+    c.ListErasable: erasure_queries.list_erasable,
     c.ReadSchedule: schedule_queries.read_schedule,
     c.ListSchedules: schedule_queries.list_schedules,
     c.ListFirings: schedule_queries.list_firings,
@@ -208,6 +214,7 @@ JsonWrite = (
     | RemoveSchedule
     | change.ForgetValues
     | change.RemovePointer
+    | RemoveValues
     | change.WriteHint
     | change.WriteGrant
     | change.WritePin

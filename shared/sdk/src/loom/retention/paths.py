@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from loom.retention.archives import CheckArchive, ReadArchive, ReadArchives
+from loom.retention.erasures import Erase, ListErasures, ReadErasure
 from loom.retention.policies import (
     ReadKeeping,
     ReadNamespacePolicies,
@@ -20,6 +21,7 @@ _POLICY = "/v1/policies/{namespace}"
 _WORKFLOW = _POLICY + "/workflows/{workflow}"
 _KEEPING = "/v1/namespaces/{namespace}/executions/{execution_id}/keeping"
 _ARCHIVES = "/v1/namespaces/{namespace}/executions/{execution_id}/archives"
+_ERASURES = "/v1/namespaces/{namespace}/erasures"
 
 READ_POLICIES = Path(ReadPolicies, Scope.READ, "GET", "/v1/policies", "Read how long ended executions are kept")
 WRITE_POLICY = Path(WritePolicy, Scope.ADMIN, "PUT", _POLICY, "Set a namespace's policy")
@@ -33,6 +35,9 @@ SWEEP = Path(SweepNow, Scope.ADMIN, "POST", "/v1/sweeps", "Sweep now; by default
 READ_ARCHIVES = Path(ReadArchives, Scope.READ, "GET", _ARCHIVES, "List an execution's archived logs")
 READ_ARCHIVE = Path(ReadArchive, Scope.READ, "GET", _ARCHIVES + "/{incarnation}", "Read an archived execution")
 CHECK_ARCHIVE = Path(CheckArchive, Scope.READ, "GET", "/v1/archive", "Check that the archive can be written and read")
+ERASE = Path(Erase, Scope.ADMIN, "POST", _ERASURES, "Erase a subject or an execution; by default, a preview")
+LIST_ERASURES = Path(ListErasures, Scope.ADMIN, "GET", _ERASURES, "List erasures")
+READ_ERASURE = Path(ReadErasure, Scope.ADMIN, "GET", _ERASURES + "/{erasure_id}", "Read the receipt of an erasure")
 
 PATHS = (
     READ_POLICIES,
@@ -47,4 +52,7 @@ PATHS = (
     READ_ARCHIVES,
     READ_ARCHIVE,
     CHECK_ARCHIVE,
+    ERASE,
+    LIST_ERASURES,
+    READ_ERASURE,
 )

@@ -17,6 +17,7 @@ from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
 from loom.kernel.audit.rows import Noted, WriteAudit, WriteRepair
 from loom.kernel.decide import AnyWrite, answer, decide
+from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.model import objects
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
@@ -83,6 +84,7 @@ from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge
 from loom.stores.flow_control import LanedClaim
 from loom.stores.memory_budgets import BudgetRows
+from loom.stores.memory_erasure import ErasureRows
 from loom.stores.memory_failures import FailureRows
 from loom.stores.memory_flow_control import is_free
 from loom.stores.memory_rates import RateRows
@@ -94,7 +96,7 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, FailureRows):
+class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, FailureRows):
     """The tables as dicts, with the methods of the kernel's `StoreView`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -552,10 +554,12 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, FailureRows):
                 self.write_audit(row)
             case WriteRepair(head, record):
                 self.repair_rows[head].append(record)
-            case WriteValue(namespace, digest):
-                self.large_values[namespace, digest] = write
-            case UseValues(head, namespace, digests):
-                self.value_uses[head] |= {(namespace, digest) for digest in digests}
+            case WriteValue():
+                self.write_value(write)
+            case RemoveValues():
+                self.remove_values(write)
+            case UseValues():
+                self.use_values(write)
             case ReleaseValues(head, at):
                 self._release_values(head, at)
             case WriteSchedule() | RemoveSchedule():

@@ -54,6 +54,11 @@ class Leadership:
         self._ran = False
         return True
 
+    @property
+    def is_leader(self) -> bool:
+        """Whether the last `acquire_or_renew` has succeeded."""
+        return self._row is not None
+
     def mark_run(self) -> None:
         """Record that a round was run. The next `acquire_or_renew` or `resign` reports it to the store."""
         self._ran = True

@@ -139,7 +139,7 @@ BEGIN
                 SELECT jsonb_array_elements_text(new_row->'digests')
              )
             ON CONFLICT DO NOTHING;
-            UPDATE large_values SET unused_since = NULL
+            UPDATE large_values SET unused_since = NULL, never_used = NULL
              WHERE unused_since IS NOT NULL AND namespace = new_row->>'namespace' AND digest IN (
                 SELECT jsonb_array_elements_text(new_row->'digests')
              );
@@ -158,6 +158,8 @@ BEGIN
         WHEN 'remove_pointer' THEN
             DELETE FROM large_values WHERE namespace = new_row->>'namespace' AND digest = new_row->>'digest'
                AND unused_since < (new_row->>'before')::bigint;
+        WHEN 'remove_values' THEN
+            PERFORM remove_values(new_row);
         WHEN 'hint' THEN
             INSERT INTO outbox (head, topic, key, body, traceparent, created_at)
             SELECT head, topic, key, body, traceparent, created_at FROM jsonb_populate_record(NULL::outbox, new_row);

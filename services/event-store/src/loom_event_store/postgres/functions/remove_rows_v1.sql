@@ -27,7 +27,9 @@ CREATE OR REPLACE FUNCTION event_store.write_tombstones_v1(p_heads bigint[], p_d
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
     UPDATE heads SET status = 'deleted', status_at = at, deletion = p_deletion, last_position = NULL, log_bytes = 0,
-           archived_seq = NULL, note = NULL, subject = NULL, "group" = NULL, budgets = NULL, postponed_until = NULL
+           archived_seq = NULL, note = NULL, subject = NULL, "group" = NULL, budgets = NULL, postponed_until = NULL,
+           result_digest = CASE WHEN subject IS NULL THEN result_digest END,
+           failure = CASE WHEN subject IS NULL THEN failure END
      WHERE head = ANY (p_heads);
     PERFORM remove_rows_v1(p_heads, at);
 END

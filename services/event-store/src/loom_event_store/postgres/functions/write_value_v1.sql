@@ -5,8 +5,9 @@ RETURNS void
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER SET search_path = event_store, pg_temp AS $$
 BEGIN
     PERFORM check_isolation();
-    INSERT INTO large_values (namespace, digest, bytes, unused_since) VALUES (p_namespace, p_digest, p_data, p_at)
-    ON CONFLICT (namespace, digest) DO UPDATE SET unused_since = excluded.unused_since
-     WHERE large_values.unused_since IS NOT NULL;
+    INSERT INTO large_values (namespace, digest, bytes, unused_since, never_used)
+    VALUES (p_namespace, p_digest, p_data, p_at, true)
+    ON CONFLICT (namespace, digest) DO UPDATE
+    SET stored_again_at = p_at, unused_since = CASE WHEN large_values.unused_since IS NOT NULL THEN p_at END;
 END
 $$;

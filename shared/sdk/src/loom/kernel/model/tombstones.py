@@ -9,9 +9,15 @@ from loom.ids import Instant
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 
+ERASED = "an erasure"
+"""The `deletion` of an erased execution."""
+
 
 def make_tombstone(head: Head, now: Instant, reason: str) -> Head:
-    """Return the head without what describes its log. `write_tombstones_v1` in Postgres changes the same columns."""
+    """Return the head without what describes its log. `write_tombstones_v1` in Postgres changes the same columns.
+
+    No erasure finds a tombstone by its subject. So it loses the digest now, which would give away a short result.
+    """
     return replace(
         head,
         status=Status.DELETED,
@@ -22,6 +28,8 @@ def make_tombstone(head: Head, now: Instant, reason: str) -> Head:
         archived_seq=None,
         note=None,
         subject=None,
+        result_digest=head.result_digest if head.subject is None else None,
+        failure=head.failure if head.subject is None else None,
         group=None,
         budgets=(),
         postponed_until=None,

@@ -16,7 +16,7 @@ from loom.kernel.model.tombstones import make_tombstone
 from loom.kernel.rules.budgets import forget_budgets
 from loom.kernel.rules.fleet import DAY_MS, list_purges
 from loom.kernel.rules.outcomes import STOPPED, release_edges
-from loom.kernel.store.change import Change, RemovePointer, TxContext, UseValues, WriteHead, WriteTombstones
+from loom.kernel.store.change import Change, RemovePointer, TxContext, UseValues, Write, WriteHead, WriteTombstones
 from loom.kernel.store.view import View
 
 PAGE_EVENTS, PAGE_LOG_BYTES = 20_000, 64 << 20
@@ -36,14 +36,15 @@ def list_ended_workflows(view: View, call: c.ListEndedWorkflows, limits: Limits)
 def list_ended(view: View, call: c.ListEnded, limits: Limits) -> c.Candidates:
     """Return a page of ended executions, each with the reason why it is pinned."""
     found = view.ended(call)
-    page, now = tuple(_fit_logs(found)), view.now()
-    pinned = _find_pinned(view, page, view.ties(page), now)
+    page, now = tuple(fit_logs(found)), view.now()
+    pinned = find_pinned(view, page, view.ties(page), now)
     is_last = len(page) == len(found) < call.limit
     items = tuple(c.Candidate(head=head, pinned=pinned.get(head.row_id)) for head in page)
     return c.Candidates(items=items, after=None if is_last else page[-1].row_id)
 
 
-def _fit_logs(heads: Sequence[Head]) -> Iterator[Head]:
+def fit_logs(heads: Sequence[Head]) -> Iterator[Head]:
+    """Yield the first heads, whose logs fit into a page."""
     events = size = 0
     for head in heads:
         if events >= PAGE_EVENTS or size >= PAGE_LOG_BYTES:
@@ -59,10 +60,10 @@ def count_ended(view: View, call: c.CountEnded, limits: Limits) -> c.EndedCount:
 
 def delete_ended(view: View, call: c.DeleteEnded, tx: TxContext) -> Change:
     """Delete each execution that has ended, is as the caller saw it, and is not pinned."""
-    seen = _locate(view, call)
+    seen = locate_logs(view, call)
     heads = [head for head, _ in seen]
     ties = view.ties(heads)
-    reasons = _find_pinned(view, heads, ties, tx.now) | {
+    reasons = find_pinned(view, heads, ties, tx.now) | {
         head.row_id: why for head, log in seen if (why := why_changed(head, log))
     }
     going = [head for head in heads if head.row_id not in reasons]
@@ -71,13 +72,20 @@ def delete_ended(view: View, call: c.DeleteEnded, tx: TxContext) -> Change:
         kept=tuple(c.KeptLog(incarnation=h.incarnation, why=reasons[h.row_id]) for h in heads if h.row_id in reasons),
         gone=tuple(log.incarnation for log in call.items if log.incarnation not in there),
     )
+    return Change(list_deletions(view, going, ties, tx.now, call.reason), deletions)
+
+
+def list_deletions(
+    view: View, going: Sequence[Head], ties: dict[int, Ties], now: Instant, reason: str
+) -> tuple[Write, ...]:
+    """Return the writes that delete these executions."""
     as_child = [edge for head in going for edge in ties[head.row_id].as_child]
     emptied = release_edges(view, as_child, STOPPED | LIVE, {head.row_id for head in going})
     tombstones = WriteTombstones(
-        tuple(make_tombstone(head, tx.now, call.reason) for head in going),
+        tuple(make_tombstone(head, now, reason) for head in going),
         tuple(edge for head in going for edge in ties[head.row_id].as_parent),
     )
-    return Change((*emptied, tombstones) if going else (), deletions)
+    return (*emptied, tombstones) if going else ()
 
 
 def why_changed(head: Head, log: c.SeenLog) -> str | None:
@@ -91,9 +99,9 @@ def why_changed(head: Head, log: c.SeenLog) -> str | None:
 
 def postpone(view: View, call: c.Postpone, tx: TxContext) -> Change:
     """Note when to list each execution again. Those that are not pinned any more stay as they are."""
-    heads = [head for head, _ in _locate(view, call) if head.ended]
+    heads = [head for head, _ in locate_logs(view, call) if head.ended]
     ties = view.ties(heads)
-    pinned = _find_pinned(view, heads, ties, tx.now)
+    pinned = find_pinned(view, heads, ties, tx.now)
     writes = tuple(
         WriteHead(replace(head, postponed_until=choose_next_look(head, ties[head.row_id], tx.now)))
         for head in heads
@@ -113,7 +121,7 @@ def choose_next_look(head: Head, ties: Ties, now: Instant) -> Instant:
     return Instant(now + min(DAY_MS, max(waits_ms, default=now - (head.ended_at or now))))
 
 
-def _locate(view: View, call: c.DeleteEnded | c.Postpone) -> list[tuple[Head, c.SeenLog]]:
+def locate_logs(view: View, call: c.DeleteEnded | c.Postpone | c.EraseExecutions) -> list[tuple[Head, c.SeenLog]]:
     """Return the executions that still exist, each once. Raises TooLarge if the call names too many."""
     if len(call.items) > TOGETHER_MAX:
         raise TooLarge(f"the call names {len(call.items)} executions: send at most {TOGETHER_MAX} at a time")
@@ -127,7 +135,7 @@ def is_seen(head: Head, log: c.SeenLog) -> bool:
     return head.incarnation == log.incarnation and head.status is not Status.DELETED
 
 
-def _find_pinned(view: View, heads: Sequence[Head], ties: dict[int, Ties], now: Instant) -> dict[int, str]:
+def find_pinned(view: View, heads: Sequence[Head], ties: dict[int, Ties], now: Instant) -> dict[int, str]:
     """Return the reason of each execution that is pinned, by `row_id`."""
     wanted = {edge.parent.incarnation for each in ties.values() for edge in each.as_child}
     parents = view.heads_of(sorted(wanted)) if wanted else {}

@@ -15,6 +15,7 @@ from loom.kernel.model.events import Event, EventKind, TraceLength
 from loom.kernel.model.gates import REPLAY_5, replay_of
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
+from loom.kernel.model.tombstones import ERASED
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.idempotency import first_event, read_input
 from loom.kernel.rules.sizes import check_payload_size
@@ -165,6 +166,7 @@ def open_head(
         created_at=now,
         status_at=now,
         replay=replay_of(tx.features),
+        inbox_mark=existing.inbox_mark if existing and existing.deletion == ERASED else None,  # for its seen keys
     )
     if parent is not None and isinstance(call, c.StartChild):
         head = replace(head, budgets=inherit_budgets(parent.budgets, is_cleanup=call.is_cleanup))

@@ -12,6 +12,8 @@ from loom.ids import ExecutionId, ExecutionRef, GrantSecret, Incarnation
 from loom.kernel.calls import Claim, Send, Start, StartChild
 from loom.kernel.model.raw_json import Encoders, Members
 
+PARENT_CHARS = 190  # of a parent's id in those of its children
+
 _CALLER = frozenset({"credential", "incarnation", "batch_id"})
 _NOTES = ("types", "is_cleanup")  # a newer worker or client may add them when it repeats the call of an older one
 # An earlier version leaves these values out of its digests. Otherwise it and this one wouldn't recognise a retry.
@@ -87,4 +89,4 @@ def child_id(parent: ExecutionRef, child_key: str) -> ExecutionId:
     """
     text = f"{parent.namespace}/{parent.execution_id}/{int(parent.incarnation)}/{child_key}"
     name = base64.b32encode(hashlib.sha256(text.encode()).digest()[:20]).decode().lower()[:26]
-    return ExecutionId(f"{parent.execution_id[:190]}~c{name}")
+    return ExecutionId(f"{parent.execution_id[:PARENT_CHARS]}~c{name}")

@@ -1,0 +1,54 @@
+"""`loom erase` erases a subject or an execution, and prints the receipt."""
+
+from __future__ import annotations
+
+import secrets
+from argparse import ArgumentParser, Namespace
+
+from loom.client.erasure import ask_about_erasures, await_receipt
+from loom.errors import Invalid
+from loom.retention.erasures import Erase
+from loom.stores.event_store import EventStore
+from loom_cli.commands.erasures import format_erased, print_receipt
+from loom_cli.exits import Exit
+from loom_cli.frame.arguments import declare_server, duration, filled_text
+from loom_cli.frame.command import Command, with_store
+from loom_cli.frame.output import Output
+
+
+def _declare(parser: ArgumentParser) -> None:
+    add = parser.add_argument
+    add("execution", metavar="ID", nargs="?", help="execution to erase, with its runs and descendants")
+    add("--subject", type=filled_text, help="erase the executions and schedules of this subject")
+    add("--reason", type=filled_text, metavar="TEXT", help="reason for the receipt, such as the number of a ticket")
+    add("--force", action="store_true", help="terminate open executions, without their cleanup")
+    add("-y", "--yes", action="store_true", help="erase for good; without this, only preview the receipt")
+    add("--wait", type=duration, default="1m", metavar="DURATION", help="longest wait for the end (default: 1m)")
+    declare_server(parser)
+
+
+async def _erase(store: EventStore, args: Namespace, output: Output) -> Exit:
+    if (args.execution is None) == (args.subject is None):
+        raise Invalid("pass either the ID of an execution, or --subject")
+    call = Erase(
+        namespace=args.namespace,
+        subject=args.subject,
+        execution_id=args.execution,
+        reason=args.reason,
+        force=args.force,
+        dry_run=not args.yes,
+        batch_id=secrets.token_hex(16),
+    )
+    receipt = await ask_about_erasures(store, call)
+    with output.progress(lines=False) as show:
+        receipt = await await_receipt(store, receipt, args.wait, lambda now: show(f"erased {format_erased(now)}"))
+    return print_receipt(receipt, output)
+
+
+DETAILS = """
+Open executions are cancelled and clean up first. Then they are deleted, with their large values and their copies in the
+archive. Pinned executions go when their pins do. The receipt lists what remains, and why.
+
+Retention does the work, and continues when the command has ended. The exit code is only 0 if the erasure is done.
+"""
+COMMAND = Command("erase", "erase a subject or an execution for good", _declare, with_store(_erase), details=DETAILS)

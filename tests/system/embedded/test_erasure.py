@@ -1,0 +1,189 @@
+"""An erasure leaves a customer's marker in no table, no object and no page (I74)."""
+
+import asyncio
+import html
+import json
+import re
+from contextlib import suppress
+from urllib.parse import urldefrag, urljoin
+
+import httpx
+import pytest
+
+import loom
+from loom.kernel import calls as c
+from loom.retention.policies import OwnPolicy, WriteWorkflowPolicy
+from loom.retention.sweeps import SweepNow
+from loom_cli.__main__ import main
+from tests.fixtures.embedded import PATIENCE_S
+from tests.fixtures.erasures import find, read_database, read_folder
+from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.postgres import free_port
+
+MARKERS = {"ada": "AdaLovelace", "bo": "BoDiddley"}
+LARGE, HUGE = 300_000, 500_000  # characters of a large value, and of one for the bucket
+WITH_VALUES = {
+    *("heads", "events", "edges", "inbox", "approvals", "metas", "blobs", "reports", "large_values", "schedules"),
+    *("troubles", "archive", "values", "console"),
+}
+
+refunded = []
+
+
+@loom.step
+async def pad(text: str, size: int) -> str:
+    """Return a value of this size."""
+    return text.ljust(size)
+
+
+@loom.step
+async def talk(text: str) -> None:
+    """Report the text, and never end."""
+    loom.this_step().report(text)
+    await asyncio.Event().wait()
+
+
+@loom.step(queue="bank")
+async def refund(text: str) -> str:
+    """Run on another queue."""
+    refunded.append(text)
+    return text
+
+
+@loom.workflow
+async def echo(ctx: loom.Context, text: str, extra: int = 0) -> str:
+    """Return the text, after large values if there are `extra` characters to make them unique."""
+    for size in (LARGE, HUGE) if extra else ():
+        await pad(text, size + extra)
+    return text
+
+
+@loom.workflow
+async def doomed(ctx: loom.Context, text: str) -> None:
+    """Fail with the text."""
+    raise loom.Fatal(text)
+
+
+@loom.workflow
+async def account(ctx: loom.Context, text: str, is_first: bool = True) -> None:
+    """Have the text in every place that a workflow can write. Clean up with a child and a routed step."""
+    if is_first:
+        ctx.continue_as_new(text, False)
+    ctx.set_status(text)
+    await ctx.emit("noted", text)
+    await ctx.run_child(echo.options(key=text), text, 2)
+    with suppress(loom.ChildFailed):
+        await ctx.run_child(doomed, text)
+    await ctx.approval("check", show=text, type=str)
+    try:
+        await ctx.receive("note")
+        await talk(text)
+    finally:
+        await refund(await ctx.run_child(echo, text))
+
+
+async def wait_for(read):
+    """Return the first result of `read` that isn't empty."""
+    async with asyncio.timeout(PATIENCE_S):
+        while not (found := await read()):  # noqa: ASYNC110
+            await asyncio.sleep(0.05)
+    return found
+
+
+async def spread_marker(client, subject):
+    """Leave an open account, a failed run with its rerun and fork, runs in a row, a transcript and a schedule."""
+    text, ask = MARKERS[subject], client.store.ask
+    at, own = {"namespace": "default", "execution_id": subject}, {"subject": subject, "tags": [text]}
+    opened = await client.start(account.options(id=subject, group=text, **own), text)
+    approval = await wait_for(lambda: anext(client.approvals(subject), None))
+    await opened.decide(approval.key, text)
+    for name in ("note", "unread"):
+        await opened.send(name, text, key=text)
+    await ask(c.SetNote(**at, incarnation="*", note=text))
+    async for update in client.follow(subject):
+        if update.values:
+            break
+    await client.outcome((await client.start(doomed.options(id=f"{subject}-failed", **own), text)).id)
+    for new_id in (f"{subject}-fork", None):
+        await client.outcome((await client.rerun(f"{subject}-failed", new_id=new_id)).execution.execution_id)
+    for _ in range(2):
+        await (await client.start(echo.options(id=f"{subject}-serial", if_exists="again", **own), text)).result()
+    engine = at | {"execution_id": f"{subject}-engine"}
+    await ask(c.Start(**engine, batch_id="start", workflow="engine", subject=subject))
+    await ask(c.PutTranscript(**engine, incarnation="*", ref="turn", data=text.encode()))
+    await client.terminate(engine["execution_id"], reason=text)
+    await client.schedule(f"{subject}-leap", loom.Cron("0 0 29 2 *"), echo.options(**own), text.ljust(LARGE))
+
+
+async def read_pages(url, known):
+    """Return the console's pages that are `known`, and those that links lead to without a query."""
+    pages, waiting = {}, [f"{url}/ui/", *known]
+    async with httpx.AsyncClient(trust_env=False, follow_redirects=True, timeout=PATIENCE_S) as http:
+        while waiting:
+            if (address := waiting.pop()) in pages:
+                continue
+            response = await http.get(address)
+            assert response.status_code < 500, address
+            pages[address] = response.content
+            links = (html.unescape(link) for link in re.findall(r'<a [^>]*href="([^"]+)"', response.text))
+            found = (urldefrag(urljoin(str(response.url), link)).url for link in links)
+            waiting += (link for link in found if link.startswith(f"{url}/ui/") and ("?" not in link or "/ada" in link))
+    return pages
+
+
+@pytest.fixture(params=["sqlite", "postgres"])
+async def database(request, postgres, tmp_path, monkeypatch):
+    """Yield None for a folder, and then the URL of a database."""
+    monkeypatch.setenv("LOOM_ARCHIVE", str(tmp_path / "archive"))
+    monkeypatch.setenv("LOOM_LARGE_VALUES", str(tmp_path / "values"))
+    monkeypatch.setenv("LOOM_LIMITS_VALUE_BYTES", str(HUGE))
+    monkeypatch.setenv("LOOM_DEV", "1")
+    refunded.clear()
+    async with migrated_database(postgres) as made:
+        yield made.owner if request.param == "postgres" else None
+
+
+async def test_the_marker_is_everywhere_before_and_nowhere_after(database, tmp_path, capsys):
+    """The other customer's marker stays wherever it was. `loom erase` calls over REST."""
+    address, pages = f"127.0.0.1:{free_port()}", {}
+
+    async def read_everything():
+        pages.update(await read_pages(f"http://{address}", pages))
+        stored = read_folder(tmp_path) | (await read_database(database) if database else {})
+        return stored | {f"console/{name}": page for name, page in pages.items()}
+
+    work = [account, echo, doomed, refund]
+    async with loom.embedded(database or tmp_path / "data", work, serve=address, ttl_ms=6_000) as client:
+        for subject, text in MARKERS.items():
+            await (await client.start(echo.options(subject=subject), text, 1)).result()
+        await client.store.ask(WriteWorkflowPolicy(namespace="default", workflow="echo", keep=OwnPolicy(completed=0)))
+        await client.store.ask(SweepNow(dry_run=False))
+        for subject in MARKERS:
+            await spread_marker(client, subject)
+        listed = await client.store.ask(c.ListErasable(namespace="default", subject="ada", requested_at=2**60))
+        digests = [digest for each in (*listed.items, *listed.schedules) for digest in each.digests]
+        before = await read_everything()
+
+        words = [
+            "erase",
+            "--subject",
+            "ada",
+            "--reason",
+            "ticket 4411",
+            "--yes",
+            "--json",
+            "--url",
+            f"http://{address}",
+        ]
+        code = await asyncio.to_thread(main, words)
+
+        receipt, after = json.loads(capsys.readouterr().out), await read_everything()
+        assert (code, receipt["remnants"], refunded) == (0, [], [MARKERS["ada"]])
+        assert [receipt[name] for name in ("executions", "archived", "large_values", "schedules")] == [12, 1, 5, 1]
+        assert {name.partition("/")[0] for name in find(before, MARKERS["ada"], *digests)} >= WITH_VALUES
+        assert find(after, MARKERS["ada"], *digests) == set()
+        assert {name.partition("/")[0] for name in find(after, MARKERS["bo"])} >= WITH_VALUES
+        assert await client.audit(full=True) == ()
+
+        assert (await client.erase(subject="bo", force=True)).state == "done"
+        assert (find(await read_everything(), MARKERS["bo"]), refunded) == (set(), [MARKERS["ada"]])
