@@ -12,9 +12,11 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.model.conversations import ToolCall
 from loom.retention.policies import OwnPolicy, WriteWorkflowPolicy
 from loom.retention.sweeps import SweepNow
 from loom_cli.__main__ import main
+from tests.fixtures.conversations import say
 from tests.fixtures.embedded import PATIENCE_S
 from tests.fixtures.erasures import find, read_database, read_folder
 from tests.fixtures.event_stores import migrated_database
@@ -26,6 +28,8 @@ WITH_VALUES = {
     *("heads", "events", "edges", "inbox", "approvals", "metas", "blobs", "reports", "large_values", "schedules"),
     *("troubles", "archive", "values", "console"),
 }
+SHA_256 = re.compile(rb"[0-9a-f]{64}")
+WITH_DIGESTS = {"seen_keys", "budgets", "archive_copies"}  # of options, of keys, and of pointers, which have a nonce
 
 refunded = []
 
@@ -36,7 +40,7 @@ async def pad(text: str, size: int) -> str:
     return text.ljust(size)
 
 
-@loom.step
+@loom.step(record_arguments=True, reserve={"usd": 1})
 async def talk(text: str) -> None:
     """Report the text, and never end."""
     loom.this_step().report(text)
@@ -70,6 +74,8 @@ async def account(ctx: loom.Context, text: str, is_first: bool = True) -> None:
     if is_first:
         ctx.continue_as_new(text, False)
     ctx.set_status(text)
+    ctx.budget(5, "usd", name="customer", key=text)
+    await say("support", text, ToolCall(id="1", name="look", arguments={"for": text}), prompt=text)
     await ctx.emit("noted", text)
     await ctx.run_child(echo.options(key=text), text, 2)
     with suppress(loom.ChildFailed):
@@ -116,8 +122,8 @@ async def spread_marker(client, subject):
 
 
 async def read_pages(url, known):
-    """Return the console's pages that are `known`, and those that links lead to without a query."""
-    pages, waiting = {}, [f"{url}/ui/", *known]
+    """Return the console's pages that are `known`, and those that links lead to. Only ada's may have a query."""
+    pages, waiting = {}, [f"{url}/console", *known]
     async with httpx.AsyncClient(trust_env=False, follow_redirects=True, timeout=PATIENCE_S) as http:
         while waiting:
             if (address := waiting.pop()) in pages:
@@ -126,8 +132,10 @@ async def read_pages(url, known):
             assert response.status_code < 500, address
             pages[address] = response.content
             links = (html.unescape(link) for link in re.findall(r'<a [^>]*href="([^"]+)"', response.text))
-            found = (urldefrag(urljoin(str(response.url), link)).url for link in links)
-            waiting += (link for link in found if link.startswith(f"{url}/ui/") and ("?" not in link or "/ada" in link))
+            found = (urldefrag(urljoin(f"{url}/", link)).url for link in links)
+            waiting += (
+                link for link in found if link.startswith(f"{url}/console") and ("?" not in link or "/ada?" in link)
+            )
     return pages
 
 
@@ -186,4 +194,6 @@ async def test_the_marker_is_everywhere_before_and_nowhere_after(database, tmp_p
         assert await client.audit(full=True) == ()
 
         assert (await client.erase(subject="bo", force=True)).state == "done"
-        assert (find(await read_everything(), MARKERS["bo"]), refunded) == (set(), [MARKERS["ada"]])
+        last = await read_everything()
+        assert (find(last, MARKERS["bo"]), refunded) == (set(), [MARKERS["ada"]])
+        assert {name for name, data in last.items() if "/" not in name and SHA_256.search(data)} <= WITH_DIGESTS

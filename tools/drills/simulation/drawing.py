@@ -54,8 +54,8 @@ def draw_story(seed: int) -> s.Story:
 
 
 def _add_erasure(story: s.Story) -> s.Story:
-    rng, actions = Random(f"erasure {story.seed}"), list(story.actions)
-    if rng.random() < 0.1:
+    rng, actions = Random(f"erasing orders {story.seed}"), list(story.actions)
+    if rng.random() < 0.08:
         first = next(place for place, action in enumerate(actions) if isinstance(action, s.Start))
         erase = s.Erase(rng.randrange(6), force=rng.random() < 0.2, after=rng.choice((0, 1, 3, 6, 20)))
         actions.insert(rng.randint(first + 1, len(actions)), erase)

@@ -1712,6 +1712,30 @@ BEGIN
     END LOOP;
 END
 $$;
+CREATE FUNCTION event_store.guard_placement() RETURNS trigger
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+DECLARE
+    written record := coalesce(NEW, OLD);
+    its_namespace text;
+BEGIN
+    CASE TG_ARGV[0]
+    WHEN 'namespace' THEN its_namespace := written.namespace;
+    WHEN 'child_namespace' THEN its_namespace := written.child_namespace;
+    WHEN 'head' THEN its_namespace := (SELECT namespace FROM heads WHERE head = written.head);
+    END CASE;
+    PERFORM check_isolation();
+    LOCK TABLE placements IN ROW SHARE MODE;
+    IF its_namespace IS NULL OR owns(its_namespace) THEN
+        RETURN written;
+    END IF;
+    IF current_setting('loom.passes_fence', true) = 'on' AND pg_has_role(session_user, current_user, 'MEMBER') THEN
+        RETURN written; -- the owner cleans up after a split, or migrates
+    END IF;
+    RAISE EXCEPTION 'this database doesn''t own %', its_namespace USING ERRCODE = 'LM002';
+END
+$$;
 CREATE FUNCTION event_store.hand_over_v1(p_offer event_store.offer_v1) RETURNS json
     LANGUAGE plpgsql STRICT SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
@@ -1942,6 +1966,22 @@ CREATE FUNCTION event_store.limits_for(p_namespace text, p_queue text, p_group t
          WHERE namespace = p_namespace AND queue = p_queue AND "group" = '*' AND p_group <> ''
       ) AS ranked
 $$;
+CREATE FUNCTION event_store.list_placed_tables() RETURNS TABLE(name text, key text, is_guarded boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT DISTINCT ON (1) nspname || '.' || relname, attname::text, relname NOT IN (
+               'events', 'grants', 'firings', 'erasure_notes',         -- only count together with a guarded row
+               'outbox', 'timers', 'lanes', 'lane_changes',            -- derived from guarded rows
+               'audits', 'troubles', 'tallies', 'refusals', 'polls', 'versions', -- observations
+               'new_batches', 'searched_batches'
+           )
+      FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_attribute ON attrelid = pg_class.oid
+      JOIN unnest('{namespace,child_namespace,head,place,batch,schedule,erasure}'::name[])
+           WITH ORDINALITY AS keys (attname, rank) USING (attname)
+     WHERE nspname IN ('event_store', 'timers', 'retention') AND relkind = 'r'
+       AND relname NOT IN ('placements', 'audit_cursors', 'policies')
+     ORDER BY 1, rank
+$$;
 CREATE FUNCTION event_store.list_plain(p_namespace text, p_queue text, p_workflows text[], p_replay integer, p_quarantined boolean, now bigint, seen_at bigint, seen_head bigint, p_max integer) RETURNS TABLE(at bigint, head bigint, execution_id text, incarnation bigint, token bigint)
     LANGUAGE sql STABLE
     AS $$
@@ -2129,6 +2169,20 @@ BEGIN
     );
 END
 $$;
+CREATE FUNCTION event_store.owns(p_namespace text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    RETURN (
+        SELECT is_own FROM event_store.shards WHERE name = coalesce(
+            (SELECT shard FROM event_store.placements WHERE namespace = p_namespace COLLATE "C"),
+            (SELECT shard FROM event_store.placements WHERE namespace = '*'),
+            'main'
+        )
+    ) IS NOT FALSE;
+END
+$$;
 CREATE FUNCTION event_store.park_v2(p_calls event_store.park_call_v2[]) RETURNS TABLE(item integer, park_seq bigint, token bigint)
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
@@ -2258,6 +2312,16 @@ CREATE FUNCTION event_store.pending_work(p_head bigint, p_incarnation bigint) RE
            (SELECT 1 FROM event_store.edges
              WHERE parent_head = p_head AND parent_incarnation = p_incarnation
                AND status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored LIMIT 1) IS NOT NULL
+$$;
+CREATE FUNCTION event_store.plan_fence() RETURNS SETOF text
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT format(
+               'CREATE TRIGGER guard_placement BEFORE INSERT OR UPDATE OR DELETE ON %s '
+               'FOR EACH ROW EXECUTE FUNCTION event_store.guard_placement(%L)', name, key
+           )
+      FROM event_store.list_placed_tables()
+     WHERE is_guarded AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = name::regclass AND tgname = 'guard_placement')
 $$;
 CREATE FUNCTION event_store.raise_epoch(p_reason text) RETURNS bigint
     LANGUAGE plpgsql
@@ -3408,6 +3472,10 @@ CREATE TABLE event_store.pins (
     reason text NOT NULL,
     expiry bigint
 );
+CREATE TABLE event_store.placements (
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    shard text NOT NULL COLLATE pg_catalog."C"
+);
 CREATE TABLE event_store.polls (
     namespace text NOT NULL COLLATE pg_catalog."C",
     queue text NOT NULL COLLATE pg_catalog."C",
@@ -3525,6 +3593,11 @@ CREATE TABLE event_store.schedules (
     CONSTRAINT schedules_catch_up_check CHECK ((catch_up = ANY (ARRAY['latest'::text, 'all'::text, 'none'::text]))),
     CONSTRAINT schedules_overlap_check CHECK ((overlap = ANY (ARRAY['skip'::text, 'wait'::text, 'cancel'::text, 'allow'::text])))
 );
+CREATE TABLE event_store.shards (
+    name text NOT NULL COLLATE pg_catalog."C",
+    url text NOT NULL,
+    is_own boolean NOT NULL
+);
 CREATE VIEW event_store.slots AS
  SELECT heads.head,
     ((heads.namespace || '/'::text) || heads.queue) AS place,
@@ -3533,6 +3606,16 @@ CREATE VIEW event_store.slots AS
     ((heads.shares_slot IS NULL))::integer AS open
    FROM event_store.heads
   WHERE ((heads."group" IS NOT NULL) AND (heads.lease_ms IS NOT NULL) AND (heads.status = ANY (ARRAY['pending'::text, 'running'::text, 'parked'::text])));
+CREATE TABLE event_store.splits (
+    shard text NOT NULL COLLATE pg_catalog."C",
+    id text NOT NULL,
+    source text NOT NULL,
+    namespaces text[] NOT NULL,
+    stage text NOT NULL,
+    epoch bigint,
+    mark text,
+    heir text
+);
 CREATE TABLE event_store.store (
     one boolean DEFAULT true NOT NULL,
     epoch bigint NOT NULL,
@@ -3689,289 +3772,288 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-252a344b9dcd', 4044113534271499587, 4044113534271499587, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798443104842, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-45fbbfcb41d7', 2465353819766503853, 2465353819766503853, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798443465168, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 2057934683242193029, true, 1, 'f3ca0a3b903e025d74b83a6d17d0b250ec4ff74b0f7fe4fbf17e35b635f18300', '{"port_version":14,"fold":{"last_seq":1},"digest":"f3ca0a3b903e025d74b83a6d17d0b250ec4ff74b0f7fe4fbf17e35b635f18300","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 7085504114771072802, true, 1, '7313f695e41fb2b8fb59ec41f0d9f125336807edd433729c1570051f5d451bbc', '{"port_version":14,"fold":{"last_seq":1},"digest":"7313f695e41fb2b8fb59ec41f0d9f125336807edd433729c1570051f5d451bbc","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 4918199625987012124, true, 2, '9042ef236f762ab56ab226b8cbf94d0845ee75029d41d4e0b81cb9e588fc0a2f', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"9042ef236f762ab56ab226b8cbf94d0845ee75029d41d4e0b81cb9e588fc0a2f","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798443104830,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 7016839986850166854, true, 1, 'a392b34776679829356d075b5d60802caea79e776832c86951935145467b3acd', '{"port_version":14,"fold":{"last_seq":1},"digest":"a392b34776679829356d075b5d60802caea79e776832c86951935145467b3acd","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 6593662735541038510, true, 1, '7e1ce8ba60116c8a4c5fe1c6f25849a1342f422a6ad7dcf545711f03133b3399', '{"port_version":14,"fold":{"last_seq":1},"digest":"7e1ce8ba60116c8a4c5fe1c6f25849a1342f422a6ad7dcf545711f03133b3399","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 6751185824180678695, true, 2, 'ca6ba8baebf8537bc7b383f6f0eed72434d6377a3a12c47380f83d2421732e83', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"ca6ba8baebf8537bc7b383f6f0eed72434d6377a3a12c47380f83d2421732e83","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798443465162,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', '1de620d7381e88d8a4ed9c41dc84cf0b', 6090570215701855594, false, 2, 5, 1798443110258);
+	('conformance', '2c8d494f761c5531b0c404908108f0b9', 2685547324412281311, false, 2, 5, 1798443468334);
 INSERT INTO event_store.budgets VALUES
-	('conformance', '1de620d7381e88d8a4ed9c41dc84cf0b', 'budget-0cac7069f5e4', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', '2c8d494f761c5531b0c404908108f0b9', 'budget-386a7cad7823', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 6448359487699411713, 'open', 'conformance', 'dump-4f6c5e8ffcf9~cvsnkc5icelure5pbo5mjwvk44t', 2351824675740544542, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 6448359487699411713, 'done', 'conformance', 'dump-4f6c5e8ffcf9~cirubtuhi5e67pjxjiuysvwc7w3', 6033893723451277924, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 6400481874132349623, 'kept', 'conformance', 'dump-ffb09a4dcbc9~cle7m56kfd4th5htjra566pzrgl', 2782572648520583224, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 1161838066990021147, 'open', 'conformance', 'dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg', 1800238602291008466, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 1161838066990021147, 'done', 'conformance', 'dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye', 8073656269993053051, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 8319144033692183738, 'kept', 'conformance', 'dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3', 54631637646856067, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-50f269f338ed', 'a2c4be0f80bcb45ae35086e2a3c3ef57f65b6afd9a1b63501cb44ce127e619cd', NULL, 1798443015355, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-435c5cf0b780', 'cdae2b2a6c22d0a2b4cee82dfabba03f21526b74b2f6386647aa9d13f3a50ac3', NULL, 1798443020257, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e90f328c8e03","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-36b0d661f382', '9616560e6c0d91792db241bf1ec980fa5155cb6211d80d0feb437c313f7d7800', NULL, 1798443025731, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e90f328c8e03","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d5b96738a1a7', '047a09b24b04b3a7232738ab9c42d23493c3cce1030e630a3270ef7d70d95f22', NULL, 1798443030562, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c0e88378a1b7', '1842f4a62c6d97c97b317e9cc8d0efd04a2ec15ffe6c6722bb021085056a1099', NULL, 1798443035333, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-9ba5cf1410a9', '9e97f61a7af9858d77a655e72c06b026ee2c8ee0a564d2408203bd3d9f5a5041', NULL, 1798443040106, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-4f6c5e8ffcf9","incarnation":"6448359487699411713","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443040190, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-4f6c5e8ffcf9~cirubtuhi5e67pjxjiuysvwc7w3","incarnation":"6033893723451277924"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ac6aa28846d5', 'd74008e6bae36246abb49e4f13bfa39f59fb64c8bd0bcfae8c9e97011518ffde', NULL, 1798443040190, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-4f6c5e8ffcf9","incarnation":"6448359487699411713","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443040238, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-4f6c5e8ffcf9~cvsnkc5icelure5pbo5mjwvk44t","incarnation":"2351824675740544542"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-152f42c152b5', '85e7cc76432aaf35ee3d49aeea5e8ae3a3af04a1eab6256b55f5c56ca9aaa138', NULL, 1798443040238, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-2fa6255fec21', '1382f6cff33704a8339c1ce051e3d87f5c8770eae482ee77e38204f2353e10a4', NULL, 1798443040662, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-47e30606b377', '7f410146111df3a8ddc014f8087ee665ef01b1bb000811baa2a605e57b627895', NULL, 1798443040997, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-aeca5b23acc1', 'e1af7859b66f0f5ddbd8593e7ac3dac6082b7b16190a7c40d9ce4c8fa3ff6021', NULL, 1798443041545, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a8aa6ee22319', '6d4d57191ce50bd4617a3c6c9841423f31e68ee86fcaac3f86ad95ce6d3d6397', NULL, 1798443047887, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-5e47200049d6","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798443048140, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798443048140, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-109ccd48137e', 'd094f3664e9519a82827c1128dccc904c43482a532c5afafea0fe63e80c011f2', NULL, 1798443048312, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798446655243,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2c24c1cd6ab4', 'cb1cc90fd8ab8b03af587cea44d05d8b43e6afe7d8f4bf3ad8f07a793ad381a5', NULL, 1798443055243, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443055256, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798443055256, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ac4ca2aee208', '9f72c7fad5d7598fe73e2a94149046e969b1c91d7c2f769244868a09a2bb2c93', NULL, 1798443055503, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-0f8174901b29', 'e0e6e2fd227c86cc879af3accb9d58d362a6cc1fbb22010ee78a5d332838d4a4', NULL, 1798443061674, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-43ca2fcb1185', 'd7aa2a275842721b53d8903be234bc5610d0e03a5d41b5cf8e99031c6283b33c', NULL, 1798443061880, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-001b6b2f4dfd', 'cba7c856b94634a806467f500ef38b20580fd44013b3139727c2bc2376602b4c', NULL, 1798443067255, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e8c01dd7d13d', 'cf02f5cae85bccc71d837c569d537abf509bdd276f15d3efb4ef3594ca1f8a58', NULL, 1798443067451, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443072974, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-0a3eab7de4a3', '4a005140306a7f6ce644d00112f66b1d11e102e57c3df681c6ec145e588b63cd', NULL, 1798443072982, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-eccc5655623e', 'e00cb679e45dfb4e7687af8ad69ccb48ec47a705f729b369db7f452bbb21bf93', NULL, 1798443073150, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-60b9a084473d', '1e9b18c978868a64877b8ac05aa710c9b5665b20549c84f7b389107e087a7150', NULL, 1798443078206, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798443083711, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443083738, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798443083738, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a2ce14d613dc', '195d3f3aa4be2a4ecc20b40c92edd916a15abfb768ff20f2cde12fc1588069b9', NULL, 1798443083896, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ffb09a4dcbc9","incarnation":"4115119790528952823","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443089294, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-ffb09a4dcbc9~cle7m56kfd4th5htjra566pzrgl","incarnation":"2782572648520583224"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-1a4aeb27057a', '9575ce7f76f34374237fc4a46b5af2b1d4e70d0b5f1a4ef6ab04bb863e44ebe1', NULL, 1798443089294, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-ffb09a4dcbc9","incarnation":"6400481874132349623"}}', NULL, 4294967297, true, NULL, NULL, 'key-7728c66eb7cb', '04a9a363e5dc748b7f68b19f3164f121095e63776e75002bb18c806199c9392f', NULL, 1798443089567, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443089567, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7f156dad9d4b', 'a8f4ca732826cbfe642bc45cdd0099b0c44c94f86b7f9f48634e4ad8e96e9e32', NULL, 1798443089793, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-cd7b8743a322', '3467363a8a6066e85225bc44b8a9971fa80138d5e5a5c3781fbc6c945d6a045b', NULL, 1798443095833, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e1e5866649c6', '7fe9ddf5add31ddc65fa455decc7cbe599befe5dd702879191297f1d475730bf', NULL, 1798443100530, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798443104830,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-84c683a0c8b1', '711f2cf71a3d18aad28935bb4ce7dc13cd0df96ed30fd5774a2c2f1dd28afca4', NULL, 1798443104830, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-8f5da2d37669', '2d95afd8bc2c3baacffe48c794965b6c9ceefe1c6d29e6949900804e1d32b6ae', NULL, 1798443104842, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-e3e0abeef1cd","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ce84cc6d90eb', '89161939ddfaa5c29f7f65d9a922379da49d4c63d8f053dd0af65a7a2f12ba9b', NULL, 1798443105350, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 1de620d7381e88d8a4ed9c41dc84cf0b 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ed23a5ccc950', 'e2f09dba4154ad0b4a766dc99d0238b40c6f4758b36414d9bf6fc7141d4fa098', NULL, 1798443110258, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798443110000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443110347, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-29ba18dae359', 'eb1e0961e1f6a2f6ee2e1aea6d3f5e41ec3c42a6e9fe0e64869dc959d1d1c734', NULL, 1798443410121, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d6f539ff3125', '366f978b9a543392f24fe24d18de77c1c5face4d30a1c65b42660eb1981dda24', NULL, 1798443412638, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a0368e3ba42f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-dc8914f82d80', '4191559f518e7f8cce3f31f95127b49893e6483392a5a0c3f2f6d21237938d20', NULL, 1798443415968, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a0368e3ba42f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f14e15cb59b7', 'e242f5ac2f01e76e4341ad00c90b96beded5c43ce67771f963654821927b8d88', NULL, 1798443420126, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a58b99bc848a', '9c95a30b53a9e9ac784d52e4e238453059f5455f6de9c21620043646a073166f', NULL, 1798443424174, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-6407bbecb576', '29983db6c385116c3944746015ac6e36b97a1bb7c135404858848c318606e01a', NULL, 1798443427305, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-32a4987279d0","incarnation":"1161838066990021147","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443427338, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye","incarnation":"8073656269993053051"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-00e20d5b489b', '385fc7a358709ec2e3e39d70c9621521f11d0098f7236d2faee4cdf91854e364', NULL, 1798443427338, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-32a4987279d0","incarnation":"1161838066990021147","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443427359, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg","incarnation":"1800238602291008466"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-e81a9f324f11', '0daae90026994b802285e5ff49633b6fb30b983d0326ef940f62d028b8204032', NULL, 1798443427359, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-5ebbafadcca6', '39e86abfd8b562d4d7980ac4c19415176306c847c9a0b65319f43b02e90faac2', NULL, 1798443427532, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2bfe1fad62d1', '3700ad1a8f2fdb963bc604f1abb320ebd94797ba290b3037ce8e044e970ba731', NULL, 1798443427640, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7ac9f4d94e76', '12fbe8ffb0f5c67edda7bc03f02f74b6d7a151e49d1b124baf726e843080b29a', NULL, 1798443427877, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a3dd8ba28a5c', '03df7781ea07ec1b81182cef84e5c631578711932cd461340c44e8ea4315e841', NULL, 1798443431905, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-108367d9ba71","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798443432024, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798443432024, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c3c929fb45f5', '867d393915af4fe6d21f3798008f127d970eaaa35da45b32354f5dc9f5259a88', NULL, 1798443432149, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798447035336,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f04cd2ce0fb8', '9b94535bf359a5ae23a195f6fda83eae116b8949c9a9acf7e2bf9cbe9c1405d5', NULL, 1798443435336, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443435348, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798443435348, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6675f9e5bcda', '0532603490118d96d52acf976e8887ed939f3c8b2c02b77be7bcc84176d4b6c3', NULL, 1798443435451, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-2fe34e4e745a', '07a046371f86ee44460eaf03b2cc8b8da454abed9cd5b2c086ce3a31fd2e545c', NULL, 1798443438548, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2043a155d53c', 'acc3cd754d3d0e6d7cc4f02fae1a28b0909f3c2b0d84280b669d93d12b71d7f1', NULL, 1798443438637, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-fba64260c250', '88579fb73dc8d5713b86c6184142a893ca456acd541616bb9a9859b2c99f02e0', NULL, 1798443442092, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1942088c6287', '9424db29d7c66474b21e0143c7cba8a480aaebb88409ba4c4b53cfff42fa62b1', NULL, 1798443442225, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443445367, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-8b64289c9ff2', 'b10e5c77a2d6ed87bf69c5ba742c51c3ad615b2e43148b92b2e062f1316c30f4', NULL, 1798443445380, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-359c61e6a45b', '62a975e2d525a55aefdc502f434af1f0490e8eeab052f668b1e411fc8cf039d4', NULL, 1798443445516, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c55a475f8f9f', '8930f41259b8e3eea3acded5d65a3a0bc95eae63443365e6c6fe0ed3f8dcce23', NULL, 1798443448539, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798443451538, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443451562, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798443451562, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8128c2bc4348', '11d5ae5046b96f412e61ce2ce7c8738c1096b0bccd0960c8f190373572700666', NULL, 1798443451725, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c189076ba0e3","incarnation":"5580569285615081489","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443454647, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3","incarnation":"54631637646856067"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-0e443b526649', '67d9ea39aa3873346f3e278a9cbd3865133aca251d9c9fe5544690367bde9361', NULL, 1798443454647, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-c189076ba0e3","incarnation":"8319144033692183738"}}', NULL, 4294967297, true, NULL, NULL, 'key-51cd0b45432d', 'ea57b61d63b83ff4f16916acfa672f3bc5b0e827d9eb18649f61d2e004b84c96', NULL, 1798443454804, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443454804, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f2cf08865cb6', 'c6b99668780677b98b9c1cdaded6667f02e2ba6b00fb083f3ec79219c3cc056f', NULL, 1798443454860, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-cbad1f16c8d5', 'c4409c317a4126a705db0d9a950ff489249a74c21f9282ebe49f66dc9b6cf427', NULL, 1798443458475, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-353ebb20e39a', 'bcc208116333f49aed0337999a90533fa483abb14bde3ed1f203afa0723755bb', NULL, 1798443462073, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798443465162,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ca0cb7524dfa', 'c6ccb2ea54c1c2d6b48b98ad035d0f4a16157a6935a07bb5ad36e15ef3de910a', NULL, 1798443465162, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-ad591ee2da7f', '48f54e1df8c840a895a45710a4bfae722209ab371ccc647ffe346ccdf134ecd4', NULL, 1798443465168, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4c839538d6e8', '7e86e2eeaa51383895a5531ef13572de901c82d9787063833d05e3b4bc7a0fdb', NULL, 1798443465523, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 2c8d494f761c5531b0c404908108f0b9 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a2bea78fbefa', '7802b2f3c762326002c6f1893ab7da87a96cfa7c55a47a5d32ecb1f8889032d3', NULL, 1798443468334, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798443468000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443468388, NULL);
 INSERT INTO event_store.firings VALUES
-	(5559525133119449955, 1, 1798443110000, NULL, 1798443110347, 'run', 'started', 'nightly~run-be4efad7eac4', NULL);
+	(3275320005697885959, 1, 1798443468000, NULL, 1798443468388, 'run', 'started', 'nightly~run-91eca25e8b81', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-04cf165d4ee0', 1798443040024),
-	(6, 4294967297, 'claim', 'owner-ad4b7a5651d5', 1798443040417),
-	(8, 4294967297, 'claim', 'owner-2d4a2ad5428f', 1798443047634),
-	(9, 4294967297, 'claim', 'owner-88492d999426', 1798443055016),
-	(10, 4294967297, 'claim', 'owner-b9892bfa2634', 1798443061510),
-	(11, 4294967297, 'claim', 'owner-1249850839e7', 1798443067062),
-	(12, 4294967297, 'claim', 'owner-025e30e9cdc0', 1798443072961),
-	(13, 4294967297, 'claim', 'owner-09d23cd937af', 1798443078043),
-	(17, 4294967297, 'claim', 'owner-bdc39f4e7179', 1798443089256),
-	(20, 4294967297, 'claim', 'owner-4722bf1b8311', 1798443094849),
-	(20, 4294967298, 'claim', 'owner-bbcc6a997f62', 1798443095319),
-	(21, 4294967297, 'claim', 'owner-50315145afb0', 1798443100325),
-	(22, 4294967297, 'claim', 'owner-e9059364d423', 1798443104661),
-	(23, 4294967297, 'claim', 'owner-bbdc0d304442', 1798443110189);
+	(5, 4294967297, 'claim', 'owner-23ed3493ff23', 1798443427264),
+	(6, 4294967297, 'claim', 'owner-31e7c0c264df', 1798443427446),
+	(8, 4294967297, 'claim', 'owner-a65bf2d7ce5a', 1798443431818),
+	(9, 4294967297, 'claim', 'owner-4c7a9acfdcd5', 1798443435227),
+	(10, 4294967297, 'claim', 'owner-1e99cf24dafa', 1798443438468),
+	(11, 4294967297, 'claim', 'owner-12bfe5828756', 1798443441975),
+	(12, 4294967297, 'claim', 'owner-f5d341b66f88', 1798443445351),
+	(13, 4294967297, 'claim', 'owner-2784dadc36cb', 1798443448447),
+	(17, 4294967297, 'claim', 'owner-7e1984cf9a83', 1798443454619),
+	(20, 4294967297, 'claim', 'owner-4da35ce35c93', 1798443457658),
+	(20, 4294967298, 'claim', 'owner-57a406536056', 1798443457948),
+	(21, 4294967297, 'claim', 'owner-9d60feaa7f7f', 1798443461861),
+	(22, 4294967297, 'claim', 'owner-61a328df7995', 1798443465057),
+	(23, 4294967297, 'claim', 'owner-c3ad99d30e1a', 1798443468273);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-ca4a7081b00f', 2057934683242193029, 2057934683242193029, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 2057934683242193029, NULL, NULL, NULL, 0, NULL, 116, 1798443015355, 1798443015355, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-1f57637d6cd6', 7085504114771072802, 7085504114771072802, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798446620257, NULL, NULL, NULL, 7085504114771072802, NULL, NULL, NULL, 0, NULL, 100, 1798443020257, 1798443020257, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-9958f7966cfa', 7157552494310524385, 7157552494310524385, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e90f328c8e03', NULL, NULL, NULL, NULL, NULL, 7157552494310524385, NULL, NULL, NULL, 0, NULL, 116, 1798443025731, 1798443025731, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-6b695911d801', 5662228059189786535, 5662228059189786535, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e90f328c8e03', NULL, NULL, NULL, NULL, NULL, 5662228059189786535, NULL, NULL, NULL, 0, NULL, 116, 1798443030562, 1798443030562, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-4f6c5e8ffcf9~cvsnkc5icelure5pbo5mjwvk44t', 2351824675740544542, 2351824675740544542, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, 5, 6448359487699411713, 'open', 6448359487699411713, NULL, NULL, NULL, 0, NULL, 223, 1798443040238, 1798443040238, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-4f6c5e8ffcf9~cirubtuhi5e67pjxjiuysvwc7w3', 6033893723451277924, 6033893723451277924, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, 5, 6448359487699411713, 'done', 6448359487699411713, NULL, NULL, NULL, 0, NULL, 233, 1798443040190, 1798443040662, 1798443040662, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-4f6c5e8ffcf9', 6448359487699411713, 6448359487699411713, 1, false, 4294967297, '93bc647c03398d99445f33f9cf2c59ffb567f0bc08a88901b2970bcb16264f89', NULL, 1798443100024, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 6448359487699411713, NULL, NULL, NULL, 0, NULL, 710, 1798443035333, 1798443040997, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-630722f8f214', 5501209382331311266, 5501209382331311266, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 5501209382331311266, NULL, NULL, NULL, 0, NULL, 347, 1798443041545, 1798443048140, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-81ba240e079c', 8020596595635362484, 8020596595635362484, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 8020596595635362484, 1798443055256, 3, 1798443655256, 0, NULL, 284, 1798443048312, 1798443055256, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-344ce33e6ede', 2695324047796100754, 2695324047796100754, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 2695324047796100754, NULL, NULL, NULL, 0, NULL, 120, 1798443055503, 1798443061674, 1798443061674, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-0da4cc4aebe9', 8209957737066130443, 8209957737066130443, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 8209957737066130443, NULL, NULL, NULL, 0, NULL, 120, 1798443061880, 1798443067255, 1798443067255, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-91d7a0ea88bd', 8981094410496882177, 8981094410496882177, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 8981094410496882177, 1798443072974, 2, NULL, 0, NULL, 190, 1798443067451, 1798443072982, 1798443072982, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-b0190940f2bd', 1499420679894986900, 1499420679894986900, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 1499420679894986900, NULL, NULL, NULL, 0, NULL, 120, 1798443073150, 1798443078206, 1798443078206, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-5c0df0feb200', 3228897968834315105, 3228897968834315105, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 3228897968834315105, NULL, NULL, NULL, 0, NULL, 0, 1798443078385, 1798443083674, 1798443083662, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~5263276566489039977', 5263276566489039977, 5263276566489039977, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 5263276566489039977, NULL, NULL, NULL, 0, NULL, 175, 1798443083711, 1798443083738, 1798443083738, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 8506681367004453561, '', NULL),
-	(16, 'conformance', 'serial', 8506681367004453561, 8506681367004453561, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 8506681367004453561, NULL, NULL, NULL, 0, NULL, 104, 1798443083738, 1798443083738, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL),
-	(18, 'conformance', 'dump-ffb09a4dcbc9~cle7m56kfd4th5htjra566pzrgl', 2782572648520583224, 2782572648520583224, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, 17, 4115119790528952823, 'kept', 4115119790528952823, NULL, NULL, NULL, 0, NULL, 223, 1798443089294, 1798443089294, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-252a344b9dcd', 4044113534271499587, 4044113534271499587, 1, false, 4294967297, '2df1357b1d3fd174fb92bf5a4082cf0e4a3744e026193b3ef52df6fa74210e44', 'owner-50315145afb0', 1798443160325, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 4044113534271499587, NULL, NULL, NULL, 0, NULL, 132, 1798443095833, 1798443100325, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-ffb09a4dcbc9~4115119790528952823', 4115119790528952823, 4115119790528952823, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 4115119790528952823, NULL, NULL, NULL, 0, NULL, 414, 1798443083896, 1798443089567, 1798443089567, 'continued', 'a82b66058de4c3740ea27b2eb06d736ffa2e4ead18836a5c296d4f181bc01448', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-ffb09a4dcbc9', 6400481874132349623, 4115119790528952823, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 4115119790528952823, NULL, NULL, NULL, 0, NULL, 116, 1798443089567, 1798443089567, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-4e50ca802974', 5381891565261106933, 5381891565261106933, 1, false, 4294967298, '39086fb8af5c48603985530d29fae5e710bcffc07966627c8f222750305c2670', 'owner-bbcc6a997f62', 1798443155319, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 5381891565261106933, NULL, NULL, NULL, 1, NULL, 116, 1798443089793, 1798443094849, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-7e8a3caa6e5e', 6090570215701855594, 6090570215701855594, 1, false, 4294967297, '7ee642acf2602638c54c39445d02c43be909a7bf9f070e0d253e2f8db0c6405e', NULL, 1798443170189, 'parked', 2, NULL, 2, '[{"id": "~budget 1de620d7381e88d8a4ed9c41dc84cf0b 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 6090570215701855594, NULL, NULL, NULL, 0, NULL, 248, 1798443105350, 1798443110258, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"1de620d7381e88d8a4ed9c41dc84cf0b","unit":"usd","amount":"10","name":"budget-0cac7069f5e4","key":"acme","chain":null,"then":"wait"}]'),
-	(25, 'dumped', 'nightly~run-be4efad7eac4', 1589319891871560061, 1589319891871560061, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 1589319891871560061, NULL, NULL, NULL, 0, NULL, 1140, 1798443110347, 1798443110347, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-c8eb9b45c2ce', 4918199625987012124, 4918199625987012124, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798443104830, "delay_ms": null}}]', 1798443104830, false, 'conformance', '0', 'queue-e3e0abeef1cd', NULL, NULL, NULL, NULL, NULL, 4918199625987012124, NULL, NULL, NULL, 0, NULL, 215, 1798443100530, 1798443104830, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-3979633c53ca', 7016839986850166854, 7016839986850166854, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 7016839986850166854, NULL, NULL, NULL, 0, NULL, 116, 1798443410121, 1798443410121, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-c46ea5cb1459', 6593662735541038510, 6593662735541038510, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798447012638, NULL, NULL, NULL, 6593662735541038510, NULL, NULL, NULL, 0, NULL, 100, 1798443412638, 1798443412638, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-c805b32b6b19', 2941218833227868682, 2941218833227868682, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a0368e3ba42f', NULL, NULL, NULL, NULL, NULL, 2941218833227868682, NULL, NULL, NULL, 0, NULL, 116, 1798443415968, 1798443415968, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-f721600df75a', 1316169345974084889, 1316169345974084889, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a0368e3ba42f', NULL, NULL, NULL, NULL, NULL, 1316169345974084889, NULL, NULL, NULL, 0, NULL, 116, 1798443420126, 1798443420126, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg', 1800238602291008466, 1800238602291008466, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, 5, 1161838066990021147, 'open', 1161838066990021147, NULL, NULL, NULL, 0, NULL, 223, 1798443427359, 1798443427359, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye', 8073656269993053051, 8073656269993053051, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, 5, 1161838066990021147, 'done', 1161838066990021147, NULL, NULL, NULL, 0, NULL, 233, 1798443427338, 1798443427532, 1798443427532, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-32a4987279d0', 1161838066990021147, 1161838066990021147, 1, false, 4294967297, '37f295e28977ffaf04f67d461a0f64a324d0cd9fa60443e62361fd029eeca14e', NULL, 1798443487264, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 1161838066990021147, NULL, NULL, NULL, 0, NULL, 710, 1798443424174, 1798443427640, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-e195127121f3', 1957123786047294197, 1957123786047294197, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 1957123786047294197, NULL, NULL, NULL, 0, NULL, 347, 1798443427877, 1798443432024, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-dba921b1cf87', 6375506527600104558, 6375506527600104558, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 6375506527600104558, 1798443435348, 3, 1798444035348, 0, NULL, 284, 1798443432149, 1798443435348, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-e4921d04cc6e', 1766325282946839981, 1766325282946839981, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 1766325282946839981, NULL, NULL, NULL, 0, NULL, 120, 1798443435451, 1798443438548, 1798443438548, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-d7d4b29916c1', 5269193494467619647, 5269193494467619647, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 5269193494467619647, NULL, NULL, NULL, 0, NULL, 120, 1798443438637, 1798443442092, 1798443442092, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-984af53a6a72', 2892863904755666623, 2892863904755666623, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 2892863904755666623, 1798443445367, 2, NULL, 0, NULL, 190, 1798443442225, 1798443445380, 1798443445380, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-80e8bd72c93e', 9055008223394314068, 9055008223394314068, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 9055008223394314068, NULL, NULL, NULL, 0, NULL, 120, 1798443445516, 1798443448539, 1798443448539, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-7c2732b2b153', 6063031562990115788, 6063031562990115788, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 6063031562990115788, NULL, NULL, NULL, 0, NULL, 0, 1798443448639, 1798443451507, 1798443451491, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~3021745813596433268', 3021745813596433268, 3021745813596433268, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 3021745813596433268, NULL, NULL, NULL, 0, NULL, 175, 1798443451538, 1798443451562, 1798443451562, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 3360736838119384683, '', NULL),
+	(16, 'conformance', 'serial', 3360736838119384683, 3360736838119384683, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 3360736838119384683, NULL, NULL, NULL, 0, NULL, 104, 1798443451562, 1798443451562, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL),
+	(18, 'conformance', 'dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3', 54631637646856067, 54631637646856067, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, 17, 5580569285615081489, 'kept', 5580569285615081489, NULL, NULL, NULL, 0, NULL, 223, 1798443454647, 1798443454647, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-45fbbfcb41d7', 2465353819766503853, 2465353819766503853, 1, false, 4294967297, 'f8879f64b77d70411938cccee58b0049641ee2d290c3036768da958c75e60101', 'owner-9d60feaa7f7f', 1798443521861, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 2465353819766503853, NULL, NULL, NULL, 0, NULL, 132, 1798443458475, 1798443461861, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-c189076ba0e3~5580569285615081489', 5580569285615081489, 5580569285615081489, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 5580569285615081489, NULL, NULL, NULL, 0, NULL, 412, 1798443451725, 1798443454804, 1798443454804, 'continued', '17e01bfa9eb1f550487a17f3b68fadfe7533d59593f404f06f60dbed9089c87a', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-c189076ba0e3', 8319144033692183738, 5580569285615081489, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 5580569285615081489, NULL, NULL, NULL, 0, NULL, 116, 1798443454804, 1798443454804, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-18d600789794', 8517334452132519954, 8517334452132519954, 1, false, 4294967298, 'e6e83a76b36bb5c99211fa4e0e76beac631920f7d773ce682644ba441deb3268', 'owner-57a406536056', 1798443517948, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 8517334452132519954, NULL, NULL, NULL, 1, NULL, 116, 1798443454860, 1798443457658, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-1876decc383e', 2685547324412281311, 2685547324412281311, 1, false, 4294967297, 'b3b048727f53bc57cf1a163dfdf0ff1f5c36bc0d01b17bad0a7c80855b48e1df', NULL, 1798443528273, 'parked', 2, NULL, 2, '[{"id": "~budget 2c8d494f761c5531b0c404908108f0b9 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 2685547324412281311, NULL, NULL, NULL, 0, NULL, 248, 1798443465523, 1798443468334, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"2c8d494f761c5531b0c404908108f0b9","unit":"usd","amount":"10","name":"budget-386a7cad7823","key":"acme","chain":null,"then":"wait"}]'),
+	(25, 'dumped', 'nightly~run-91eca25e8b81', 5659947826489645490, 5659947826489645490, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5659947826489645490, NULL, NULL, NULL, 0, NULL, 1140, 1798443468388, 1798443468388, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-3cae166b679f', 6751185824180678695, 6751185824180678695, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798443465162, "delay_ms": null}}]', 1798443465162, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 6751185824180678695, NULL, NULL, NULL, 0, NULL, 215, 1798443462073, 1798443465162, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-2636b3fa727b', 1, 'mail', 'other', '{"x":1}', NULL, 1798443041316, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-5e47200049d6', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798443048140, true, 3, 1798443048140, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-cfae34718646', 1, 'mail', NULL, 'null', NULL, 1798443089500, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-f9a07ae40dde', 1, 'mail', 'other', '{"x":1}', NULL, 1798443427779, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-108367d9ba71', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798443432024, true, 3, 1798443432024, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-e4c3e88f6504', 1, 'mail', NULL, 'null', NULL, 1798443454760, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-e90f328c8e03', 'globex', 0, NULL);
+	(2, 'conformance/queue-a0368e3ba42f', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-e90f328c8e03', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
+	('conformance/queue-a0368e3ba42f', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798443111738, NULL, 1000);
+	('dumped', 'somebody', 1, 1798443469690, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-e90f328c8e03', '*', NULL, 0, NULL, NULL, NULL, 1798443025579);
+	(1, 'conformance', 'queue-a0368e3ba42f', '*', NULL, 0, NULL, NULL, NULL, 1798443415810);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798443110751);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798443468698);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-ca4a7081b00f', '{"namespace" : "conformance", "execution" : "dump-ca4a7081b00f", "incarnation" : "2057934683242193029", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443015355, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-9958f7966cfa', '{"namespace" : "conformance", "execution" : "lanes-9958f7966cfa", "incarnation" : "7157552494310524385", "queue" : "queue-e90f328c8e03", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443025731, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-6b695911d801', '{"namespace" : "conformance", "execution" : "lanes-6b695911d801", "incarnation" : "5662228059189786535", "queue" : "queue-e90f328c8e03", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443030562, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-4f6c5e8ffcf9', '{"namespace" : "conformance", "execution" : "dump-4f6c5e8ffcf9", "incarnation" : "6448359487699411713", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443035333, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-4f6c5e8ffcf9~cirubtuhi5e67pjxjiuysvwc7w3', '{"namespace":"conformance","execution":"dump-4f6c5e8ffcf9~cirubtuhi5e67pjxjiuysvwc7w3","incarnation":"6033893723451277924","queue":"queue-e3e0abeef1cd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443040190, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-4f6c5e8ffcf9~cvsnkc5icelure5pbo5mjwvk44t', '{"namespace":"conformance","execution":"dump-4f6c5e8ffcf9~cvsnkc5icelure5pbo5mjwvk44t","incarnation":"2351824675740544542","queue":"queue-e3e0abeef1cd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443040238, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-4f6c5e8ffcf9', '{"namespace" : "conformance", "parent" : "dump-4f6c5e8ffcf9", "parent_incarnation" : "6448359487699411713", "child_key" : "done", "child" : "dump-4f6c5e8ffcf9~cirubtuhi5e67pjxjiuysvwc7w3", "child_incarnation" : "6033893723451277924", "status" : "completed", "sequence" : 2}', NULL, 1798443040662, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-4f6c5e8ffcf9', '{"namespace" : "conformance", "execution" : "dump-4f6c5e8ffcf9", "incarnation" : "6448359487699411713", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798443040997, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-630722f8f214', '{"namespace" : "conformance", "execution" : "dump-630722f8f214", "incarnation" : "5501209382331311266", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443041545, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-630722f8f214', '{"namespace" : "conformance", "execution" : "dump-630722f8f214", "incarnation" : "5501209382331311266", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798443047887, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-630722f8f214', '{"namespace" : "conformance", "execution" : "dump-630722f8f214", "incarnation" : "5501209382331311266", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798443048140, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-81ba240e079c', '{"namespace" : "conformance", "execution" : "dump-81ba240e079c", "incarnation" : "8020596595635362484", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443048312, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-81ba240e079c', '{"namespace" : "conformance", "execution" : "dump-81ba240e079c", "incarnation" : "8020596595635362484", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798443055243, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-81ba240e079c', '{"namespace":"conformance","execution":"dump-81ba240e079c","incarnation":"8020596595635362484","park_seq":2,"wait_kinds":[]}', NULL, 1798443055256, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-81ba240e079c', '{"namespace":"conformance","execution":"dump-81ba240e079c","incarnation":"8020596595635362484","queue":"queue-e3e0abeef1cd","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798443055256, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-344ce33e6ede', '{"namespace" : "conformance", "execution" : "dump-344ce33e6ede", "incarnation" : "2695324047796100754", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443055503, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-0da4cc4aebe9', '{"namespace" : "conformance", "execution" : "dump-0da4cc4aebe9", "incarnation" : "8209957737066130443", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443061880, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-91d7a0ea88bd', '{"namespace" : "conformance", "execution" : "dump-91d7a0ea88bd", "incarnation" : "8981094410496882177", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443067451, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-91d7a0ea88bd', '{"namespace":"conformance","execution":"dump-91d7a0ea88bd","incarnation":"8981094410496882177","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798443072974, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-b0190940f2bd', '{"namespace" : "conformance", "execution" : "dump-b0190940f2bd", "incarnation" : "1499420679894986900", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443073150, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-5c0df0feb200', '{"namespace" : "conformance", "execution" : "dump-5c0df0feb200", "incarnation" : "3228897968834315105", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443078385, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"5263276566489039977","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443083711, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"8506681367004453561","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443083738, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-ffb09a4dcbc9', '{"namespace" : "conformance", "execution" : "dump-ffb09a4dcbc9", "incarnation" : "4115119790528952823", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443083896, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-ffb09a4dcbc9~cle7m56kfd4th5htjra566pzrgl', '{"namespace":"conformance","execution":"dump-ffb09a4dcbc9~cle7m56kfd4th5htjra566pzrgl","incarnation":"2782572648520583224","queue":"queue-e3e0abeef1cd","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443089294, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-ffb09a4dcbc9', '{"namespace" : "conformance", "execution" : "dump-ffb09a4dcbc9", "incarnation" : "4115119790528952823", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798443089500, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-ffb09a4dcbc9', '{"namespace":"conformance","execution":"dump-ffb09a4dcbc9","incarnation":"6400481874132349623","queue":"queue-e3e0abeef1cd","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798443089567, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-4e50ca802974', '{"namespace" : "conformance", "execution" : "dump-4e50ca802974", "incarnation" : "5381891565261106933", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443089793, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-4e50ca802974', '{"namespace" : "conformance", "execution" : "dump-4e50ca802974", "incarnation" : "5381891565261106933", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798443095069, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-252a344b9dcd', '{"namespace" : "conformance", "execution" : "dump-252a344b9dcd", "incarnation" : "4044113534271499587", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443095833, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-c8eb9b45c2ce', '{"namespace" : "conformance", "execution" : "dump-c8eb9b45c2ce", "incarnation" : "4918199625987012124", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443100530, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-c8eb9b45c2ce', '{"namespace" : "conformance", "execution" : "dump-c8eb9b45c2ce", "incarnation" : "4918199625987012124", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798443104830, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-7e8a3caa6e5e', '{"namespace" : "conformance", "execution" : "dump-7e8a3caa6e5e", "incarnation" : "6090570215701855594", "queue" : "queue-e3e0abeef1cd", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443105350, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-7e8a3caa6e5e', '{"namespace":"conformance","execution":"dump-7e8a3caa6e5e","incarnation":"6090570215701855594","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798443110258, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798443110295, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-be4efad7eac4', '{"namespace":"dumped","execution":"nightly~run-be4efad7eac4","incarnation":"1589319891871560061","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443110347, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-c8eb9b45c2ce', '{"namespace":"conformance","execution":"dump-c8eb9b45c2ce","incarnation":"4918199625987012124","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798443110618, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-3979633c53ca', '{"namespace" : "conformance", "execution" : "dump-3979633c53ca", "incarnation" : "7016839986850166854", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443410121, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-c805b32b6b19', '{"namespace" : "conformance", "execution" : "lanes-c805b32b6b19", "incarnation" : "2941218833227868682", "queue" : "queue-a0368e3ba42f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443415968, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-f721600df75a', '{"namespace" : "conformance", "execution" : "lanes-f721600df75a", "incarnation" : "1316169345974084889", "queue" : "queue-a0368e3ba42f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443420126, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-32a4987279d0', '{"namespace" : "conformance", "execution" : "dump-32a4987279d0", "incarnation" : "1161838066990021147", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443424174, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye', '{"namespace":"conformance","execution":"dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye","incarnation":"8073656269993053051","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443427338, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg', '{"namespace":"conformance","execution":"dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg","incarnation":"1800238602291008466","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443427359, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-32a4987279d0', '{"namespace" : "conformance", "parent" : "dump-32a4987279d0", "parent_incarnation" : "1161838066990021147", "child_key" : "done", "child" : "dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye", "child_incarnation" : "8073656269993053051", "status" : "completed", "sequence" : 2}', NULL, 1798443427532, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-32a4987279d0', '{"namespace" : "conformance", "execution" : "dump-32a4987279d0", "incarnation" : "1161838066990021147", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798443427640, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-e195127121f3', '{"namespace" : "conformance", "execution" : "dump-e195127121f3", "incarnation" : "1957123786047294197", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443427877, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-e195127121f3', '{"namespace" : "conformance", "execution" : "dump-e195127121f3", "incarnation" : "1957123786047294197", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798443431905, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-e195127121f3', '{"namespace" : "conformance", "execution" : "dump-e195127121f3", "incarnation" : "1957123786047294197", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798443432024, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-dba921b1cf87', '{"namespace" : "conformance", "execution" : "dump-dba921b1cf87", "incarnation" : "6375506527600104558", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443432149, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-dba921b1cf87', '{"namespace" : "conformance", "execution" : "dump-dba921b1cf87", "incarnation" : "6375506527600104558", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798443435336, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-dba921b1cf87', '{"namespace":"conformance","execution":"dump-dba921b1cf87","incarnation":"6375506527600104558","park_seq":2,"wait_kinds":[]}', NULL, 1798443435348, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-dba921b1cf87', '{"namespace":"conformance","execution":"dump-dba921b1cf87","incarnation":"6375506527600104558","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798443435348, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-e4921d04cc6e', '{"namespace" : "conformance", "execution" : "dump-e4921d04cc6e", "incarnation" : "1766325282946839981", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443435451, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-d7d4b29916c1', '{"namespace" : "conformance", "execution" : "dump-d7d4b29916c1", "incarnation" : "5269193494467619647", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443438637, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-984af53a6a72', '{"namespace" : "conformance", "execution" : "dump-984af53a6a72", "incarnation" : "2892863904755666623", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443442225, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-984af53a6a72', '{"namespace":"conformance","execution":"dump-984af53a6a72","incarnation":"2892863904755666623","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798443445367, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-80e8bd72c93e', '{"namespace" : "conformance", "execution" : "dump-80e8bd72c93e", "incarnation" : "9055008223394314068", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443445516, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-7c2732b2b153', '{"namespace" : "conformance", "execution" : "dump-7c2732b2b153", "incarnation" : "6063031562990115788", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443448639, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"3021745813596433268","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443451538, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"3360736838119384683","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443451562, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3', '{"namespace" : "conformance", "execution" : "dump-c189076ba0e3", "incarnation" : "5580569285615081489", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443451725, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3', '{"namespace":"conformance","execution":"dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3","incarnation":"54631637646856067","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443454647, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3', '{"namespace" : "conformance", "execution" : "dump-c189076ba0e3", "incarnation" : "5580569285615081489", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798443454760, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3', '{"namespace":"conformance","execution":"dump-c189076ba0e3","incarnation":"8319144033692183738","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798443454804, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-18d600789794', '{"namespace" : "conformance", "execution" : "dump-18d600789794", "incarnation" : "8517334452132519954", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443454860, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-18d600789794', '{"namespace" : "conformance", "execution" : "dump-18d600789794", "incarnation" : "8517334452132519954", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798443457815, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-45fbbfcb41d7', '{"namespace" : "conformance", "execution" : "dump-45fbbfcb41d7", "incarnation" : "2465353819766503853", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443458475, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-3cae166b679f', '{"namespace" : "conformance", "execution" : "dump-3cae166b679f", "incarnation" : "6751185824180678695", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443462073, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-3cae166b679f', '{"namespace" : "conformance", "execution" : "dump-3cae166b679f", "incarnation" : "6751185824180678695", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798443465162, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-1876decc383e', '{"namespace" : "conformance", "execution" : "dump-1876decc383e", "incarnation" : "2685547324412281311", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443465523, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-1876decc383e', '{"namespace":"conformance","execution":"dump-1876decc383e","incarnation":"2685547324412281311","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798443468334, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798443468360, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-91eca25e8b81', '{"namespace":"dumped","execution":"nightly~run-91eca25e8b81","incarnation":"5659947826489645490","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443468388, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-3cae166b679f', '{"namespace":"conformance","execution":"dump-3cae166b679f","incarnation":"6751185824180678695","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798443468603, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-e90f328c8e03', 'conformance@0', 'owner-c422f0351294', 1798443030371, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798443095686, NULL, NULL);
+	('conformance', 'queue-a0368e3ba42f', 'conformance@0', 'owner-c143d678affe', 1798443419990, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798443458291, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-e90f328c8e03', true, 1798443035190, NULL, 0);
+	('conformance', 'queue-a0368e3ba42f', true, 1798443424047, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-353b035f3940', '', 1798443105157000, 1000000000000000, 0, 1798443105157, 2798443140000, '{}', 0);
+	('conformance', 'rate-5802cb68a980', '', 1798443465369000, 1000000000000000, 0, 1798443465369, 2798443500000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798443095497, 1798443095497);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798443458110, 1798443458110);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798443110618, NULL, '["head-behind: wake_at is 1 in the head, but 1798443104830 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798443468603, NULL, '["head-behind: wake_at is 1 in the head, but 1798443465162 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798443040142);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798443427319);
 INSERT INTO event_store.reservations VALUES
-	('conformance', '1de620d7381e88d8a4ed9c41dc84cf0b', 6090570215701855594, 4294967297, 0, '7.5');
+	('conformance', '2c8d494f761c5531b0c404908108f0b9', 2685547324412281311, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798443111156);
+	(2, 'dumped', 'postgres', 1798443468947);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 5559525133119449955, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798443110295, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798443110383, NULL, 1, 'nightly~run-be4efad7eac4', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 3275320005697885959, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798443468360, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798443468421, NULL, 1, 'nightly~run-91eca25e8b81', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 5263276566489039977, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"5263276566489039977"},"chain":"5263276566489039977","token":"0","status":"pending","created":true}', 1798443083711),
-	('conformance', 'serial', 'chain 5263276566489039977', 5263276566489039977, NULL, NULL, 1798443083738),
-	('conformance', 'serial', 'call replacement', 8506681367004453561, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8506681367004453561"},"chain":"8506681367004453561","token":"0","status":"pending","created":true}', 1798443083738);
+	('conformance', 'serial', 'call first', 3021745813596433268, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3021745813596433268"},"chain":"3021745813596433268","token":"0","status":"pending","created":true}', 1798443451538),
+	('conformance', 'serial', 'chain 3021745813596433268', 3021745813596433268, NULL, NULL, 1798443451562),
+	('conformance', 'serial', 'call replacement', 3360736838119384683, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3360736838119384683"},"chain":"3360736838119384683","token":"0","status":"pending","created":true}', 1798443451562);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7724253905164317244, 1, '2026-12-28 07:30:12.137878+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7724255608903207944, 1, '2026-12-28 07:36:48.011458+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798443000000, 'completed', 400, 1, 472),
-	(60000, 'conformance', '', 1798443000000, 'completed', 0, 1, 472),
-	(60000, '', '', 1798443000000, 'completed', 0, 1, 472),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 400, 1, 472),
-	(1800000, 'conformance', '', 1798443000000, 'completed', 0, 4, 16976),
-	(1800000, '', '', 1798443000000, 'completed', 0, 4, 16976),
-	(60000, 'conformance', 'conformance', 1798443000000, 'started', 0, 10, 0),
-	(60000, 'conformance', '', 1798443000000, 'started', 0, 10, 0),
-	(60000, '', '', 1798443000000, 'started', 0, 10, 0),
+	(60000, 'conformance', 'conformance', 1798443360000, 'started', 0, 3, 0),
+	(60000, 'conformance', '', 1798443360000, 'started', 0, 3, 0),
+	(60000, '', '', 1798443360000, 'started', 0, 3, 0),
 	(1800000, 'conformance', 'conformance', 1798443000000, 'started', 0, 22, 0),
 	(1800000, 'conformance', '', 1798443000000, 'started', 0, 22, 0),
 	(1800000, '', '', 1798443000000, 'started', 0, 23, 0),
-	(60000, 'conformance', 'conformance', 1798443060000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798443060000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798443060000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798443420000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798443420000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798443420000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', 'conformance', 1798443000000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', '', 1798443000000, 'cancelled', 0, 2, 0),
 	(1800000, '', '', 1798443000000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798443060000, 'completed', 5000, 2, 10333),
-	(60000, 'conformance', '', 1798443060000, 'completed', 0, 3, 16504),
-	(60000, '', '', 1798443060000, 'completed', 0, 3, 16504),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 5000, 2, 10333),
-	(60000, 'conformance', 'conformance', 1798443060000, 'completed', 6000, 1, 6171),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 6000, 1, 6171),
-	(60000, 'conformance', 'conformance', 1798443060000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798443060000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798443060000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798443420000, 'completed', 100, 1, 194),
+	(60000, 'conformance', '', 1798443420000, 'completed', 0, 4, 9166),
+	(60000, '', '', 1798443420000, 'completed', 0, 4, 9166),
+	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 100, 1, 194),
+	(1800000, 'conformance', '', 1798443000000, 'completed', 0, 4, 9166),
+	(1800000, '', '', 1798443000000, 'completed', 0, 4, 9166),
+	(60000, 'conformance', 'conformance', 1798443420000, 'completed', 2000, 1, 2852),
+	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 2000, 1, 2852),
+	(60000, 'conformance', 'conformance', 1798443420000, 'completed', 3000, 2, 6120),
+	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 3000, 2, 6120),
+	(60000, 'conformance', 'conformance', 1798443420000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798443420000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798443420000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', 'conformance', 1798443000000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', '', 1798443000000, 'failed', 0, 1, 0),
 	(1800000, '', '', 1798443000000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798443060000, 'started', 0, 12, 0),
-	(60000, 'conformance', '', 1798443060000, 'started', 0, 12, 0),
-	(60000, '', '', 1798443060000, 'started', 0, 13, 0),
-	(60000, 'dumped', 'conformance', 1798443060000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798443060000, 'started', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798443420000, 'started', 0, 19, 0),
+	(60000, 'conformance', '', 1798443420000, 'started', 0, 19, 0),
+	(60000, '', '', 1798443420000, 'started', 0, 20, 0),
+	(60000, 'dumped', 'conformance', 1798443420000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798443420000, 'started', 0, 1, 0),
 	(1800000, 'dumped', 'conformance', 1798443000000, 'started', 0, 1, 0),
 	(1800000, 'dumped', '', 1798443000000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798443060000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798443060000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798443060000, 'waiting', 0, 10, 0),
+	(60000, 'conformance', '', 1798443420000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798443420000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798443420000, 'waiting', 0, 10, 0),
 	(1800000, 'conformance', '', 1798443000000, 'waiting', 0, 9, 0),
 	(1800000, 'dumped', '', 1798443000000, 'waiting', 0, 1, 0),
 	(1800000, '', '', 1798443000000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798443110696, '{"conformance": 9, "dumped": 1, "": 10}', 'c8db48c321fe713d');
+	(true, 1798443468658, '{"conformance": 9, "dumped": 1, "": 10}', '6f37b01045e65586');
 INSERT INTO event_store.troubles VALUES
-	(11, 8209957737066130443, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798443067255, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 5269193494467619647, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798443442092, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-e90f328c8e03', 'conformance', '0', 1798443030378),
-	('dumped', 'q', 'conformance', '0', 1798443095694);
+	('conformance', 'queue-a0368e3ba42f', 'conformance', '0', 1798443419998),
+	('dumped', 'q', 'conformance', '0', 1798443458298);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-28 07:30:12.866185+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-28 07:30:12.930497+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-28 07:30:12.937596+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-28 07:30:12.95509+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-28 07:30:12.970516+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-28 07:30:12.982407+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-28 07:30:12.994398+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-28 07:30:12.997492+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-28 07:30:13.016008+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-28 07:30:13.033166+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-28 07:30:13.052928+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-28 07:30:13.072423+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-28 07:30:13.087799+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-28 07:30:13.096921+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-28 07:30:13.122459+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-28 07:30:13.144888+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-28 07:30:13.162293+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-28 07:30:13.173869+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-28 07:30:13.2315+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-28 07:30:13.244801+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-28 07:30:13.2705+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-28 07:30:13.329201+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-28 07:30:13.348595+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-28 07:30:13.36551+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-28 07:30:13.412071+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-28 07:30:13.428525+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-28 07:30:13.457405+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-28 07:30:13.483941+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-28 07:30:13.510902+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-28 07:30:13.538376+00'),
-	('event_store', 31, '0031_budgets', 'b5b4d05d51406284201f29eb8a3196bcbd9f8139950f6faceeb08095fcfe0caa', '2026-12-28 07:30:13.571597+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-28 07:30:13.61454+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-28 07:30:13.632033+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-28 07:30:13.652896+00'),
-	('event_store', 32, '0032_erasure', '76db2c4e535ac07471c9c37451870a582de37b80e2ebbd2596c1bcb663ea0a90', '2026-12-28 07:30:13.676904+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-28 07:30:13.69099+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-28 07:30:13.734164+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-28 07:36:48.534071+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-28 07:36:48.568674+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-28 07:36:48.586591+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-28 07:36:48.591152+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-28 07:36:48.606803+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-28 07:36:48.618593+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-28 07:36:48.62089+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-28 07:36:48.622621+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-28 07:36:48.63047+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-28 07:36:48.649929+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-28 07:36:48.667001+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-28 07:36:48.67755+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-28 07:36:48.696675+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-28 07:36:48.702456+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-28 07:36:48.730929+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-28 07:36:48.75106+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-28 07:36:48.762011+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-28 07:36:48.77962+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-28 07:36:48.834196+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-28 07:36:48.846856+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-28 07:36:48.862246+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-28 07:36:48.906321+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-28 07:36:48.926913+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-28 07:36:48.947552+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-28 07:36:48.977711+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-28 07:36:48.987326+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-28 07:36:49.010528+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-28 07:36:49.027052+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-28 07:36:49.051143+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-28 07:36:49.072607+00'),
+	('event_store', 31, '0031_budgets', 'b5b4d05d51406284201f29eb8a3196bcbd9f8139950f6faceeb08095fcfe0caa', '2026-12-28 07:36:49.107018+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-28 07:36:49.126701+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-28 07:36:49.158618+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-28 07:36:49.174912+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-28 07:36:49.182502+00'),
+	('event_store', 33, '0033_erasure', '76db2c4e535ac07471c9c37451870a582de37b80e2ebbd2596c1bcb663ea0a90', '2026-12-28 07:36:49.195041+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-28 07:36:49.206632+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-28 07:36:49.245032+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -3981,7 +4063,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('9004703803954801');
+	('8822779727964727');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -3991,8 +4073,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798443110882, 0, NULL, 0, NULL, 1798443110882),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798443110877, 0, 'claim', 1798443111896, NULL, 1798443110877);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798443468825, 0, NULL, 0, NULL, 1798443468825),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798443468819, 0, 'claim', 1798443469834, NULL, 1798443468819);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
@@ -4055,6 +4137,8 @@ ALTER TABLE ONLY event_store.outbox
     ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
 ALTER TABLE ONLY event_store.pins
     ADD CONSTRAINT pins_pkey PRIMARY KEY (head, owner);
+ALTER TABLE ONLY event_store.placements
+    ADD CONSTRAINT placements_pkey PRIMARY KEY (namespace);
 ALTER TABLE ONLY event_store.polls
     ADD CONSTRAINT polls_pkey PRIMARY KEY (namespace, queue, workflow, worker);
 ALTER TABLE ONLY event_store.queues
@@ -4075,6 +4159,10 @@ ALTER TABLE ONLY event_store.schedules
     ADD CONSTRAINT schedules_pkey PRIMARY KEY (namespace, name);
 ALTER TABLE ONLY event_store.seen_keys
     ADD CONSTRAINT seen_keys_pkey PRIMARY KEY (namespace, execution_id, key);
+ALTER TABLE ONLY event_store.shards
+    ADD CONSTRAINT shards_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY event_store.splits
+    ADD CONSTRAINT splits_pkey PRIMARY KEY (shard);
 ALTER TABLE ONLY event_store.store
     ADD CONSTRAINT store_pkey PRIMARY KEY (one);
 ALTER TABLE ONLY event_store.tallies
