@@ -130,7 +130,8 @@ async def read_pages(url, known):
                 continue
             response = await http.get(address)
             assert response.status_code < 500, address
-            pages[address] = response.content
+            asked_for = address.partition("/values/")[2] if response.is_error else ""  # an error repeats this digest
+            pages[address] = response.content.replace(asked_for.encode(), b"")
             links = (html.unescape(link) for link in re.findall(r'<a [^>]*href="([^"]+)"', response.text))
             found = (urldefrag(urljoin(f"{url}/", link)).url for link in links)
             waiting += (
