@@ -29,7 +29,7 @@ WITH_VALUES = {
     *("troubles", "archive", "values", "console"),
 }
 SHA_256 = re.compile(rb"[0-9a-f]{64}")
-WITH_DIGESTS = {"seen_keys", "budgets", "archive_copies"}  # of options, of keys, and of pointers, which have a nonce
+WITH_DIGESTS = {"migrations", "seen_keys", "budgets", "archive_copies"}  # of scripts, options, keys and pointers
 
 refunded = []
 
