@@ -20,9 +20,12 @@ from loom.kernel.calls import Purge
 from loom.kernel.model.raw_json import RawJson
 from loom.retention.policies import DAY_MS
 from loom.stores.memory import MemoryEventStore
+from loom_retention.archive.batches import locate_object
+from loom_retention.erasure.frames import split_frames
 from loom_retention.objects import delete_objects
 from loom_retention.schema import SCHEMA
 from loom_retention.store import SqlCatalogue
+from tests.fixtures import erasures
 from tests.fixtures.archives import make_archive, read_archived, read_manifest
 from tests.fixtures.cli.processes import PATIENCE_S, loom, loom_dev
 from tests.fixtures.conda import installed
@@ -203,3 +206,23 @@ async def test_a_large_value_goes_through_the_bucket_and_is_deleted(seaweed, mon
 
     with pytest.raises(UnsupportedValue, match="is missing"):
         await values.read(reference)
+
+
+async def test_an_erasure_overwrites_a_copy_in_the_bucket(seaweed, tmp_path):
+    """It reads whole objects and looks for missing ones, with a key that can't list."""
+    with erasures.open_site(tmp_path) as site:
+        site.archive = open_bucket(LOCATION, seaweed.settings())
+        _, neighbour = await site.complete(), await site.complete("bo")
+        await site.sweep()
+        file = (await read_manifest(site.catalogue, neighbour.ref)).file
+
+        receipt = await site.erase()
+
+        assert (receipt.state, receipt.archived, receipt.remnants) == ("done", 1, ())
+        assert [bool(lines) for _, lines in split_frames(file, await locate_object(site.archive, file))] == [
+            False,
+            True,
+        ]
+        assert await read_archived(site.catalogue, site.archive, neighbour.ref)
+    with pytest.raises(BucketUnavailable, match="AccessDenied"):
+        await locate_object(open_bucket(LOCATION, seaweed.settings("writer")), file)

@@ -28,6 +28,7 @@ from loom_servicekit.database.schema_check import SchemaCheck, migrated_database
 from loom_servicekit.database.sqlite import NewerFile, UnknownFile, open_file, read_migrations
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
 from tests.fixtures.cli.processes import loom as run_loom
+from tests.fixtures.erasures import find, read_folder
 from tests.fixtures.postgres import locate
 
 HERE = Path(__file__).parent
@@ -158,13 +159,17 @@ def describe_file(path):
 
 
 async def test_executions_in_a_folder_finish(folder):
-    """`loom dev` opens the folder, and everything continues where it was. The archive stays readable."""
+    """`loom dev` opens the folder, and everything continues where it was. The archive can be read and erased."""
     with todays_loom(folder.parent, LOOM_ARCHIVE=str(folder / "archive")) as url:
         await finish_executions(url)
         manifest = read_retention(url)
         written = run_loom("archive", "get", "archived", "--url", url, cwd=folder)
+        run_loom("features", "on", "replay-7", "--url", url, cwd=folder)
+        erased = run_loom("erase", "archived", "--yes", "--url", url, cwd=folder)
 
     assert written.stdout.count("\n") == 1 + manifest.events
+    assert (erased.returncode, "1 archived execution" in erased.stdout) == (0, True)
+    assert find(read_folder(folder / "archive" / "97"), "archived") == set()
 
 
 @pytest.mark.parametrize("name", PACKAGES)

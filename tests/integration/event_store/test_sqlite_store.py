@@ -197,6 +197,8 @@ SCANNED = {
     "oldest_approvals": ("approvals USING INDEX approvals_oldest",),  # which only has open ones; up to a limit
     "numbers_in_all": ("watched", "logs", "kept"),  # rows that another step has found
     "count_ended": ("found",),
+    "heads_of_tree": ("named",),
+    "receivers": ("sent",),
     "oldest_unclaimed": ("oldest",),
     "unheld": ("plain", "laned"),
     "backlogs": ("found",),

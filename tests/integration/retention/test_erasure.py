@@ -5,6 +5,8 @@ import shutil
 import sqlite3
 from contextlib import closing
 from dataclasses import replace
+from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -266,6 +268,35 @@ async def test_an_unreadable_archive_is_named_and_tried_again_by_the_next_erasur
     site.archive = archive
 
     assert ((await site.erase()).archived, site.find_secret()) == (1, set())
+
+
+async def test_a_denial_counts_as_a_missing_object_if_the_key_works(site):
+    """Amazon responds so to a key that may not list the bucket."""
+
+    async def read(file, *part):
+        if not (site.folder / "archive" / file).exists():
+            raise BucketUnavailable(f"can't read {file}: the server responded with AccessDenied")
+        return await site.archive.real.read(file, *part)
+
+    await site.complete()
+    await site.sweep()
+    site.archive.overrides["read"] = read
+
+    assert ((await site.erase()).remnants, site.find_secret()) == ((), set())
+
+
+async def test_a_failed_overwrite_in_a_folder_keeps_the_object_and_leaves_no_draft(site, monkeypatch):
+    """A draft has the copies of neighbours, which their own erasures wouldn't find."""
+    neighbour, _ = await site.complete(), await site.complete("bo")
+    await site.sweep()
+
+    with monkeypatch.context() as patch:
+        patch.setattr(Path, "replace", Mock(side_effect=OSError("the disk has failed")))
+        receipt = await site.erase("bo")
+    assert (receipt.remaining, len(site.find_secret())) == ({"failed": 1}, 2)
+    assert await read_archived(site.catalogue, site.archive, neighbour.ref)
+
+    assert ((await site.advance(receipt)).state, len(site.find_secret())) == ("done", 1)
 
 
 async def test_one_execution_that_cannot_be_deleted_keeps_no_other(site, monkeypatch):

@@ -39,6 +39,8 @@ def print_receipt(receipt: Erasure, output: Output) -> Exit:
     remnants = [TableBlock(("remains", "kind", "why"), tuple(_list_remnants(receipt)))] if receipt.remnants else []
     beyond = TableBlock(("beyond reach",), tuple((text,) for text in receipt.beyond_reach))
     output.result(receipt, FieldsBlock(_list_fields(receipt)), *remnants, beyond)
+    if "unreadable" in receipt.remaining:
+        output.warn("a part of the archive couldn't be searched, and may still have copies")
     if receipt.state == "preview":
         output.note("this is a preview, and nothing has changed; add --yes to erase for good")
     elif receipt.state != "done":
