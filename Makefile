@@ -193,7 +193,7 @@ simulation: $(STAMP) ## Run random programs under a random operator, on virtual 
 
 agents: $(STAMP) ## Run agents of all frameworks with real clients, and kill their workers at each write
 	$(FRAMEWORKS)
-	$(call pytest,tests/long/test_frameworks.py tests/long/agents) --timeout 1800
+	$(call pytest,tests/long/test_frameworks.py tests/long/frameworks tests/long/agents) --timeout 1800
 
 up: $(STAMP) ## Start Postgres, Kafka and two replicas of each service on this machine, without Docker
 	$(KAFKA)

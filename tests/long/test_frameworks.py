@@ -32,12 +32,15 @@ from agents import (
     handoff,
     input_guardrail,
     output_guardrail,
+    set_trace_processors,
 )
+from langchain.agents import create_agent
 from langchain_core.language_models import BaseChatModel
 from langchain_core.messages import AIMessage
 from langchain_core.outputs import ChatGeneration, ChatResult
 from langchain_core.runnables import RunnableLambda
 from langchain_core.tools import tool
+from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.graph import START, StateGraph, add_messages
 from langgraph.prebuilt import ToolNode
 from langgraph.types import Command, Send
@@ -46,7 +49,8 @@ from openai.types.responses import ResponseFunctionToolCall, ResponseOutputMessa
 from pydantic import BaseModel, Field
 
 import loom
-from loom.agents.openai import LoomModelProvider
+from loom.agents.langchain import LoomMiddleware
+from loom.agents.openai import LoomModelProvider, LoomRunner
 from loom.testing import Loom, run_virtually
 from loom.worker.context import current_context
 from loom.worker.driving import attempts
@@ -58,6 +62,8 @@ from tests.fixtures.sdk.programs import Effects, FaultyStore, Playback, Recordin
 from tests.fixtures.sdk.virtually import virtually
 
 HASH_SEEDS = 10
+
+set_trace_processors([])  # the default one sends to OpenAI; also for the processes that import this module
 
 
 @pytest.fixture(autouse=True)
@@ -95,11 +101,40 @@ class ScriptedModels(ModelProvider):
         return ScriptedModel()
 
 
+@loom.workflow
+async def travel_with_runner(ctx: loom.Context, wish: str) -> str:
+    """Run an agent of the OpenAI Agents SDK twice, with a wait between."""
+
+    def book_train(city: str) -> str:
+        return f"your train to {city} is booked"
+
+    agent = Agent(name="travel", model=ScriptedModel(), tools=[function_tool(book_train)])
+    first = await LoomRunner().run(agent, wish)
+    await ctx.receive("approval", key="book_train")
+    return (await LoomRunner().run(agent, first.to_input_list())).final_output
+
+
+def make_travel_with_middleware() -> Workflow[..., Any]:
+    """Return the same for LangChain, with a checkpointer."""
+    book = tool("check_weather", description="Books")(lambda city: f"your train to {city} is booked")
+
+    @loom.workflow
+    async def travel(ctx: loom.Context, wish: str) -> str:
+        agent = create_agent(ScriptedChat(), [book], middleware=[LoomMiddleware()], checkpointer=InMemorySaver())
+        first = await agent.ainvoke({"messages": [wish]}, {"thread_id": "first"})
+        await ctx.receive("approval", key="book_train")
+        return str((await agent.ainvoke(first, {"thread_id": "second"}, durability="exit"))["messages"][-1].text)
+
+    return travel
+
+
 CALLS = (("check_weather", {"city": "Rome"}), ("book_train", {"city": "Rome"}))
 MODELS = LoomModelProvider(ScriptedModels())
 PROGRAMS: dict[str, Callable[[], Workflow[..., Any]]] = {
     "PydanticAI": lambda: read_workflow("PydanticAI", '"openai:gpt-5.5"', make_model(*CALLS)),
     "OpenAI": lambda: read_workflow("Record only the model", "LoomModelProvider()", MODELS, page="agents-openai"),
+    "LoomRunner": lambda: travel_with_runner,
+    "LoomMiddleware": make_travel_with_middleware,
     "LangGraph": lambda: read_workflow("LangGraph", page="agents-langchain"),
 }
 
@@ -147,6 +182,26 @@ def test_agents_replay_alike_under_other_hash_seeds() -> None:
         words = [sys.executable, "-c", f"import {__name__} as it; it.replay_standard_input()"]
         child = subprocess.run(words, input=logs, env=environ, capture_output=True, check=False)
         assert child.returncode == 0, child.stderr.decode()
+
+
+WITHOUT_PRIVATE_NAMES = f"""
+import agents.mcp.util, agents.models._retry_runtime, agents.usage, pytest
+del agents.mcp.util.MCPUtil._list_tools_with_span, agents.usage._response_usage_to_usage
+del agents.models._retry_runtime.provider_managed_retries_disabled
+import {__name__} as it
+assert it.run_virtually(lambda: it.play(it.PROGRAMS["OpenAI"]())).result.endswith("is booked")
+with pytest.raises(ImportError, match="_list_tools_with_span.*install 'openai-agents=="):
+    it.LoomRunner(allow_untested=True)
+"""
+
+
+def test_with_an_sdk_that_lacks_private_names_the_provider_works_and_the_runner_refuses() -> None:
+    """The provider is released for all later versions of the SDK."""
+    environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
+
+    child = subprocess.run([sys.executable, "-c", WITHOUT_PRIVATE_NAMES], env=environ, capture_output=True, check=False)
+
+    assert child.returncode == 0, child.stderr.decode()
 
 
 def replay_standard_input() -> None:

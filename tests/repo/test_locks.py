@@ -81,8 +81,12 @@ def test_pin_of_loom_is_found() -> None:
 def test_developers_lock_satisfies_all_requirements() -> None:
     """Every requirement has a pin that satisfies it. `make lock` updates the lock."""
     pins = read_pins(read_lock("requirements-dev.txt"))
+    extras = read_project()["project"]["optional-dependencies"]
+    frameworks = extras["langchain"] + extras["openai-agents"]  # only `make agents` installs these
+    others = [text for text in list_requirements() if text not in frameworks]
 
-    assert list_unsatisfied(list_requirements() + list_developer_requirements(), pins) == []
+    assert list_unsatisfied(others + list_developer_requirements(), pins) == []
+    assert list_unsatisfied(frameworks, read_pins(read_lock("requirements-agents.txt"))) == []
 
 
 def test_image_lock_matches_the_developers_lock() -> None:

@@ -23,7 +23,8 @@ EXPORTING = ("loom", "loom.testing", "loom_conformance", "loom_conformance.soak"
 
 NAMED = {
     "loom.agents": ("AgentOptions", "PlainAgent", "Price", "read_text"),
-    "loom.agents.openai": ("LoomModelProvider",),
+    "loom.agents.langchain": ("LoomMiddleware", "in_workflow", "list_mcp_tools"),
+    "loom.agents.openai": ("LoomModelProvider", "LoomRunner", "in_workflow"),
     "loom.agents.pydantic_ai": ("LoomDurability", "read_text"),
     "loom.clock": ("ManualClock",),
     "loom.django": ("setup",),
@@ -139,17 +140,28 @@ def find_returned() -> list[type]:
 
 
 def _import_without_framework(name: str) -> ModuleType:
-    """Import a module. Only `make agents` installs OpenAI's SDK, so empty classes may have to stand for its own."""
-    if name != "loom.agents.openai" or find_spec("agents"):
+    """Import a module. Only `make agents` installs most frameworks, so empty classes stand for theirs and for seams."""
+    if name not in _FRAMEWORKS or name in sys.modules:
         return import_module(name)
-    sys.modules["agents"] = framework = ModuleType("agents")
-    for cls in ("Model", "ModelProvider", "ModelResponse", "ModelSettings", "MultiProvider"):
-        setattr(framework, cls, dataclasses.make_dataclass(cls, ()))
+    if not find_spec(name):  # in an older release
+        return ModuleType(name)
+    missing = {_FRAMEWORKS[name], f"{name}_seams"} - sys.modules.keys()
+    sys.modules.update({each: _StandIn(each) for each in missing})
     try:
         return import_module(name)
     finally:
-        del sys.modules["agents"]
-        sys.modules.pop(name, None)
+        for each in (*missing, name):
+            sys.modules.pop(each, None)
+
+
+_FRAMEWORKS = {"loom.agents.langchain": "langchain_core.tools", "loom.agents.openai": "agents"}
+
+
+class _StandIn(ModuleType):
+    def __getattr__(self, name: str) -> type:
+        if name.startswith("__"):
+            raise AttributeError(name)
+        return dataclasses.make_dataclass(name, (), namespace={"__class_getitem__": classmethod(lambda cls, _: cls)})
 
 
 def read_names(module: ModuleType, names: Iterable[str]) -> Facts:

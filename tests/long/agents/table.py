@@ -11,6 +11,10 @@ ANTHROPIC_MODEL = "claude-sonnet-5"
 ADAPTERS = {
     "pydantic-ai-openai": "pydantic_ai:build_openai",
     "pydantic-ai-anthropic": "pydantic_ai:build_anthropic",
+    "openai-agents-responses": "openai_agents:build_responses",
+    "openai-agents-chat": "openai_agents:build_chat",
+    "langchain-openai": "langchain_agents:build_openai",
+    "langchain-anthropic": "langchain_agents:build_anthropic",
     "plain-chat": "plain:build_chat",
     "plain-responses": "plain:build_responses",
     "plain-anthropic": "plain:build_anthropic",

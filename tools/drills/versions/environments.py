@@ -38,10 +38,13 @@ class Environment:
     extras: tuple[str, ...]
 
 
+EXTRAS = tuple(extra for extra in PROJECT["optional-dependencies"] if extra not in ("langchain", "openai-agents"))
+"""Those two frameworks have one tested version each, which `make agents` installs."""
+
 ENVIRONMENTS = {
     "oldest-sdk": Environment(OLDEST, "lowest-direct", ()),  # extras would raise the lowest versions of the SDK
-    "oldest": Environment(OLDEST, "lowest-direct", tuple(PROJECT["optional-dependencies"])),
-    "newest": Environment(NEWEST, "highest", tuple(PROJECT["optional-dependencies"])),
+    "oldest": Environment(OLDEST, "lowest-direct", EXTRAS),
+    "newest": Environment(NEWEST, "highest", EXTRAS),
 }
 
 

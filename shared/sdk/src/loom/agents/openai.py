@@ -2,27 +2,110 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
-from typing import Any
+import asyncio
+import copy
+from collections.abc import AsyncIterator, Callable
+from typing import Any, TypeVar, Unpack, cast
 
-from pydantic import TypeAdapter
-
-from loom.worker.steps import step
+from loom.agents.formats import read_arguments
+from loom.agents.options import AgentOptions, Options
+from loom.agents.seams import draw_id
+from loom.agents.tool_calls import Denial, ask_approval
+from loom.kernel.model.conversations import ToolCall
+from loom.worker.context import current_context
 
 try:
-    from agents import Model, ModelProvider, ModelResponse, ModelSettings, MultiProvider
+    from agents import Agent, Model, ModelProvider, MultiProvider, Runner, RunResult, RunResultStreaming
+
+    from loom.agents.openai_seams import IN_WORKFLOW, SEAMS, ProvidedModel, Run, unwrap_failures
 except ImportError as error:
     raise ImportError(
         f"loom.agents.openai needs the OpenAI Agents SDK ({error}): install openai-agents 0.28 or later"
     ) from error
 
-_RESPONSE = TypeAdapter(ModelResponse)
+T = TypeVar("T")
+
+
+class LoomRunner:
+    """Runs an agent like the SDK's `Runner`, and records what it does in a workflow function.
+
+        @loom.workflow
+        async def travel(ctx: loom.Context, wish: str) -> str:
+            return (await LoomRunner().run(agent, wish)).final_output
+
+    Each request to a model, each call of a tool or an MCP server, and each access to the session is a step. A tool with
+    `needs_approval` waits for a decision under its name. With `approvals=False`, the run returns its `interruptions`
+    instead, as it does outside a workflow. `loom.agents.AgentOptions` lists the other options.
+
+    Raises ImportError if Loom isn't tested with the framework's version, unless you pass `allow_untested=True`.
+    """
+
+    def __init__(
+        self, *, approvals: bool = True, allow_untested: bool = False, **options: Unpack[AgentOptions]
+    ) -> None:
+        SEAMS.install(allow_untested=allow_untested)
+        self._approvals = approvals
+        self._options = Options(**options)
+
+    async def run(self, starting_agent: Agent[Any], input: Any, **arguments: Any) -> RunResult:
+        """Return the result of `Runner.run` with these arguments: `await runner.run(agent, wish, session=session)`."""
+        run = Run(self._options, starting_agent.name, draw_id())
+        with run.holdings, run.enter(), unwrap_failures():
+            result = await Runner.run(starting_agent, input, **arguments)
+            while state := await self._decide(result):
+                result = await Runner.run(starting_agent, state, **_for_resume(arguments))
+            return result
+
+    def run_streamed(self, starting_agent: Agent[Any], input: Any, **arguments: Any) -> RunResultStreaming:
+        """Return the result of `Runner.run_streamed`: `runner.run_streamed(agent, wish).stream_events()`.
+
+        The workflow gets the text of each response at once. With `stream=True`, readers get it while it is written.
+        """
+        run_id = draw_id()
+
+        def start(state: Any = None) -> RunResultStreaming:
+            run = Run(self._options, starting_agent.name, run_id)
+            with run.enter():
+                result = Runner.run_streamed(
+                    starting_agent, state or input, **(_for_resume(arguments) if state else arguments)
+                )
+            run.hold_until(result.run_loop_task)
+            return result
+
+        return cast("RunResultStreaming", _ResumingResult(start, self._decide))
+
+    async def _decide(self, result: Any) -> Any:
+        """Wait for the approvals that have interrupted the run. Return the state to continue with, or None."""
+        if not (result.interruptions and self._approvals and current_context()):
+            return None
+        calls = [ToolCall(id=it.call_id, name=it.name, arguments=_read_call(it)) for it in result.interruptions]
+        answers = await asyncio.gather(*(ask_approval(self._options, call) for call in calls))
+        state = result.to_state()
+        for item, answer in zip(result.interruptions, answers, strict=True):
+            if answer is True:
+                state.approve(item)
+            else:
+                state.reject(item, rejection_message=answer.deny if isinstance(answer, Denial) else None)
+        return state
+
+
+def in_workflow(tool: T) -> T:
+    """Return a copy of the tool that is part of the workflow, and no step: `tools=[in_workflow(add_stop)]`.
+
+    It may change the run's context, wait, and run other agents. It runs again in each replay, so it must be async, and
+    needs steps for its effects. As a decorator, put it above `@function_tool`.
+    """
+    if not hasattr(tool, "name"):
+        raise TypeError(f"in_workflow needs a tool, not {tool!r}: put it above @function_tool")
+    marked = copy.copy(tool)
+    setattr(marked, IN_WORKFLOW, True)
+    return marked
 
 
 class LoomModelProvider(ModelProvider):
-    """Asks the models in steps, so that their responses are recorded. Outside of a workflow it asks them as usual.
+    """Records only the responses of models. Tools run again in each replay, so prefer `LoomRunner`.
 
-        config = RunConfig(model_provider=LoomModelProvider(), tracing_disabled=True)
+        config = RunConfig(model_provider=LoomModelProvider())
 
         @loom.workflow
         async def travel(ctx: loom.Context, wish: str) -> str:
@@ -37,28 +120,33 @@ class LoomModelProvider(ModelProvider):
 
     def get_model(self, model_name: str | None) -> Model:
         """Return the model of this name, for the SDK."""
-        return _RecordedModel(self._provider.get_model(model_name))
+        return ProvidedModel(self._provider.get_model(model_name))
 
 
-class _RecordedModel(Model):
-    def __init__(self, model: Model) -> None:
-        self._model = model
+class _ResumingResult:
+    """The latest result of a streamed run. The SDK ends a stream for approvals, and this one goes on after them."""
 
-    def get_default_model_settings(self) -> ModelSettings | None:
-        """Return the model's own settings."""
-        return self._model.get_default_model_settings()
+    def __init__(self, start: Callable[..., RunResultStreaming], decide: Callable[[Any], Any]) -> None:
+        self._result, self._start, self._decide = start(), start, decide
 
-    async def get_response(self, *args: Any, **kwargs: Any) -> ModelResponse:
-        """Return the recorded response. The request isn't recorded, because it repeats the whole conversation."""
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._result, name)
 
-        @step(name="model")
-        async def ask() -> Any:
-            response = await self._model.get_response(*args, **kwargs)
-            # The next request repeats every member that is set, so one that the provider didn't send must stay unset.
-            return _RESPONSE.dump_python(response, mode="json", by_alias=True, exclude_unset=True)
+    async def stream_events(self) -> AsyncIterator[Any]:
+        while True:
+            with unwrap_failures():
+                async for event in self._result.stream_events():
+                    yield event
+            if self._result._cancel_mode != "none" or not (state := await self._decide(self._result)):
+                return
+            self._result = self._start(state)
 
-        return _RESPONSE.validate_python(await ask())
 
-    def stream_response(self, *args: Any, **kwargs: Any) -> AsyncIterator[Any]:
-        """Refuse to stream: a replay has the response as a whole."""
-        raise NotImplementedError("LoomModelProvider can't stream: call Runner.run instead of Runner.run_streamed")
+def _for_resume(arguments: dict[str, Any]) -> dict[str, Any]:
+    """The state has newer values of these arguments."""
+    return {name: value for name, value in arguments.items() if name not in ("context", "previous_response_id")}
+
+
+def _read_call(item: Any) -> Any:
+    """The call of a shell or an editor has no arguments, so approvers see all of it."""
+    return item.raw_item if item.arguments is None else read_arguments(item.arguments)

@@ -53,7 +53,7 @@ class Packer:
     def __init__(self, *, has_codec: bool) -> None:
         self.has_losses = False  # some note may say `lost`
         self._has_codec = has_codec
-        self._classes: dict[str, type[Any]] = {}
+        self.classes: dict[str, type[Any]] = {}  # those that the notes name
 
     def describe(self, value: Any) -> Described:
         """Return the JSON and the note. Raises UnsupportedValue if the value has no JSON, or is a refused secret."""
@@ -77,7 +77,7 @@ class Packer:
     def restore_on_trial(self, form: Any, note: Note, expected: Expected = OPEN) -> Any:
         """Return what a receiver gets whose annotations name all classes. Validators only see a copy of the JSON."""
         form, note = json.loads(json.dumps([form, note]))
-        return Restorer(self._classes).restore(form, note, expected)
+        return Restorer(self.classes).restore(form, note, expected)
 
     # Standard types.
 
@@ -150,7 +150,7 @@ class Packer:
 
     def _name_class(self, value: Any) -> list[str]:
         names = _list_names(type(value))
-        self._classes[names[0]] = type(value)
+        self.classes[names[0]] = type(value)
         return names
 
     def _lose(self, note: Note, reason: str) -> Note:

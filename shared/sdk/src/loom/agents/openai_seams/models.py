@@ -1,0 +1,27 @@
+"""Gives every agent of a run a recorded model, whether it has a model's name or an object."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from agents.run_internal import run_loop
+
+from loom.agents.openai_seams.recorded_model import ProvidedModel, RecordedModel
+from loom.agents.openai_seams.runs import RUN, is_in_run, is_recording
+from loom.agents.seams import around
+from loom.worker.this_step import locate_step
+
+
+@around(run_loop, "get_model", when=lambda: is_recording() or (is_in_run() and locate_step()))
+def _get_model(original: Any, agent: Any, run_config: Any) -> Any:
+    model = original(agent, run_config)
+    return RecordedModel(model.inner if isinstance(model, ProvidedModel) else model, RUN.get(), agent.name)
+
+
+@around(run_loop, "get_response_with_retry", when=is_recording)
+@around(run_loop, "stream_response_with_retry", when=is_recording)
+def _leave_timers_to_step(original: Any, **arguments: Any) -> Any:
+    """The step has the timeout and the retries. Without a policy, the settings only apply to the client's retries."""
+    retry = arguments["retry_settings"]
+    return original(**arguments | {"timeout": None, "retry_settings": retry and replace(retry, policy=None)})

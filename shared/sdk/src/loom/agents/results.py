@@ -1,0 +1,63 @@
+"""Records results whose classes no annotation names, such as the artifact of a tool, so that they keep their types.
+
+Only models, dataclasses, enums and named tuples are restored, and only from classes that the worker has loaded.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator, Mapping
+from enum import Enum
+from typing import Any
+
+from loom.client.payloads.packing import Packer, SecretRefused
+from loom.client.payloads.plain import TOO_DEEP
+from loom.client.payloads.records import is_record_class
+from loom.client.payloads.unpacking import OPEN, Restorer
+from loom.errors import UnsupportedValue
+
+
+def pack_result(value: object) -> dict[str, Any]:
+    """Return JSON values with the member `value`. Raises UnsupportedValue if the value wouldn't come back whole."""
+    packer = Packer(has_codec=False)
+    try:
+        form, note = packer.describe(value)
+    except RecursionError:
+        raise UnsupportedValue(TOO_DEEP) from None
+    except SecretRefused:
+        raise UnsupportedValue("it has a secret, which Loom doesn't record for agents: return its name") from None
+    for cls in packer.classes.values():
+        if not _holds_data(cls):
+            raise UnsupportedValue(f"Loom can't restore a {cls.__name__}: use a standard type or a model for it")
+    if packer.has_losses:
+        packer.restore_on_trial(form, note)
+    return {"value": form, "note": note, "classes": list(packer.classes)} if note else {"value": form}
+
+
+def unpack_result(record: Mapping[str, Any]) -> Any:
+    """Return the value. Raises UnsupportedValue if one of its classes isn't loaded."""
+    classes = {name: _find_class(name) for name in record.get("classes", ())}
+    return Restorer(classes).restore(record["value"], record.get("note", {}), OPEN)
+
+
+def _find_class(full_name: str) -> type[Any]:
+    """A class may be local to a function, or generic. And a script is `__main__` only for itself."""
+    module, _, name = full_name.partition(":")
+    if isinstance(cls := getattr(sys.modules.get(module), name, None), type) and _holds_data(cls):
+        return cls
+    found = [cls for cls in _list_loaded(object) if cls.__qualname__ == name and _holds_data(cls)]
+    found = [cls for cls in found if cls.__module__ == module] or found
+    if len({cls.__module__ for cls in found}) != 1:
+        raise UnsupportedValue(f"a recorded result has a {module}.{name}: import that class before the agent runs")
+    return found[-1]
+
+
+def _list_loaded(base: type[Any]) -> Iterator[type[Any]]:
+    for cls in type.__subclasses__(base):
+        if cls.__base__ is base:  # otherwise another of its bases yields it
+            yield cls
+            yield from _list_loaded(cls)
+
+
+def _holds_data(cls: type[Any]) -> bool:
+    return is_record_class(cls) or issubclass(cls, Enum | tuple)

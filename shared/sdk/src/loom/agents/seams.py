@@ -1,0 +1,109 @@
+"""Seams: functions of a framework that an adapter wraps, where the framework has no hook (ADR 22).
+
+Users' agents and tools then stay the objects that they are, however they refer to each other. Each seam has a
+condition, and outside of Loom it only calls the original.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+import inspect
+from collections.abc import Awaitable, Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from dataclasses import dataclass
+from importlib import import_module
+from importlib.metadata import version
+from typing import Any, NoReturn, TypeVar
+
+from loom.errors import NotReplaySafe
+from loom.worker.context import current_context
+from loom.worker.conversations import as_chore
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.steps import Step
+
+F = TypeVar("F", bound=Callable[..., Any])
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Seams:
+    """The modules whose import installs an adapter's seams, and the minor versions that they are tested with."""
+
+    package: str
+    modules: tuple[str, ...]
+    tested: Mapping[str, str]  # by distribution
+
+    def install(self, *, allow_untested: bool = False) -> None:
+        """Raise ImportError for another version, which might bypass a seam, so that replays repeat a tool unnoticed."""
+        pins = " ".join(f"'{name}=={minor}.*'" for name, minor in self.tested.items())
+        for name, minor in self.tested.items():
+            if not allow_untested and not f"{_read_version(name)}.".startswith(f"{minor}."):
+                raise ImportError(
+                    f"Loom isn't tested with {name} {_read_version(name)}, so a replay might repeat a tool: "
+                    f"install {pins}, or test a replay of your agent and pass allow_untested=True"
+                )
+        try:
+            for module in self.modules:
+                import_module(f"{self.package}.{module}")
+        except (ImportError, AttributeError) as error:
+            raise ImportError(f"Loom can't record this version of the framework ({error}): install {pins}") from error
+
+
+_read_version = functools.cache(version)
+
+
+def around(owner: Any, name: str, *, when: Callable[[], object]) -> Callable[[F], F]:
+    """Let the decorated function stand in for one of a class or module. It gets the original as its first argument."""
+    found = inspect.getattr_static(owner, name)
+    original = found.__func__ if isinstance(found, classmethod) else found
+
+    def install(seam: F) -> F:
+        def call(*args: Any, **kwargs: Any) -> Any:
+            return seam(original, *args, **kwargs) if when() else original(*args, **kwargs)
+
+        async def call_async(*args: Any, **kwargs: Any) -> Any:
+            return await call(*args, **kwargs)
+
+        wrapper: Any = functools.wraps(original)(call_async if inspect.iscoroutinefunction(original) else call)
+        setattr(owner, name, classmethod(wrapper) if isinstance(found, classmethod) else wrapper)
+        return seam
+
+    return install
+
+
+@contextmanager
+def setting(variable: ContextVar[T], value: T) -> Iterator[None]:
+    """Set the variable for this block, and for the tasks and steps that start in it."""
+    token = variable.set(value)
+    try:
+        yield
+    finally:
+        with suppress(ValueError):  # the coroutine of a stopped workflow is closed in another context
+            variable.reset(token)
+
+
+async def do_chore(name: str, agent: str, work: Callable[[], Awaitable[Any]]) -> Any:
+    """Return the result of a step that is no part of the conversation, such as `list_tools`."""
+    step: Step[[], Any, Any] = Step(work, name, non_retryable=(NotReplaySafe,))
+    return await as_chore(step, agent=agent, name=name.replace("_", " "))()
+
+
+def draw_id() -> str:
+    """Return an id that is the same in every replay. It is empty outside a workflow function."""
+    workflow = current_context()
+    return "" if workflow is None else workflow.uuid().hex
+
+
+def refuse(call: str, instead: str) -> NoReturn:
+    """Block the execution from its workflow function, even if the framework catches the exception."""
+    read_loop().refuse_unsafe(call, instead)
+    raise NotReplaySafe(call, instead)
+
+
+def read_loop() -> WorkflowLoop:
+    """Return the loop of the workflow function that is running."""
+    loop: object = asyncio.get_running_loop()
+    assert isinstance(loop, WorkflowLoop)
+    return loop
