@@ -167,7 +167,10 @@ async def test_a_shard_that_is_down_only_stops_its_own_namespaces(shards):
         assert await execution.result(timeout=20) == "xx"
 
     assert await list_ids(main) == []
-    assert (await main.http.get("/console/executions/other")).status_code == 200
+    page = await main.http.get(f"/console/jump?id={execution.id}", follow_redirects=True)
+    assert (page.status_code, page.url.path) == (200, f"/console/executions/other/{execution.id}")
+    stream = await main.http.get(f"{ROOT}/executions/a/updates")  # after a 503, a browser wouldn't connect again
+    assert (stream.status_code, "event: problem" in stream.text) == (200, True)
 
 
 async def test_a_write_whose_response_is_lost_is_only_repeated_with_a_key(shards):

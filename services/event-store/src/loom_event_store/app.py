@@ -72,7 +72,7 @@ def build_service(
     return Service(
         name="event-store",
         routes=(
-            *map(router.extend, clients.add_routes(backend, routes(own, settings.limits, polls, on_write))),
+            *clients.add_routes(backend, routes(own, settings.limits, polls, on_write)),
             webhooks.make_route(backend, settings.webhooks),
             *map(router.extend, proxy.routes if forwards else ()),
         ),

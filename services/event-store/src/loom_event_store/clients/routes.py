@@ -36,7 +36,8 @@ SCHEMAS: dict[str, Any] = {
 def add_routes(backend: Backend, protocol: Iterable[Route]) -> tuple[Route, ...]:
     """Return a route for each operation, and then those of the protocol, of which one gets a short form."""
     own = (operation.make_route(backend) for operation in OPERATIONS)
-    return (*own, *(cancel.allow_short_form(route, backend.limits) for route in protocol))
+    routes = (*own, *(cancel.allow_short_form(route, backend.limits) for route in protocol))
+    return tuple(updates.report_outages(backend.router.extend(route)) for route in routes)
 
 
 def add_schemas(protocol: Mapping[str, Any]) -> dict[str, Any]:

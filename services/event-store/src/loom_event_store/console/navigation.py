@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from contextlib import suppress
+from itertools import product
 
 from htpy import Element, a, details, div, form, input, li, span, summary, td, tr, ul
 from starlette.responses import Response
@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.wire.scopes import Scope
 from loom_event_store.console.links import EXECUTIONS, HOME, PAGES, address_of, listing_of, section_of
 from loom_event_store.console.listing import CURRENT
-from loom_event_store.console.shards import ask_anywhere, list_foreign_namespaces
+from loom_event_store.console.shards import ask_anywhere, get_router, list_foreign_namespaces
 from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.assets import publish
 from loom_servicekit.pages.frame import Frame, Page, show_page
@@ -54,24 +54,27 @@ async def locate_jump(visit: Visit) -> str:
     """Return the address of the execution with the text as its id, else of those with it as a tag, else as a prefix."""
     wanted, chosen = visit.query.get("id", "").strip(), visit.query.get("namespace")
     namespaces = sorted(await read_namespaces(visit), key=lambda name: name != chosen)[:NEAR_MAX]
-    outage = None
-    for namespace in namespaces:
+    locate_shard, outages = get_router(visit).shards.placements.locate, dict[str, StoreUnavailable]()
+    for locate, namespace in product((_locate_id, _locate_tag), namespaces):
         try:
-            return address_of(
-                await ask_anywhere(visit, c.ReadHead(namespace=namespace, execution_id=ExecutionId(wanted)))
-            )
+            if locate_shard(namespace) not in outages and (address := await locate(visit, namespace, wanted)):
+                return address
         except (NotFound, Deleted, Invalid):
             continue
         except StoreUnavailable as error:  # another shard may have the execution
-            outage = error
-    for namespace in namespaces:
-        with suppress(Invalid, StoreUnavailable):
-            call = c.ListExecutions(namespace=namespace, statuses=CURRENT, tags=(wanted,), limit=1)
-            if (await ask_anywhere(visit, call)).items:
-                return listing_of(namespace, tag=wanted)
-    if outage is not None:
-        raise outage
+            outages[locate_shard(namespace)] = error
+    if outages:
+        raise outages.popitem()[1]
     return listing_of(namespaces[0], prefix=wanted) if namespaces else EXECUTIONS
+
+
+async def _locate_id(visit: Visit, namespace: Namespace, wanted: str) -> str | None:
+    return address_of(await ask_anywhere(visit, c.ReadHead(namespace=namespace, execution_id=ExecutionId(wanted))))
+
+
+async def _locate_tag(visit: Visit, namespace: Namespace, wanted: str) -> str | None:
+    call = c.ListExecutions(namespace=namespace, statuses=CURRENT, tags=(wanted,), limit=1)
+    return listing_of(namespace, tag=wanted) if (await ask_anywhere(visit, call)).items else None
 
 
 def _switch(section: str, chosen: Namespace | None, namespaces: Sequence[Namespace]) -> Element:

@@ -105,6 +105,8 @@ class Router:
         shards.check(None)
         if shards.placements.is_here(namespace):
             answer = await act(call, request)
+            if isinstance(call, c.Query) and isinstance(answer, Response):  # retention's, which no store has confirmed
+                await shards.confirm(namespace)
         else:
             answer = await self._forward(template, call, request)
         if isinstance(answer, Response) and answer.status_code == Elsewhere.status:

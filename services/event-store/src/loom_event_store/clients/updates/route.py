@@ -19,7 +19,9 @@ from loom_event_store.clients.parameters import duration, flag, text
 from loom_event_store.clients.updates import messages as m
 from loom_event_store.clients.updates.connection import StreamResponse
 from loom_event_store.clients.updates.feed import Feed, Options
+from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.api.schemas import schema_of
+from loom_servicekit.http.problems import problem_of
 
 _MESSAGES = get_args(m.Message)
 _TYPES = [m.type_of(message) for message in _MESSAGES]
@@ -56,6 +58,19 @@ async def stream_updates(backend: Backend, request: ClientRequest) -> Response:
     with suppress(Contended):
         await feed.locate()
     return StreamResponse(feed.fill)
+
+
+def report_outages(route: Route) -> Route:
+    """If this is the stream's route, let it also report in a stream that the namespace's shard can't be reached."""
+
+    async def act(call: None, request: Request) -> object:
+        try:
+            return await route.act(call, request)
+        except Contended as error:
+            problem = m.format_message("problem", problem_of(error, request.path))
+            return StreamResponse(lambda connection: connection.add(problem))
+
+    return replace(route, act=act) if route.template == UPDATES.full_template else route
 
 
 _DATA = {**{m.type_of(message): message.__name__ for message in _MESSAGES}, "end": "Result", "problem": "Problem"}
