@@ -1,0 +1,15 @@
+"""A sample of the contract through two Postgres servers. `make conformance` runs all of it."""
+
+import pytest
+
+from loom_conformance import list_cases
+from loom_conformance.pytest_plugin import assert_passes
+
+STORE = "two-shards"
+
+
+@pytest.mark.parametrize("case", list_cases()[::40], ids=lambda case: case.id)
+@pytest.mark.asyncio(loop_scope="module")
+async def test_a_case_holds_at_the_wrong_shard(case, subject):
+    """Each call with a namespace is forwarded."""
+    await assert_passes(case, subject)
