@@ -54,6 +54,11 @@ webhookDefaults:
     # Key in the Secret.
     key: secret
 
+# Name of a further shard, as in `loom shard split --to`. Leave it empty for the first one. The shard's topics get this
+# name after `kafka.topicPrefix`. docs/shards-routing.md lists the other values that it needs.
+# @schema {not: {const: main}}
+shard: ""
+
 # Prefix of all object names. Defaults to the release's name, followed by `-loom` unless it contains `loom`.
 # @schema {maxLength: 45}
 fullnameOverride: ""
@@ -371,7 +376,7 @@ workerDefaults:
   # Command that starts Loom's CLI in the image, such as `[/app/.venv/bin/loom]`.
   # @schema {items: {type: string}, minItems: 1}
   command: [loom]
-  # Loom namespace of the executions.
+  # Loom namespace of the executions, or several with commas between them.
   namespace: default
   # Queue to take executions from.
   queue: default

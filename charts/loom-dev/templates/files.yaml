@@ -17,6 +17,7 @@ data:
       echo loom-dev > /tmp/password
       initdb --username=loom_owner --pwfile=/tmp/password --auth=scram-sha-256 --encoding=UTF8 --locale=C
       echo "host all all all scram-sha-256" >> "$PGDATA/pg_hba.conf"
+      echo "host replication loom_owner all scram-sha-256" >> "$PGDATA/pg_hba.conf"
       echo "CREATE DATABASE loom" | postgres --single postgres
       echo "CREATE ROLE loom_app LOGIN PASSWORD 'loom-dev'" | postgres --single postgres
     fi

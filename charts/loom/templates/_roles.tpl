@@ -61,6 +61,9 @@ LOOM_EVENT_STORE_URL: http://{{ $name }}-event-store:7300
 {{- end }}
 {{- if eq $.role "event-store" }}
 LOOM_RETENTION_URL: http://{{ $name }}-retention:7303
+{{- with .shard }}
+LOOM_SHARD: {{ . | quote }}
+{{- end }}
 {{- with .tracing.url }}
 LOOM_TRACE_URL: {{ . | quote }}
 {{- end }}
@@ -121,7 +124,7 @@ PGSSLROOTCERT: /etc/loom/secrets/db-ca.crt
 {{- if and .kafka.bootstrap (has $.role (list "event-store" "supervisor" "timers" "topics")) }}
 LOOM_KAFKA_BOOTSTRAP: {{ join "," .kafka.bootstrap }}
 LOOM_KAFKA_SECURITY: {{ .kafka.security }}
-LOOM_KAFKA_TOPIC_PREFIX: {{ .kafka.topicPrefix | quote }}
+LOOM_KAFKA_TOPIC_PREFIX: {{ empty .shard | ternary .kafka.topicPrefix (printf "%s%s." .kafka.topicPrefix .shard) | quote }}
 {{- if hasPrefix "sasl" .kafka.security }}
 LOOM_KAFKA_MECHANISM: {{ .kafka.mechanism }}
 LOOM_KAFKA_USERNAME: {{ .kafka.username | quote }}

@@ -3,6 +3,9 @@
 {{- if and (.Values.kafka.clientCertificate).existingSecret (not (hasSuffix "ssl" .Values.kafka.security)) }}
 {{- fail "kafka.clientCertificate needs TLS: set kafka.security to ssl or sasl_ssl" }}
 {{- end }}
+{{- if and .Values.shard .Values.auth.create }}
+{{- fail "all shards need the same keys: set auth.create=false, and auth.existingSecret to the first shard's Secret" }}
+{{- end }}
 {{- with .Values.archive.s3 }}
 {{- if and .url $.Values.archive.volume }}
 {{- fail "archive.volume and archive.s3.url are both set: copy the volume's files into the bucket, and set only the URL" }}

@@ -9,6 +9,9 @@
 {{- if gt (int $keda.minReplicas) (int $keda.maxReplicas) }}
 {{- fail (printf "workers.%s.keda.minReplicas is above maxReplicas: raise maxReplicas" $worker.name) }}
 {{- end }}
+{{- if contains "," (toString $worker.namespace) }}
+{{- fail (printf "workers.%s.keda follows the load of one namespace: make a worker for each, or use autoscaling" $worker.name) }}
+{{- end }}
 {{- /* KEDA uses the name as a label, and puts `keda-hpa-` before it for its autoscaler. Both end at 63 characters. */}}
 {{- $whole := printf "%s-%s" $name $role }}
 {{- $short := gt (len $whole) 54 | ternary (printf "%s-%s" (trunc 45 $whole | trimSuffix "-") (sha256sum $whole | trunc 8)) $whole }}

@@ -6,6 +6,7 @@
 {{- $_ := set $scalers (toString .keda.namespace) true }}
 {{- end }}
 {{- end }}
+{{- $shards := dict "matchLabels" (dict "app.kubernetes.io/name" "loom" "app.kubernetes.io/component" "event-store") }}
 {{- $callers := dict
   "event-store" (concat (list "supervisor" "timers" "retention" "test") $workers)
   "supervisor" (list "timers")
@@ -38,6 +39,7 @@ spec:
               {{- include "loom.selector" (dict "root" $ "role" .) | nindent 14 }}
         {{- end }}
         {{- if eq $role "event-store" }}
+        - podSelector: {{ toJson $shards }}
         {{- range keys $scalers | sortAlpha }}
         - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: {{ quote . }}}}
         {{- end }}
@@ -67,6 +69,10 @@ spec:
             matchLabels:
               {{- include "loom.selector" (dict "root" $ "role" $callee) | nindent 14 }}
     {{- end }}
+    {{- end }}
+    {{- if eq $role "event-store" }}
+    - ports: [{port: {{ $component.port }}}]  # of the other shards
+      to: [{podSelector: {{ toJson $shards }}}]
     {{- end }}
     {{- with $.Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}
