@@ -22,7 +22,8 @@ SUITE = Suite("erasure")
 
 async def _list(harness: Harness, **members: Any) -> dict[str, c.Erasable]:
     """Return the listed executions by id. Reads them in pages of two."""
-    call, found = c.ListErasable(namespace=harness.namespace, requested_at=NEVER, limit=2, **members), {}
+    call = c.ListErasable(namespace=harness.namespace, requested_at=NEVER, limit=2, **members)
+    found: dict[str, c.Erasable] = {}
     while True:
         page = await harness.store.ask(call)
         found |= {str(each.head.execution_id): each for each in page.items}

@@ -47,7 +47,8 @@ async def _erase_in_batch(round: Round, bucket: Bucket, index: CopyIndex, copies
     try:
         missing = await overwrite_condemned(bucket, index, batch)
     except BucketUnavailable as error:
-        return round.remnants.add(Remnant(kind="failed", name=batch, why=str(error)))
+        round.remnants.add(Remnant(kind="failed", name=batch, why=str(error)))
+        return
     erased = [copy for copy in copies if missing.isdisjoint(place.file for place in copy.frames)]
     if len(erased) < len(copies):
         round.remnants.add(Remnant(kind="unreadable", name=batch, why=MISSING))
@@ -61,7 +62,7 @@ async def overwrite_condemned(bucket: Bucket, index: CopyIndex, batch: str) -> s
 
     It reads the list again afterwards, because a former leader may just have written back what the new one has blanked.
     """
-    blanked, missing = set[Place](), set()
+    blanked, missing = set[Place](), set[str]()
     while (condemned := await index.read_condemned(batch)) != blanked:
         # The last object first: while a copy has its first frame, a new search finds the others.
         for file in sorted({place.file for place in condemned}, key=lambda file: (len(file), file), reverse=True):

@@ -10,6 +10,7 @@ from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.parks import Group, OperatorWait, Timer, Wait
 from loom.kernel.model.records import NewMeta
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
+from loom.retention.erasures import Erase
 
 Rule = dict[str, Any]
 
@@ -41,6 +42,10 @@ def _report_rule(limits: Limits) -> Rule:
 def _claim_rule(limits: Limits) -> Rule:
     """Require what the caller saw, or how to start the execution."""
     return {"anyOf": [_require(incarnation="string", token="string"), _require(start="object")]}
+
+
+def _erase_rule(limits: Limits) -> Rule:
+    return {"oneOf": [_require(subject="string"), _require(execution_id="string")]}
 
 
 def _append_rule(limits: Limits) -> Rule:
@@ -111,6 +116,7 @@ def _require(**types: str) -> Rule:
 
 
 _RULES: Mapping[type, Callable[[Limits], Rule]] = {
+    Erase: _erase_rule,
     c.Append: _append_rule,
     c.AppendItem: _append_rule,
     c.AppendBatch: _batch_rule,
