@@ -39,7 +39,8 @@ def check_reserved(options: Options) -> None:
         raise give_up(
             misuse(
                 f"an agent runs inside the step {view.name}, where it would escape the budget in {missing[0]}: give it "
-                "Loom's adapter and run it in the workflow (a tool with durable=False), or in a step with `reserve`"
+                "Loom's adapter and run it in the workflow (in a tool with durable=False or in_workflow), "
+                "or in a step with `reserve`"
             )
         )
 
