@@ -122,6 +122,7 @@ async def test_an_agent_as_a_tool_is_recorded_call_by_call_and_can_wait_for_appr
     played = await stage.compare(ask(make(tools=[tool])))
 
     assert (played.outcome, played.steps.count("model"), len(played.shown)) == ("mailed ada", 4, 1)
+    assert '"calls":["call_help_1_0_0","call_mail_1_0_0"]' in played.log  # the approval's place on the page
 
 
 @pytest.mark.parametrize(

@@ -5,14 +5,18 @@ from __future__ import annotations
 import asyncio
 import copy
 from collections.abc import AsyncIterator, Callable
+from contextlib import ExitStack
+from dataclasses import replace
+from functools import partial
 from typing import Any, TypeVar, Unpack, cast
 
 from loom.agents.formats import read_arguments
 from loom.agents.options import AgentOptions, Options
-from loom.agents.seams import draw_id
+from loom.agents.seams import draw_id, setting
 from loom.agents.tool_calls import Denial, ask_approval
 from loom.kernel.model.conversations import ToolCall
 from loom.worker.context import current_context
+from loom.worker.conversations import OPEN_CALLS
 
 try:
     from agents import Agent, Model, ModelProvider, MultiProvider, Runner, RunResult, RunResultStreaming
@@ -52,7 +56,7 @@ class LoomRunner:
         run = Run(self._options, starting_agent.name, draw_id())
         with run.holdings, run.enter(), unwrap_failures():
             result = await Runner.run(starting_agent, input, **arguments)
-            while state := await self._decide(result):
+            while state := await self._decide(run, result):
                 result = await Runner.run(starting_agent, state, **_for_resume(arguments))
             return result
 
@@ -61,10 +65,10 @@ class LoomRunner:
 
         The workflow gets the text of each response at once. With `stream=True`, readers get it while it is written.
         """
-        run_id = draw_id()
+        first = Run(self._options, starting_agent.name, draw_id())
 
         def start(state: Any = None) -> RunResultStreaming:
-            run = Run(self._options, starting_agent.name, run_id)
+            run = replace(first, holdings=ExitStack())
             with run.enter():
                 result = Runner.run_streamed(
                     starting_agent, state or input, **(_for_resume(arguments) if state else arguments)
@@ -72,14 +76,13 @@ class LoomRunner:
             run.hold_until(result.run_loop_task)
             return result
 
-        return cast("RunResultStreaming", _ResumingResult(start, self._decide))
+        return cast("RunResultStreaming", _ResumingResult(start, partial(self._decide, first)))
 
-    async def _decide(self, result: Any) -> Any:
+    async def _decide(self, run: Run, result: Any) -> Any:
         """Wait for the approvals that have interrupted the run. Return the state to continue with, or None."""
         if not (result.interruptions and self._approvals and current_context()):
             return None
-        calls = [ToolCall(id=it.call_id, name=it.name, arguments=_read_call(it)) for it in result.interruptions]
-        answers = await asyncio.gather(*(ask_approval(self._options, call) for call in calls))
+        answers = await asyncio.gather(*(_ask_about(run, item) for item in result.interruptions))
         state = result.to_state()
         for item, answer in zip(result.interruptions, answers, strict=True):
             if answer is True:
@@ -147,6 +150,8 @@ def _for_resume(arguments: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in arguments.items() if name not in ("context", "previous_response_id")}
 
 
-def _read_call(item: Any) -> Any:
-    """The call of a shell or an editor has no arguments, so approvers see all of it."""
-    return item.raw_item if item.arguments is None else read_arguments(item.arguments)
+async def _ask_about(run: Run, item: Any) -> bool | Denial:
+    """The interruption of an agent as a tool arrives at the outermost run, but people see it inside that tool."""
+    arguments = item.raw_item if item.arguments is None else read_arguments(item.arguments)  # a shell's call has none
+    with setting(OPEN_CALLS, run.outer_calls.get((item.agent.name, item.call_id), OPEN_CALLS.get())):
+        return await ask_approval(run.options, ToolCall(id=item.call_id, name=item.name, arguments=arguments))

@@ -23,6 +23,7 @@ from loom.agents.model_calls import Attempt, call_model
 from loom.agents.openai_seams.runs import Run
 from loom.agents.options import Options
 from loom.agents.requests import Reply, Request
+from loom.worker.conversations import OPEN_CALLS
 
 _RESPONSE = TypeAdapter(ModelResponse)
 _SIGNATURE = inspect.signature(Model.get_response)
@@ -78,6 +79,8 @@ class RecordedModel:
             read=lambda record: _read(record, request["handoffs"]),
             non_retryable=(ModelBehaviorError, ModelRefusalError, UserError),
         )
+        for item in record["output"]:
+            self._run.outer_calls[self._agent, item.get("call_id") or item.get("id")] = OPEN_CALLS.get()
         return _RESPONSE.validate_python(record)
 
     async def _send(self, request: dict[str, Any], attempt: Attempt, *, streams: bool) -> Any:

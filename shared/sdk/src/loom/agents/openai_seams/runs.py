@@ -24,6 +24,7 @@ class Run:
     id: str
     holdings: ExitStack = field(default_factory=ExitStack)
     tool_lists: dict[Any, Any] = field(default_factory=dict)  # the latest of each MCP server
+    outer_calls: dict[tuple[str, str], tuple[str, ...]] = field(default_factory=dict)  # by agent and id of a call
 
     def enter(self) -> AbstractContextManager[None]:
         """Turn the seams on for this block."""
