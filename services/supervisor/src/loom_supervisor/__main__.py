@@ -7,6 +7,7 @@ from loom.client.timers import HttpTimerStore
 from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.process.standalone import run_service, serve_until_stopped
 from loom_servicekit.replicas.leadership import new_owner
+from loom_servicekit.replicas.local_store import LocalStore
 from loom_supervisor.app import build_service
 from loom_supervisor.settings import SupervisorSettings
 
@@ -23,7 +24,7 @@ async def serve(settings: SupervisorSettings) -> None:
         HttpTimerStore(settings.timers_url) as timers,
         open_bus(settings.kafka, service="supervisor") as (bus, checks),
     ):
-        service = build_service(settings, store=store, timers=timers, bus=bus, owner=new_owner())
+        service = build_service(settings, store=LocalStore(store), timers=timers, bus=bus, owner=new_owner())
         await serve_until_stopped([*checks, service], settings, title="Loom supervisor")
 
 

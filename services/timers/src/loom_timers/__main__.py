@@ -11,6 +11,7 @@ from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.database.storage import open_tables
 from loom_servicekit.process.standalone import run_service, serve_until_stopped
 from loom_servicekit.replicas.leadership import new_owner
+from loom_servicekit.replicas.local_store import LocalStore
 from loom_timers.app import build_service
 from loom_timers.gauges import measure
 from loom_timers.schema import SCHEMA
@@ -33,7 +34,9 @@ async def serve(settings: TimersSettings) -> None:
     ):
         timers = SqlTimerStore(tables)
         owner = new_owner()
-        service = build_service(settings, store=store, timers=timers, bus=bus, redrivers=redrivers, owner=owner)
+        service = build_service(
+            settings, store=LocalStore(store), timers=timers, bus=bus, redrivers=redrivers, owner=owner
+        )
         gauges = measure(settings, store, timers, owner)
         await serve_until_stopped([*checks, *bus_checks, *gauges, service], settings, title="Loom timers")
 

@@ -53,6 +53,7 @@ from loom_cli.commands.dev import command as dev
 from loom_cli.commands.doctor import command as doctor
 from loom_cli.commands.replay import command as replay
 from loom_cli.commands.rerun import command as rerun
+from loom_cli.commands.shard import command as shard
 from loom_cli.exits import Exit
 from loom_cli.frame.command import Command
 
@@ -105,6 +106,7 @@ MENU: dict[str, tuple[Command, ...]] = {
         features.COMMAND,
         audit.COMMAND,
         restore.COMMAND,
+        shard.COMMAND,
         topics.COMMAND,
         dead_letters.COMMAND,
     ),

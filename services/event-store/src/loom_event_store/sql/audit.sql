@@ -10,24 +10,28 @@ SELECT head AS id FROM own.heads AS heads
  ORDER BY head LIMIT :limit;
 
 -- name: numbers_in_new
-SELECT head AS id FROM own.heads WHERE head > :after AND status <> 'deleted' ORDER BY head LIMIT :limit;
+SELECT head AS id FROM own.heads WHERE head > :after AND status <> 'deleted' AND own.owns(namespace)
+ ORDER BY head LIMIT :limit;
 
 -- name: numbers_in_all
 -- `logs` takes one index lookup for each head that has events
 WITH RECURSIVE logs (head, found) AS (
     SELECT min(head), 1 FROM own.events WHERE head > :after
     UNION ALL
-    SELECT (SELECT min(head) FROM own.events AS events WHERE events.head > logs.head), found + 1
-      FROM logs WHERE logs.head IS NOT NULL AND found < CAST(:limit AS bigint)
+    SELECT (SELECT min(head) FROM own.events AS events WHERE events.head > logs.head),
+           found + CAST(own.owns_head(logs.head) AS integer)
+      FROM logs WHERE logs.head IS NOT NULL AND (found < CAST(:limit AS bigint) OR NOT own.owns_head(logs.head))
 )
-SELECT head AS id FROM logs WHERE head IS NOT NULL
+SELECT head AS id FROM logs WHERE head IS NOT NULL AND own.owns_head(head)
 UNION
 SELECT head FROM (
-    SELECT head FROM own.heads WHERE head > :after AND status <> 'deleted' ORDER BY head LIMIT :limit
+    SELECT head FROM own.heads WHERE head > :after AND status <> 'deleted' AND own.owns(namespace)
+     ORDER BY head LIMIT :limit
 ) AS kept
 UNION
 SELECT head FROM (
-    SELECT head FROM own.audits WHERE head > :after AND (is_live OR findings IS NOT NULL) ORDER BY head LIMIT :limit
+    SELECT head FROM own.audits WHERE head > :after AND (is_live OR findings IS NOT NULL) AND own.owns_head(head)
+     ORDER BY head LIMIT :limit
 ) AS watched
  ORDER BY id LIMIT :limit;
 
@@ -66,9 +70,10 @@ SELECT found.head AS id FROM names CROSS JOIN unnest(ARRAY['pending', 'running',
  CROSS JOIN LATERAL (
     SELECT head FROM own.heads WHERE namespace = names.name AND status = wanted.status AND head > 0 AND -head < -:after::bigint
      ORDER BY -head DESC LIMIT :limit
- ) AS found
+ ) AS found WHERE own.owns(names.name)
 UNION
-(SELECT head FROM own.audits WHERE head > :after AND (is_live OR findings IS NOT NULL) ORDER BY head LIMIT :limit)
+(SELECT head FROM own.audits WHERE head > :after AND (is_live OR findings IS NOT NULL) AND own.owns_head(head)
+  ORDER BY head LIMIT :limit)
  ORDER BY id LIMIT :limit;
 
 -- name: numbers_in_live (sqlite)

@@ -15,7 +15,7 @@ SELECT * FROM own.budgets
  ORDER BY id LIMIT :limit;
 
 -- name: watched_budgets
-SELECT * FROM own.budgets AS b WHERE is_watched AND coalesce((
+SELECT * FROM own.budgets AS b WHERE is_watched AND own.owns(namespace) AND coalesce((
     SELECT true FROM own.budget_waits AS w WHERE w.namespace = b.namespace AND w.budget_id = b.id AND w.amount <= b.free
        AND w.park_seq = (SELECT park_seq FROM own.heads WHERE incarnation = w.incarnation) LIMIT 1
 ), (

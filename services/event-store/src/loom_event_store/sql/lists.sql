@@ -17,7 +17,7 @@ WITH RECURSIVE names (name) AS (
     UNION ALL
     SELECT (SELECT min(namespace) FROM own.heads WHERE namespace > names.name) FROM names WHERE names.name IS NOT NULL
 )
-SELECT name FROM names WHERE name IS NOT NULL ORDER BY name;
+SELECT name FROM names WHERE name IS NOT NULL AND own.owns(name) ORDER BY name;
 
 -- name: counts
 -- Up to :limit executions in each status, without replaced runs. With `=` Postgres would ignore the order, and

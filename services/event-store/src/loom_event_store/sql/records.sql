@@ -132,6 +132,7 @@ DELETE FROM large_values WHERE (namespace, digest) IN (
 
 -- name: unused_objects (postgres)
 SELECT namespace, digest FROM own.large_values WHERE unused_since < :before AND substr(bytes, 1, 11) = 'loom.object'
+   AND own.owns(namespace)
  ORDER BY unused_since, digest LIMIT :limit;
 
 -- name: unused_objects (sqlite)

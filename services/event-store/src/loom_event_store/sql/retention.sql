@@ -38,10 +38,10 @@ SELECT count(*) AS count, min(ended_at) FILTER (WHERE postponed_until IS NOT NUL
 ) AS found;
 
 -- name: has_more_to_purge (postgres)
-SELECT (SELECT 1 FROM own.heads WHERE status = 'deleted' AND status_at < :deleted_before
+SELECT (SELECT 1 FROM own.heads WHERE status = 'deleted' AND status_at < :deleted_before AND own.owns(namespace)
          ORDER BY status_at LIMIT 1 OFFSET :tombstones) IS NOT NULL
     OR (SELECT 1 FROM own.large_values WHERE unused_since < :unused_before AND substr(bytes, 1, 11) <> 'loom.object'
-         ORDER BY unused_since LIMIT 1 OFFSET :values) IS NOT NULL;
+           AND own.owns(namespace) ORDER BY unused_since LIMIT 1 OFFSET :values) IS NOT NULL;
 
 -- name: has_more_to_purge (sqlite)
 SELECT (SELECT 1 FROM heads WHERE status = 'deleted' AND status_at < :deleted_before

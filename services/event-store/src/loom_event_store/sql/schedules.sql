@@ -16,7 +16,7 @@ SELECT namespace, name, incarnation, revision, cron, zone, every_ms, spread_ms, 
        changed_by, paused, note, fault, next_at, look_at, decided_at, last_firing, last_id, last_is_backfill,
        held_since, skips, catching_up_until, backfill_at, backfill_since, backfill_until, backfill_at_once,
        declared_since, declared_until, start_within_ms, next_offset_s, yielded_id
-  FROM own.schedules WHERE look_at <= :until ORDER BY look_at LIMIT :limit;
+  FROM own.schedules WHERE look_at <= :until AND own.owns(namespace) ORDER BY look_at LIMIT :limit;
 
 -- name: troubled_schedules
 SELECT namespace, name, incarnation, revision, cron, zone, every_ms, spread_ms, overlap, catch_up, start, created_at,

@@ -20,3 +20,11 @@ INSERT INTO own.placements (namespace, shard) SELECT * FROM unnest(:namespaces::
 
 -- name: plan_fence (postgres)
 SELECT own.plan_fence();
+
+-- name: placed_tables (postgres)
+-- heads come last, because lists expect the head of every other row
+SELECT *, pg_relation_size(name::regclass) / current_setting('block_size')::bigint AS pages
+  FROM own.list_placed_tables() ORDER BY name = 'own.heads', name DESC;
+
+-- name: pass_fence (postgres)
+SET LOCAL loom.passes_fence = on;

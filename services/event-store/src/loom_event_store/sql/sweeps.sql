@@ -3,6 +3,7 @@
 -- name: due_overdue (postgres)
 SELECT * FROM own.heads
  WHERE status = 'parked' AND park_seq IS NOT NULL AND wake_at IS NOT NULL AND wake_at <= :before AND head > :after
+   AND own.owns(namespace)
  ORDER BY head LIMIT :limit;
 
 -- name: due_overdue (sqlite)
@@ -14,6 +15,7 @@ SELECT * FROM heads INDEXED BY heads_overdue
 -- children that have ended, except those of which a sweep already knows that their parent waits for more
 SELECT edge, parent_incarnation, child_key FROM own.edges
  WHERE status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored AND NOT judged AND edge > :after
+   AND own.owns(child_namespace)
  ORDER BY edge LIMIT :limit;
 
 -- name: unjudged (sqlite)
@@ -53,7 +55,7 @@ UPDATE edges SET judged = 1
 SELECT * FROM own.heads
  WHERE status IN ('pending', 'running', 'parked') AND cancel_deadline IS NOT NULL AND cancel_deadline <= :before
    AND (status = 'parked' OR unfenced OR lease_until > :before)
-   AND head > :after
+   AND head > :after AND own.owns(namespace)
  ORDER BY head LIMIT :limit;
 
 -- name: due_cancels (sqlite)
@@ -66,7 +68,7 @@ SELECT * FROM heads INDEXED BY heads_cancels
 -- name: due_deadlines (postgres)
 SELECT * FROM own.heads
  WHERE status IN ('pending', 'running', 'parked') AND deadline_at IS NOT NULL AND cancel_requested_at IS NULL
-   AND deadline_at <= :before AND head > :after
+   AND deadline_at <= :before AND head > :after AND own.owns(namespace)
  ORDER BY head LIMIT :limit;
 
 -- name: due_deadlines (sqlite)
@@ -80,6 +82,7 @@ SELECT * FROM heads INDEXED BY heads_deadlines
 SELECT * FROM own.heads
  WHERE head > :after AND status IN ('pending', 'running', 'parked')
    AND incarnation IN (SELECT child_incarnation FROM own.edges WHERE status = 'open' AND orphaned)
+   AND own.owns(namespace)
  ORDER BY head LIMIT :limit;
 
 -- name: due_closes (sqlite)

@@ -23,6 +23,7 @@ from loom_retention.erasure.rounds import Round
 from loom_retention.erasure.values import erase_values
 from loom_retention.removal import check_store
 from loom_retention.turns import Deposed, Proceed, check_leadership
+from loom_servicekit.database.tables import Elsewhere
 
 log = logging.getLogger(__name__)
 
@@ -62,8 +63,11 @@ class Eraser:
                 now = await read_clock(self._store)
                 is_due = not 0 < erasure.look_at - now <= erasure.pause_ms  # the clock may have gone back
                 waits_ms.append(0 if is_due else erasure.look_at - now)
-                if is_due:
-                    await self._run_round(erasure, now, proceed)
+                try:
+                    if is_due:
+                        await self._run_round(erasure, now, proceed)
+                except Elsewhere:  # another shard goes on with it, and the split's cleanup deletes this row
+                    waits_ms.pop()
         return min(waits_ms, default=None)
 
     async def _recover(self, journal: Journal) -> None:

@@ -12,6 +12,7 @@ from loom.kernel.model.raw_json import encode
 from loom.retention.erasures import Erasure
 from loom_retention.archive.batches import locate_object, put_verified
 from loom_retention.erasure.catalogue import ErasureCatalogue, parse_receipt
+from loom_servicekit.database.tables import Elsewhere
 
 log = logging.getLogger(__name__)
 
@@ -39,6 +40,8 @@ class Journal:
                 return installation, number
             try:
                 await self._catalogue.add(replace(parse_receipt(data), is_repeat=True), number)
+            except Elsewhere:  # a split has moved the request with its namespace
+                continue
             except ValidationError:  # after a crash during its write, the next number has the request
                 log.warning("%s/%s is damaged, so it repeats no erasure", self._bucket.location, file)
 

@@ -27,12 +27,14 @@ def declare_owner_url(parser: ArgumentParser) -> None:
     declare_database(parser, "LOOM_DB_OWNER_URL", "URL of the database's owner", required=True)
 
 
-def declare_database(parser: ArgumentParser, variable: str, help: str, *, required: bool) -> None:
-    """Add --database. The default is in `variable`, or in the file that `<variable>_FILE` names."""
+def declare_database(
+    parser: ArgumentParser, variable: str, help: str, *, required: bool, flag: str = "--database"
+) -> None:
+    """Add a flag for a database. The default is in `variable`, or in the file that `<variable>_FILE` names."""
     variables = Variables(os.environ)
     url = variables.read(variable)
     parser.add_argument(
-        "--database",
+        flag,
         metavar="URL",
         type=partial(_check_database, variables.faults),
         default=url if url or variables.faults else None,  # argparse only checks a default that is a text

@@ -405,6 +405,7 @@ async def _apply(connection: Connection, schema: Schema, migration: Migration, s
     async with connection.transaction():
         await connection.execute(f"CREATE SCHEMA IF NOT EXISTS {schema.name}")
         await connection.execute("SELECT set_config('search_path', $1, true)", schema.name)
+        await connection.execute("SET LOCAL loom.passes_fence = on")  # a shard may still have rows of another
         await connection.execute(script)
         if migration.adds_columns and (touches := await connection.fetchval(SQL["touches"].text, schema.name)):
             await connection.execute(touches)

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 import asyncpg
 
 from loom import metrics
-from loom.errors import Busy, LoomError, StoreUnavailable
+from loom.errors import Busy, Forbidden, LoomError, StoreUnavailable
 from loom.stores.connections import READ_ONLY, NoResponse, abort, is_lost, run_on
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database.connecting import FAULTS, NO_RESPONSE, connect
@@ -183,6 +183,20 @@ def _warn_of_settings(others: str) -> None:
         "run `loom migrate --application ROLE` for a role that only Loom uses, also after you copy a database",
         others,
     )
+
+
+@asynccontextmanager
+async def open_session(url: str) -> AsyncIterator[asyncpg.Connection[asyncpg.Record]]:
+    """Yield a connection without time limits, for a command. Translates the errors of the block as a pool does."""
+    connection = await connect(url, statement_cache_size=0)
+    try:
+        yield connection
+    except asyncpg.InsufficientPrivilegeError as error:
+        raise Forbidden(f"this role lacks a right ({error.message}): use the URL of the database's owner") from error
+    except FAULTS as error:
+        raise _translate(error, began=True) from error
+    finally:
+        connection.terminate()
 
 
 class DatabaseHeld(Exception):

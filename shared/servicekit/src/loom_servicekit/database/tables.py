@@ -4,6 +4,8 @@ A parameter is written `:name` for every driver. A table of the service is writt
 becomes the service's schema, because a search path set on a session is lost behind a pooler; for SQLite it is left out.
 So one text serves both databases, unless they really differ. Then each has its own, below `-- name: events (postgres)`
 and `-- name: events (sqlite)`. A statement may also exist for only one of them.
+
+Only Postgres has shards, so for SQLite the conditions `own.owns(namespace)` and `own.owns_head(head)` become true.
 """
 
 from __future__ import annotations
@@ -44,6 +46,7 @@ Request: TypeAlias = tuple[str, Mapping[str, Any]]
 _NAME = re.compile(r"^-- name: (\w+)(?: \((\w+)\))?$", re.MULTILINE)
 _COMMENT = re.compile(r"^\s*--.*\n?| +--.*", re.MULTILINE)
 _PARAMETER = re.compile(r"(?<![:\w]):([a-z]\w*)")
+_OWNS = re.compile(r"\bown\.owns(?:_head)?\([\w.]+\)")
 _OWN = re.compile(r"\bown\.")
 
 
@@ -80,7 +83,7 @@ def read_statements(package: str, schema: str | None) -> dict[str, Statement]:
     dialect, sign, own = ("sqlite", "?", "") if schema is None else ("postgres", "$", f"{schema}.")
     found: dict[str, Statement] = {}
     for script in read_scripts(package, "sql").values():
-        _, *parts = _NAME.split(script)
+        _, *parts = _NAME.split(script if schema else _OWNS.sub("true", script))
         for name, only_for, text in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
             assert only_for in (None, "postgres", "sqlite"), f"{name} of {package} has the unknown dialect {only_for}"
             if only_for in (None, dialect):

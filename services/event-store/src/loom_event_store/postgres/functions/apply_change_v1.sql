@@ -152,7 +152,7 @@ BEGIN
         WHEN 'forget_values' THEN -- a limited number at a time
             DELETE FROM large_values WHERE (namespace, digest) IN (
                 SELECT namespace, digest FROM large_values WHERE unused_since < (new_row->>'before')::bigint
-                   AND substr(bytes, 1, 11) <> 'loom.object'
+                   AND substr(bytes, 1, 11) <> 'loom.object' AND owns(namespace)
                  ORDER BY unused_since LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
             );
         WHEN 'remove_pointer' THEN
@@ -223,6 +223,7 @@ BEGIN
             WITH forgotten AS (
                 DELETE FROM heads WHERE head IN (
                     SELECT head FROM heads WHERE status = 'deleted' AND status_at < (new_row->>'before')::bigint
+                       AND owns(namespace)
                      ORDER BY status_at LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
                 ) RETURNING head
             ), unaudited AS (DELETE FROM audits WHERE head IN (SELECT head FROM forgotten))

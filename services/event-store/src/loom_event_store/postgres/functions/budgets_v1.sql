@@ -30,16 +30,17 @@ BEGIN
     DELETE FROM reservations WHERE ctid = ANY (ARRAY(
         SELECT ctid FROM reservations AS r
          WHERE token IS DISTINCT FROM (SELECT token FROM heads WHERE incarnation = r.incarnation AND status = 'running')
-         LIMIT p_limit FOR UPDATE SKIP LOCKED
+           AND owns(namespace) LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
     DELETE FROM budget_waits WHERE ctid = ANY (ARRAY( -- by ctid, which misses a row that a new park has just replaced
         SELECT ctid FROM budget_waits AS w
          WHERE park_seq IS DISTINCT FROM (SELECT park_seq FROM heads WHERE incarnation = w.incarnation)
-         LIMIT p_limit FOR UPDATE SKIP LOCKED
+           AND owns(namespace) LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
     WITH due AS MATERIALIZED (
         SELECT ctid AS place, (SELECT true FROM heads AS h WHERE h.root = b.root AND h.budgets IS NOT NULL LIMIT 1) AS stays
-          FROM budgets AS b WHERE check_at < p_before ORDER BY check_at LIMIT p_limit FOR UPDATE SKIP LOCKED
+          FROM budgets AS b WHERE check_at < p_before AND owns(namespace)
+         ORDER BY check_at LIMIT p_limit FOR UPDATE SKIP LOCKED
     ), kept AS (
         UPDATE budgets SET check_at = p_check_at WHERE ctid = ANY (ARRAY(SELECT place FROM due WHERE stays))
     )

@@ -34,7 +34,7 @@ CREATE OR REPLACE FUNCTION event_store.forget_rates(p_before bigint, p_limit int
 LANGUAGE plpgsql VOLATILE SET enable_seqscan = off AS $$
 BEGIN
     DELETE FROM event_store.rates WHERE ctid = ANY (ARRAY(
-        SELECT ctid FROM event_store.rates WHERE expires_at < p_before
+        SELECT ctid FROM event_store.rates WHERE expires_at < p_before AND event_store.owns(namespace)
          ORDER BY expires_at LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
 END

@@ -29,7 +29,7 @@ CREATE OR REPLACE FUNCTION event_store.forget_seen_keys(p_before bigint, p_limit
 LANGUAGE plpgsql VOLATILE SET enable_seqscan = off AS $$
 BEGIN
     DELETE FROM event_store.seen_keys WHERE ctid = ANY (ARRAY(
-        SELECT ctid FROM event_store.seen_keys WHERE seen_at < p_before
+        SELECT ctid FROM event_store.seen_keys WHERE seen_at < p_before AND event_store.owns(namespace)
          ORDER BY seen_at LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
 END

@@ -1,10 +1,16 @@
 -- The fence of a shard: its database refuses writes to a namespace that lives elsewhere. The first split installs it.
 
--- Return whether this database owns the namespace.
-CREATE OR REPLACE FUNCTION event_store.owns(p_namespace text) RETURNS boolean
+-- Return whether this database owns the namespace, or that of the head. Until a split's cleanup it has rows of other
+-- shards, which sweeps, purges and audits must skip. Without a fence, the planner removes these conditions.
+CREATE OR REPLACE FUNCTION event_store.owns(text) RETURNS boolean LANGUAGE sql STABLE AS 'SELECT true';
+
+CREATE OR REPLACE FUNCTION event_store.owns_head(bigint) RETURNS boolean LANGUAGE sql STABLE AS 'SELECT true';
+
+-- Return whether the map has the namespace on this shard. Every shard owns its rows without a namespace.
+CREATE OR REPLACE FUNCTION event_store.is_placed_here(p_namespace text) RETURNS boolean
 LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
-    RETURN (
+    RETURN p_namespace IS NULL OR (
         SELECT is_own FROM event_store.shards WHERE name = coalesce(
             (SELECT shard FROM event_store.placements WHERE namespace = p_namespace COLLATE "C"),
             (SELECT shard FROM event_store.placements WHERE namespace = '*'),
@@ -14,21 +20,35 @@ BEGIN
 END
 $$;
 
+-- Return the namespace of a key such as `shop` or `shop/invoice`. Null for `/`, which is retention's default policy.
+CREATE OR REPLACE FUNCTION event_store.namespace_of(key text) RETURNS text
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT nullif(split_part(key, '/', 1), '')
+$$;
+
+CREATE OR REPLACE FUNCTION event_store.namespace_of(key bigint) RETURNS text
+LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+BEGIN
+    RETURN (SELECT namespace FROM event_store.heads WHERE head = key);
+END
+$$;
+
 -- List the tables whose rows belong to a namespace, each with the column that leads to it. A new table with one of
 -- these columns is guarded, and cleaned after a split, without a change here.
 CREATE OR REPLACE FUNCTION event_store.list_placed_tables() RETURNS TABLE (name text, key text, is_guarded boolean)
 LANGUAGE sql STABLE AS $$
     SELECT DISTINCT ON (1) nspname || '.' || relname, attname::text, relname NOT IN (
-               'events', 'grants', 'firings', 'erasure_notes',         -- only count together with a guarded row
-               'outbox', 'timers', 'lanes', 'lane_changes',            -- derived from guarded rows
+               'events', 'grants', 'firings', 'erasure_notes',                   -- only count together with a guarded row
+               'outbox', 'timers', 'lanes', 'lane_changes',                      -- derived from guarded rows
                'audits', 'troubles', 'tallies', 'refusals', 'polls', 'versions', -- observations
-               'new_batches', 'searched_batches'
+               'new_batches', 'searched_batches'                                 -- only count with their entries
            )
       FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_attribute ON attrelid = pg_class.oid
-      JOIN unnest('{namespace,child_namespace,head,place,batch,schedule,erasure}'::name[])
+      JOIN unnest('{namespace,child_namespace,head,place,batch,schedule,erasure,key}'::name[])
            WITH ORDINALITY AS keys (attname, rank) USING (attname)
      WHERE nspname IN ('event_store', 'timers', 'retention') AND relkind = 'r'
-       AND relname NOT IN ('placements', 'audit_cursors', 'policies')
+       AND relname NOT IN ('placements', 'audit_cursors')
+       AND (relname = 'outbox') = (attname = 'key') -- the hint of a schedule has no head
      ORDER BY 1, rank
 $$;
 
@@ -40,18 +60,18 @@ DECLARE
     written record := coalesce(NEW, OLD);
     its_namespace text;
 BEGIN
+    IF current_setting('loom.passes_fence', true) = 'on' AND pg_has_role(session_user, current_user, 'MEMBER') THEN
+        RETURN written; -- the owner cleans up after a split, or migrates
+    END IF;
     CASE TG_ARGV[0]
-    WHEN 'namespace' THEN its_namespace := written.namespace;
+    WHEN 'namespace' THEN its_namespace := namespace_of(written.namespace);
     WHEN 'child_namespace' THEN its_namespace := written.child_namespace;
-    WHEN 'head' THEN its_namespace := (SELECT namespace FROM heads WHERE head = written.head);
+    WHEN 'head' THEN its_namespace := namespace_of(written.head);
     END CASE;
     PERFORM check_isolation();
     LOCK TABLE placements IN ROW SHARE MODE;
-    IF its_namespace IS NULL OR owns(its_namespace) THEN
+    IF is_placed_here(its_namespace) THEN
         RETURN written;
-    END IF;
-    IF current_setting('loom.passes_fence', true) = 'on' AND pg_has_role(session_user, current_user, 'MEMBER') THEN
-        RETURN written; -- the owner cleans up after a split, or migrates
     END IF;
     RAISE EXCEPTION 'this database doesn''t own %', its_namespace USING ERRCODE = 'LM002';
 END
@@ -66,4 +86,23 @@ LANGUAGE sql STABLE AS $$
            )
       FROM event_store.list_placed_tables()
      WHERE is_guarded AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = name::regclass AND tgname = 'guard_placement')
+    UNION ALL
+    SELECT format(
+               'CREATE OR REPLACE FUNCTION event_store.%s RETURNS boolean LANGUAGE sql STABLE AS %L',
+               signature, 'SELECT event_store.is_placed_here(event_store.namespace_of($1))'
+           )
+      FROM unnest('{owns(text),owns_head(bigint)}'::text[]) AS signature
+$$;
+
+-- A migration keeps the fence, and extends it to new tables.
+DO $$
+DECLARE
+    statement text;
+BEGIN
+    IF EXISTS (SELECT FROM pg_trigger WHERE tgfoid = 'event_store.guard_placement'::regproc) THEN
+        FOR statement IN SELECT * FROM event_store.plan_fence() LOOP
+            EXECUTE statement;
+        END LOOP;
+    END IF;
+END
 $$;

@@ -6,10 +6,11 @@ import os
 import re
 from argparse import ArgumentParser, Namespace
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from loom.clock import SystemClock
-from loom.errors import StoreUnavailable
+from loom.errors import LoomError, StoreUnavailable
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom_cli.exits import CHECK_URL, Exit, is_server_absent
@@ -74,8 +75,12 @@ async def _check_dependencies(settings: DoctorSettings) -> list[Finding]:
     from loom_cli.commands.doctor.checks.database import check_database
     from loom_cli.commands.doctor.checks.exporter import check_exporter
     from loom_cli.commands.doctor.checks.retention import check_retention
+    from loom_cli.commands.doctor.checks.shards import check_shards
 
     findings = [*await check_database(settings), *await check_retention(settings), *await check_brokers(settings.kafka)]
+    if settings.db_url is not None:
+        with suppress(LoomError):  # the check of the database reports why
+            findings += await check_shards(settings.db_url)
     return [*findings, *await check_access(os.environ), await check_exporter(os.environ)]
 
 
@@ -94,7 +99,7 @@ is `ok`, `warning`, `wrong` or `not checked`.
   and whether the audit has open findings.
 - With --db-url: the URL, the server's version, `fsync` and `full_page_writes`, retention policies, the migrations, the
   keys of the tables, the oldest open snapshot, the connection pooler, and the rights, isolation level and other
-  settings of the services' role.
+  settings of the services' role. Also whether another shard claims one of this database's namespaces.
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
 - With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether they can be read and have usable keys.

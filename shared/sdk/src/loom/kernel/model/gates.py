@@ -32,8 +32,25 @@ FLOW_CONTROL = "flow-control"
 SCHEDULES = "schedules"
 """Schedules can be set. An older timers service would never fire them."""
 
+SHARDS = "shards"
+"""A database can be split. An older event store would answer reads from the rows that a split leaves behind."""
+
 FEATURES: tuple[str, ...] = tuple(
-    sorted((REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5, REPLAY_6, REPLAY_7, POLICIES, FLOW_CONTROL, SCHEDULES))
+    sorted(
+        (
+            REDRIVES,
+            REPLAY_2,
+            REPLAY_3,
+            REPLAY_4,
+            REPLAY_5,
+            REPLAY_6,
+            REPLAY_7,
+            POLICIES,
+            FLOW_CONTROL,
+            SCHEDULES,
+            SHARDS,
+        )
+    )
 )
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 

@@ -1,0 +1,49 @@
+"""The check that no other shard claims a namespace of this database, as one does after a restore to before a split."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from loom.client.event_store import HttpEventStore
+from loom.errors import LoomError, StoreUnavailable
+from loom.ids import Namespace
+from loom.kernel import calls as c
+from loom_cli.commands.doctor.checks.findings import Finding, ok, warn, wrong
+from loom_event_store.placements import OTHERS, Placements
+from loom_event_store.postgres.shard_databases import open_database
+from loom_servicekit.database.tables import is_elsewhere
+
+
+async def check_shards(database_url: str, more_urls: Sequence[str] = ()) -> list[Finding]:
+    """Ask the event stores in the database's map, and those at `more_urls`. A single database has no findings."""
+    async with open_database(database_url, locks=False) as database:
+        placements, unfinished = database.placements, database.unfinished
+    urls = dict.fromkeys((*placements.urls.values(), *more_urls))
+    findings = [await _compare(placements, url) for url in urls if url != placements.urls.get(placements.own)]
+    for split in unfinished:
+        findings.append(warn("shards", f"the split to {split.shard} isn't finished", "repeat its command"))
+    return findings
+
+
+async def _compare(placements: Placements, url: str) -> Finding:
+    try:
+        async with HttpEventStore(url, own_shard=True) as other:
+            known = {*(await other.ask(c.ListNamespaces())).items, *placements.shards} - {OTHERS}
+            twice = [name for name in sorted(known) if placements.is_here(name) and await _is_served(other, name)]
+    except LoomError as error:
+        fix = "check that it runs, and that LOOM_API_KEY has `read` in all namespaces; or compare with loom shard list"
+        return warn("shards", f"can't ask the shard at {url} which namespaces it claims: {error.detail}", fix)
+    if twice:
+        found = f"{placements.own} and the shard at {url} both claim {', '.join(twice)}"
+        return wrong("shards", found, "give each to the shard with its latest writes: loom shard place --settle")
+    return ok("shards", f"the shard at {url} claims no namespace of {placements.own}")
+
+
+async def _is_served(store: HttpEventStore, namespace: str) -> bool:
+    try:
+        await store.ask(c.ListExecutions(namespace=Namespace(namespace), limit=1))
+    except StoreUnavailable as error:
+        if is_elsewhere(error):
+            return False
+        raise
+    return True

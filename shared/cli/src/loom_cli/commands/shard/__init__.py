@@ -1,0 +1,1 @@
+"""`loom shard` spreads namespaces over several Postgres servers."""

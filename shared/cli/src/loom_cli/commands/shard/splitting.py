@@ -1,0 +1,115 @@
+"""`loom shard split`: its plan, its progress, and its new attempts while a server is down."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from argparse import Namespace
+from collections.abc import Sequence
+from urllib.parse import urlsplit
+
+from loom.errors import Invalid, StoreUnavailable
+from loom_cli.frame.output import Output, TableBlock, TextBlock
+from loom_event_store.postgres.shard_databases import ShardDatabase, open_database, open_shards
+from loom_event_store.postgres.splits import Plan, Splitter, abort_split, locate_source
+from loom_servicekit.database.connecting import connect
+
+RETRY_S = 0.5
+CONNECT_S = 3.0
+
+EFFECTS = """
+These namespaces move from {source} to {shard}, at {url}.
+- Their calls wait until the standby is promoted. {promoter}
+- Their running steps may run again, as after a failover.
+- A message over REST is refused if it names a sender whose namespace is on another shard.
+- Afterwards, each database deletes the rows that the other keeps."""
+
+
+class SplitCommand:
+    """One run of the command."""
+
+    def __init__(self, args: Namespace, databases: Sequence[str], output: Output) -> None:
+        self._args = args
+        self._databases = databases
+        self._output = output
+        self._plan = Plan(
+            namespaces=frozenset(args.namespaces), shard=args.to, url=args.shard_url, main_url=args.main_url
+        )
+        self._wait_s = args.wait / 1000
+        self._has_begun = False
+
+    async def split(self) -> None:
+        """Once the split has begun, wait for a server that is lost. Some providers restart a standby to promote it."""
+        deadline = None
+        while True:
+            try:
+                return await self._attempt()
+            except StoreUnavailable as error:
+                if not self._has_begun or (deadline and time.monotonic() > deadline):
+                    raise
+                if deadline is None:
+                    deadline = time.monotonic() + self._wait_s
+                    self._output.warn(f"{error}; trying again")
+            await asyncio.sleep(RETRY_S)
+
+    async def _attempt(self) -> None:
+        plan, output = self._plan, self._output
+        async with open_shards(self._databases, new=plan.shard) as shards, open_database(self._args.standby) as copy:
+            splitter = Splitter(plan, shards, copy, report=output.note, wait_s=self._wait_s)
+            if not self._args.yes:
+                await self._show_plan(splitter, copy)
+                return output.note("this was only the plan: add --yes to split")
+            if plan.shard not in splitter.source.splits and not output.json:
+                await self._show_plan(splitter, copy)
+            self._has_begun = True
+            await splitter.run()
+        show_owner(output, plan.shard, self._args.namespaces)
+
+    async def _show_plan(self, splitter: Splitter, copy: ShardDatabase) -> None:
+        plan, source, counts = self._plan, splitter.source, await splitter.count_executions()
+        promoter = "This command promotes it." if copy.server.may_promote else "Promote it when this command asks you."
+        facts = {"source": source.name, "shard": plan.shard, "url": plan.url}
+        rows = tuple((name, f"{each['executions']:,}", f"{each['open']:,}") for name, each in counts.items())
+        self._output.result(
+            {**facts, "namespaces": counts, "promotes": copy.server.may_promote},
+            TableBlock(("namespace", "executions", "open"), rows),
+            TextBlock(EFFECTS.format(**facts, promoter=promoter)),
+        )
+        if not await _is_listening(plan.url):
+            self._output.warn(f"{plan.url} can't be reached from here: check that the services of {plan.shard} run")
+        if source.server.hides_standbys:
+            self._output.warn("this role can only wait for other standbys if they have a slot: grant it pg_monitor")
+
+    async def abort(self) -> None:
+        """Take the namespaces back. Raises Invalid while the standby exists, unless it never got them."""
+        async with open_shards(self._databases, new=self._plan.shard) as shards:
+            source = locate_source(self._plan, shards)
+            if source and source.splits[self._plan.shard].stage != "planned" and await _exists(self._args.standby):
+                raise Invalid("the standby still responds: finish the split, or destroy the standby first")
+            owner = await abort_split(self._plan, shards, accepts_loss=self._args.accept_loss)
+        show_owner(self._output, owner, self._args.namespaces)
+
+
+def show_owner(output: Output, shard: str, namespaces: Sequence[str]) -> None:
+    """Print the result of a move."""
+    output.value({"shard": shard, "namespaces": namespaces}, f"the shard {shard} has {' '.join(namespaces)}")
+
+
+async def _exists(database_url: str) -> bool:
+    """Return whether a server responds, if only to reject the password."""
+    try:
+        (await connect(database_url)).terminate()
+    except StoreUnavailable as error:
+        return "can't be reached" not in error.detail
+    return True
+
+
+async def _is_listening(url: str) -> bool:
+    parts = urlsplit(url)
+    port = parts.port or (443 if parts.scheme == "https" else 80)
+    try:
+        _, writer = await asyncio.wait_for(asyncio.open_connection(parts.hostname, port), CONNECT_S)
+    except OSError:
+        return False
+    writer.close()
+    return True
