@@ -69,7 +69,7 @@ pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
 # The targets of `make test-long`, beside short forms of `schedules` and `bench`.
 LONG := test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions chart agents laws conformance \
-        access boot-storm failover frozen limits budgets asks again killpoints receipts neighbours upgrade fuzz soak storm
+        access boot-storm failover frozen limits budgets asks again killpoints receipts neighbours shards upgrade fuzz soak storm
 
 # How long `make laws` runs the simulation.
 MINUTES       ?= 15
@@ -80,10 +80,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits budgets asks again killpoints receipts neighbours invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits budgets asks again killpoints receipts neighbours shards invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-again bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm budgets conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules soak storm test test-dumps test-slow test-system test-versions up upgrade \
+again bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm budgets conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules shards soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -289,6 +289,10 @@ bench-peers: $(STAMP) ## Compare Loom with other durable-execution systems; ARGS
 bench-replicas: $(STAMP) ## Measure Loom with 1, 2 and 4 event stores, and write the size of a cluster to docs/sizing.md
 	$(KAFKA)
 	@$(BIN)/python -m tools.bench.replicas $(ARGS)
+
+shards: $(STAMP) ## Split a shard under load, with kills after each step; ARGS="calm services" selects rounds
+	$(KAFKA)
+	@$(BIN)/python -u -m tools.drills.shards $(ARGS)
 
 limits: $(STAMP) ## Check limits, weights and a rate while workers are killed and frozen; ARGS=0.2 is shorter
 	$(KAFKA)

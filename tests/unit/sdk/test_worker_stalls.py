@@ -1,0 +1,65 @@
+"""The delay of an execution when responses are lost, as they may be between two shards or on an overloaded machine."""
+
+import asyncio
+
+import pytest
+
+import loom
+from loom.errors import StoreUnavailable
+from loom.kernel import calls as c
+from loom.stores.memory import MemoryEventStore
+from loom.testing import run_virtually
+
+OUTAGE_S = 11
+
+
+class LoopClock:
+    def now(self):
+        return round(asyncio.get_running_loop().time() * 1000)
+
+
+class Lossy(MemoryEventStore):
+    """Loses the responses to one kind of call at first, after they have taken effect."""
+
+    def __init__(self, lost):
+        super().__init__(LoopClock())
+        self._lost = lost
+        self._until = asyncio.get_running_loop().time() + OUTAGE_S
+
+    async def ask(self, call):
+        response = await super().ask(call)
+        if type(call) is self._lost and asyncio.get_running_loop().time() < self._until:
+            raise StoreUnavailable
+        return response
+
+
+@loom.step
+async def toil():
+    """Outlast the first lease, but only once."""
+    await asyncio.sleep(OUTAGE_S if loom.this_step().fence & 0xFFFF_FFFF == 1 else 0)
+
+
+@loom.workflow
+async def job(ctx):
+    """Run the step."""
+    await toil()
+
+
+@pytest.mark.parametrize(("lost", "least_s", "most_s"), [(None, 10, 13), (c.ClaimRunnable, 11, 20), (c.Renew, 60, 75)])
+def test_only_an_unheard_renewal_costs_a_whole_lease(lost, least_s, most_s):
+    """A claim's first lease is short, so neither a lost claim costs a minute, nor (None) one whose caller hung up."""
+
+    async def scenario():
+        store, clock = Lossy(lost), asyncio.get_running_loop()
+        began_at, worker = clock.time(), loom.Worker(store, [job])
+        execution = await loom.Client(store).start(job)
+        if lost is None:
+            assert (await store.ask(worker._make_claim_call("default", 1, 0))).items
+        running = asyncio.create_task(worker.run())
+        await execution.result()
+        took_s = clock.time() - began_at
+        worker.stop()
+        await running
+        return took_s
+
+    assert least_s <= run_virtually(scenario) <= most_s
