@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
 from functools import partial
-from typing import Literal, cast
+from typing import Literal, TypeVar, cast
 
 from loom.errors import Invalid
 from loom_event_store.placements import Placements
 from loom_event_store.postgres.placements import read_placements, write_placements
 from loom_event_store.postgres.statements import Statements
+from loom_event_store.storage.rows import Row
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database import migrations
 from loom_servicekit.database.postgres import Connection, open_session
@@ -46,6 +47,13 @@ class Server:
     hides_standbys: bool
 
 
+T = TypeVar("T", Server, Split)
+
+
+def _fill(kind: type[T], row: Row) -> T:
+    return kind(**{field.name: row[field.name] for field in fields(kind)})
+
+
 class ShardDatabase:
     """A connection to a database, and what it held at the last `refresh`."""
 
@@ -66,9 +74,9 @@ class ShardDatabase:
 
     async def refresh(self) -> None:
         """Read the server first. If it is promoted by then, the rest has all that it will ever get from its primary."""
-        (self.server,) = await self.at.all("read_server", lambda row: Server(**dict(row)))
+        (self.server,) = await self.at.all("read_server", lambda row: _fill(Server, row))
         self.placements = await read_placements(self.at)
-        self.splits = {split.shard: split for split in await self.at.all("read_splits", lambda row: Split(**dict(row)))}
+        self.splits = {split.shard: split for split in await self.at.all("read_splits", lambda row: _fill(Split, row))}
 
     async def change_map(
         self, urls: Mapping[str, str], moved: Mapping[str, str], beside: Callable[[], Awaitable[None]] | None = None

@@ -78,7 +78,7 @@ class Splitter:
 
     async def count_executions(self) -> dict[str, dict[str, int]]:
         """Return the number of `executions` in each namespace, and of `open` ones."""
-        count = partial(self.source.at.all, "count_moving", dict)
+        count = partial(self.source.at.all, "count_moving", lambda row: {"executions": row[0], "open": row[1]})
         return {namespace: (await count(namespace=namespace))[0] for namespace in sorted(self._plan.namespaces)}
 
     async def run(self) -> None:

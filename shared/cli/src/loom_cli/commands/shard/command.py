@@ -76,7 +76,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
     from loom_event_store.placements import MAIN
     from loom_event_store.postgres.shard_databases import open_database
 
-    maps, splits = [], {}
+    maps, splits = [], dict[str, str]()
     for url in _read_databases(args):
         async with open_database(url, locks=False) as database:
             maps.append(database.placements)
