@@ -151,6 +151,8 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
         "payloads",
         "reads_v1",
         "request_permits_v1",
+        "seen_keys_v1",
+        "shards",
         "write_transcript_v1",
         "write_value_v1",
     ]
