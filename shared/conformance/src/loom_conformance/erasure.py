@@ -34,8 +34,8 @@ async def _list(harness: Harness, **members: Any) -> dict[str, c.Erasable]:
 
 async def _erase(harness: Harness, *executions: Execution, **members: Any) -> int:
     """Return how many of the executions were kept."""
-    given = {"namespace": harness.namespace, "requested_at": NEVER, "items": await read_logs(*executions)}
-    return len((await harness.store.ask(c.EraseExecutions(**given | members))).kept)
+    call = c.EraseExecutions(namespace=harness.namespace, requested_at=NEVER, items=await read_logs(*executions))
+    return len((await harness.store.ask(replace(call, **members))).kept)
 
 
 async def _erase_value(harness: Harness, digest: str, **members: Any) -> str | None:

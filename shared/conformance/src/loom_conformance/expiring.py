@@ -101,7 +101,7 @@ async def a_set_leaves_what_single_deletions_leave(harness: Harness) -> None:
     check_equal(await _delete(harness, await read_logs(kid, execution, execution)), c.Deletions())
 
     after = await execution.head()
-    emptied: dict[str, Any] = dict.fromkeys(("last_position", "archived_seq", "note", "subject"))
+    emptied: dict[str, Any] = dict.fromkeys(("last_position", "archived_seq", "note", "subject", "result_digest"))
     expected = replace(before, status=Status.DELETED, status_at=after.status_at, log_bytes=0, **emptied)
     check_equal(after, replace(expected, deletion="a rule"))
     check_equal((await execution.log(), await kid.log()), ((), ()))

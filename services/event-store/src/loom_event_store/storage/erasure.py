@@ -45,7 +45,11 @@ class SqlErasureView(SqlScheduleView):
         return self._all("reruns_of", rows.head_from, namespace=namespace, ids=self._list(ids))
 
     def value_states(self, namespace: Namespace, digests: tuple[str, ...]) -> tuple[ValueState, ...]:
-        return self._all("value_states", lambda row: ValueState(*row), namespace=namespace, digests=self._list(digests))
+        return self._all("value_states", _state_from, namespace=namespace, digests=self._list(digests))
+
+
+def _state_from(row: Row) -> ValueState:
+    return ValueState(row[0], bool(row[1]), bool(row[2]), bool(row[3]), row[4])
 
 
 def _receiver_from(row: Row) -> tuple[str, Head]:
