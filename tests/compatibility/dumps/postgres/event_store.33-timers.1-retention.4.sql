@@ -832,7 +832,7 @@ BEGIN
         WHEN 'forget_values' THEN -- a limited number at a time
             DELETE FROM large_values WHERE (namespace, digest) IN (
                 SELECT namespace, digest FROM large_values WHERE unused_since < (new_row->>'before')::bigint
-                   AND substr(bytes, 1, 11) <> 'loom.object'
+                   AND substr(bytes, 1, 11) <> 'loom.object' AND owns(namespace)
                  ORDER BY unused_since LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
             );
         WHEN 'remove_pointer' THEN
@@ -903,6 +903,7 @@ BEGIN
             WITH forgotten AS (
                 DELETE FROM heads WHERE head IN (
                     SELECT head FROM heads WHERE status = 'deleted' AND status_at < (new_row->>'before')::bigint
+                       AND owns(namespace)
                      ORDER BY status_at LIMIT coalesce((new_row->>'limit')::integer, 100) FOR UPDATE SKIP LOCKED
                 ) RETURNING head
             ), unaudited AS (DELETE FROM audits WHERE head IN (SELECT head FROM forgotten))
@@ -1651,16 +1652,17 @@ BEGIN
     DELETE FROM reservations WHERE ctid = ANY (ARRAY(
         SELECT ctid FROM reservations AS r
          WHERE token IS DISTINCT FROM (SELECT token FROM heads WHERE incarnation = r.incarnation AND status = 'running')
-         LIMIT p_limit FOR UPDATE SKIP LOCKED
+           AND owns(namespace) LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
     DELETE FROM budget_waits WHERE ctid = ANY (ARRAY( -- by ctid, which misses a row that a new park has just replaced
         SELECT ctid FROM budget_waits AS w
          WHERE park_seq IS DISTINCT FROM (SELECT park_seq FROM heads WHERE incarnation = w.incarnation)
-         LIMIT p_limit FOR UPDATE SKIP LOCKED
+           AND owns(namespace) LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
     WITH due AS MATERIALIZED (
         SELECT ctid AS place, (SELECT true FROM heads AS h WHERE h.root = b.root AND h.budgets IS NOT NULL LIMIT 1) AS stays
-          FROM budgets AS b WHERE check_at < p_before ORDER BY check_at LIMIT p_limit FOR UPDATE SKIP LOCKED
+          FROM budgets AS b WHERE check_at < p_before AND owns(namespace)
+         ORDER BY check_at LIMIT p_limit FOR UPDATE SKIP LOCKED
     ), kept AS (
         UPDATE budgets SET check_at = p_check_at WHERE ctid = ANY (ARRAY(SELECT place FROM due WHERE stays))
     )
@@ -1673,7 +1675,7 @@ CREATE FUNCTION event_store.forget_rates(p_before bigint, p_limit integer) RETUR
     AS $$
 BEGIN
     DELETE FROM event_store.rates WHERE ctid = ANY (ARRAY(
-        SELECT ctid FROM event_store.rates WHERE expires_at < p_before
+        SELECT ctid FROM event_store.rates WHERE expires_at < p_before AND event_store.owns(namespace)
          ORDER BY expires_at LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
 END
@@ -1684,7 +1686,7 @@ CREATE FUNCTION event_store.forget_seen_keys(p_before bigint, p_limit integer) R
     AS $$
 BEGIN
     DELETE FROM event_store.seen_keys WHERE ctid = ANY (ARRAY(
-        SELECT ctid FROM event_store.seen_keys WHERE seen_at < p_before
+        SELECT ctid FROM event_store.seen_keys WHERE seen_at < p_before AND event_store.owns(namespace)
          ORDER BY seen_at LIMIT p_limit FOR UPDATE SKIP LOCKED
     ));
 END
@@ -1720,18 +1722,18 @@ DECLARE
     written record := coalesce(NEW, OLD);
     its_namespace text;
 BEGIN
+    IF current_setting('loom.passes_fence', true) = 'on' AND pg_has_role(session_user, current_user, 'MEMBER') THEN
+        RETURN written; -- the owner cleans up after a split, or migrates
+    END IF;
     CASE TG_ARGV[0]
-    WHEN 'namespace' THEN its_namespace := written.namespace;
+    WHEN 'namespace' THEN its_namespace := namespace_of(written.namespace);
     WHEN 'child_namespace' THEN its_namespace := written.child_namespace;
-    WHEN 'head' THEN its_namespace := (SELECT namespace FROM heads WHERE head = written.head);
+    WHEN 'head' THEN its_namespace := namespace_of(written.head);
     END CASE;
     PERFORM check_isolation();
     LOCK TABLE placements IN ROW SHARE MODE;
-    IF its_namespace IS NULL OR owns(its_namespace) THEN
+    IF is_placed_here(its_namespace) THEN
         RETURN written;
-    END IF;
-    IF current_setting('loom.passes_fence', true) = 'on' AND pg_has_role(session_user, current_user, 'MEMBER') THEN
-        RETURN written; -- the owner cleans up after a split, or migrates
     END IF;
     RAISE EXCEPTION 'this database doesn''t own %', its_namespace USING ERRCODE = 'LM002';
 END
@@ -1915,6 +1917,20 @@ BEGIN
     RETURN completed >= needed OR completed + size - ended < needed;
 END
 $$;
+CREATE FUNCTION event_store.is_placed_here(p_namespace text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    RETURN p_namespace IS NULL OR (
+        SELECT is_own FROM event_store.shards WHERE name = coalesce(
+            (SELECT shard FROM event_store.placements WHERE namespace = p_namespace COLLATE "C"),
+            (SELECT shard FROM event_store.placements WHERE namespace = '*'),
+            'main'
+        )
+    ) IS NOT FALSE;
+END
+$$;
 CREATE FUNCTION event_store.known_epoch() RETURNS bigint
     LANGUAGE plpgsql
     AS $$
@@ -1970,16 +1986,17 @@ CREATE FUNCTION event_store.list_placed_tables() RETURNS TABLE(name text, key te
     LANGUAGE sql STABLE
     AS $$
     SELECT DISTINCT ON (1) nspname || '.' || relname, attname::text, relname NOT IN (
-               'events', 'grants', 'firings', 'erasure_notes',         -- only count together with a guarded row
-               'outbox', 'timers', 'lanes', 'lane_changes',            -- derived from guarded rows
+               'events', 'grants', 'firings', 'erasure_notes',                   -- only count together with a guarded row
+               'outbox', 'timers', 'lanes', 'lane_changes',                      -- derived from guarded rows
                'audits', 'troubles', 'tallies', 'refusals', 'polls', 'versions', -- observations
-               'new_batches', 'searched_batches'
+               'new_batches', 'searched_batches'                                 -- only count with their entries
            )
       FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace JOIN pg_attribute ON attrelid = pg_class.oid
-      JOIN unnest('{namespace,child_namespace,head,place,batch,schedule,erasure}'::name[])
+      JOIN unnest('{namespace,child_namespace,head,place,batch,schedule,erasure,key}'::name[])
            WITH ORDINALITY AS keys (attname, rank) USING (attname)
      WHERE nspname IN ('event_store', 'timers', 'retention') AND relkind = 'r'
-       AND relname NOT IN ('placements', 'audit_cursors', 'policies')
+       AND relname NOT IN ('placements', 'audit_cursors')
+       AND (relname = 'outbox') = (attname = 'key') -- the hint of a schedule has no head
      ORDER BY 1, rank
 $$;
 CREATE FUNCTION event_store.list_plain(p_namespace text, p_queue text, p_workflows text[], p_replay integer, p_quarantined boolean, now bigint, seen_at bigint, seen_head bigint, p_max integer) RETURNS TABLE(at bigint, head bigint, execution_id text, incarnation bigint, token bigint)
@@ -2081,6 +2098,20 @@ CREATE FUNCTION event_store.members_of(wait jsonb) RETURNS text[]
     SELECT CASE WHEN wait ? 'child' THEN ARRAY[wait->'child'->>'key']
                 WHEN wait ? 'group' THEN ARRAY(SELECT jsonb_array_elements_text(wait->'group'->'members')) END
 $$;
+CREATE FUNCTION event_store.namespace_of(key bigint) RETURNS text
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$
+BEGIN
+    RETURN (SELECT namespace FROM event_store.heads WHERE head = key);
+END
+$$;
+CREATE FUNCTION event_store.namespace_of(key text) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT nullif(split_part(key, '/', 1), '')
+$$;
 CREATE FUNCTION event_store.needs_lanes(p_namespace text, p_queue text, now bigint) RETURNS boolean
     LANGUAGE plpgsql
     AS $$
@@ -2169,20 +2200,12 @@ BEGIN
     );
 END
 $$;
-CREATE FUNCTION event_store.owns(p_namespace text) RETURNS boolean
-    LANGUAGE plpgsql STABLE
-    SET plan_cache_mode TO 'force_generic_plan'
-    AS $$
-BEGIN
-    RETURN (
-        SELECT is_own FROM event_store.shards WHERE name = coalesce(
-            (SELECT shard FROM event_store.placements WHERE namespace = p_namespace COLLATE "C"),
-            (SELECT shard FROM event_store.placements WHERE namespace = '*'),
-            'main'
-        )
-    ) IS NOT FALSE;
-END
-$$;
+CREATE FUNCTION event_store.owns(text) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$SELECT true$$;
+CREATE FUNCTION event_store.owns_head(bigint) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$SELECT true$$;
 CREATE FUNCTION event_store.park_v2(p_calls event_store.park_call_v2[]) RETURNS TABLE(item integer, park_seq bigint, token bigint)
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
@@ -2315,14 +2338,20 @@ CREATE FUNCTION event_store.pending_work(p_head bigint, p_incarnation bigint) RE
 $$;
 CREATE FUNCTION event_store.plan_fence() RETURNS SETOF text
     LANGUAGE sql STABLE
-    AS $$
+    AS $_$
     SELECT format(
                'CREATE TRIGGER guard_placement BEFORE INSERT OR UPDATE OR DELETE ON %s '
                'FOR EACH ROW EXECUTE FUNCTION event_store.guard_placement(%L)', name, key
            )
       FROM event_store.list_placed_tables()
      WHERE is_guarded AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = name::regclass AND tgname = 'guard_placement')
-$$;
+    UNION ALL
+    SELECT format(
+               'CREATE OR REPLACE FUNCTION event_store.%s RETURNS boolean LANGUAGE sql STABLE AS %L',
+               signature, 'SELECT event_store.is_placed_here(event_store.namespace_of($1))'
+           )
+      FROM unnest('{owns(text),owns_head(bigint)}'::text[]) AS signature
+$_$;
 CREATE FUNCTION event_store.raise_epoch(p_reason text) RETURNS bigint
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
@@ -3772,288 +3801,286 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-45fbbfcb41d7', 2465353819766503853, 2465353819766503853, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798443465168, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-2a320b3cba39', 7139621583847318580, 7139621583847318580, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798445825998, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 7016839986850166854, true, 1, 'a392b34776679829356d075b5d60802caea79e776832c86951935145467b3acd', '{"port_version":14,"fold":{"last_seq":1},"digest":"a392b34776679829356d075b5d60802caea79e776832c86951935145467b3acd","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 6593662735541038510, true, 1, '7e1ce8ba60116c8a4c5fe1c6f25849a1342f422a6ad7dcf545711f03133b3399', '{"port_version":14,"fold":{"last_seq":1},"digest":"7e1ce8ba60116c8a4c5fe1c6f25849a1342f422a6ad7dcf545711f03133b3399","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 6751185824180678695, true, 2, 'ca6ba8baebf8537bc7b383f6f0eed72434d6377a3a12c47380f83d2421732e83', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"ca6ba8baebf8537bc7b383f6f0eed72434d6377a3a12c47380f83d2421732e83","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798443465162,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 1632495381017379819, true, 1, 'ea398cb366c4a1bfd4cb7e94255a9df7687483b091226e1e911ff0fc398a9dde', '{"port_version":14,"fold":{"last_seq":1},"digest":"ea398cb366c4a1bfd4cb7e94255a9df7687483b091226e1e911ff0fc398a9dde","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 6491931374052309179, true, 1, '8dbcdfe408cf662cf1f09549bdffda4f265f04dd1b2b099f46da6f31a20486d8', '{"port_version":14,"fold":{"last_seq":1},"digest":"8dbcdfe408cf662cf1f09549bdffda4f265f04dd1b2b099f46da6f31a20486d8","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 7166614870612889241, true, 2, 'e73890a66ce66c813d62cd8c5f8dd414015a4dd39737f80e9222ff2a97ad562e', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"e73890a66ce66c813d62cd8c5f8dd414015a4dd39737f80e9222ff2a97ad562e","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798445825977,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', '2c8d494f761c5531b0c404908108f0b9', 2685547324412281311, false, 2, 5, 1798443468334);
+	('conformance', 'ef4164fd6e2d508dfa558d1fc8fd852f', 7996329993703412794, false, 2, 5, 1798445829091);
 INSERT INTO event_store.budgets VALUES
-	('conformance', '2c8d494f761c5531b0c404908108f0b9', 'budget-386a7cad7823', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'ef4164fd6e2d508dfa558d1fc8fd852f', 'budget-dbcf78e51368', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 1161838066990021147, 'open', 'conformance', 'dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg', 1800238602291008466, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 1161838066990021147, 'done', 'conformance', 'dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye', 8073656269993053051, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 8319144033692183738, 'kept', 'conformance', 'dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3', 54631637646856067, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 8595694426705727616, 'open', 'conformance', 'dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr', 3834300344468204138, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 8595694426705727616, 'done', 'conformance', 'dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j', 7184555852870331508, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 1807873420178018685, 'kept', 'conformance', 'dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o', 5706235882469280669, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-29ba18dae359', 'eb1e0961e1f6a2f6ee2e1aea6d3f5e41ec3c42a6e9fe0e64869dc959d1d1c734', NULL, 1798443410121, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d6f539ff3125', '366f978b9a543392f24fe24d18de77c1c5face4d30a1c65b42660eb1981dda24', NULL, 1798443412638, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a0368e3ba42f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-dc8914f82d80', '4191559f518e7f8cce3f31f95127b49893e6483392a5a0c3f2f6d21237938d20', NULL, 1798443415968, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-a0368e3ba42f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f14e15cb59b7', 'e242f5ac2f01e76e4341ad00c90b96beded5c43ce67771f963654821927b8d88', NULL, 1798443420126, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a58b99bc848a', '9c95a30b53a9e9ac784d52e4e238453059f5455f6de9c21620043646a073166f', NULL, 1798443424174, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-6407bbecb576', '29983db6c385116c3944746015ac6e36b97a1bb7c135404858848c318606e01a', NULL, 1798443427305, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-32a4987279d0","incarnation":"1161838066990021147","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443427338, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye","incarnation":"8073656269993053051"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-00e20d5b489b', '385fc7a358709ec2e3e39d70c9621521f11d0098f7236d2faee4cdf91854e364', NULL, 1798443427338, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-32a4987279d0","incarnation":"1161838066990021147","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443427359, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg","incarnation":"1800238602291008466"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-e81a9f324f11', '0daae90026994b802285e5ff49633b6fb30b983d0326ef940f62d028b8204032', NULL, 1798443427359, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-5ebbafadcca6', '39e86abfd8b562d4d7980ac4c19415176306c847c9a0b65319f43b02e90faac2', NULL, 1798443427532, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2bfe1fad62d1', '3700ad1a8f2fdb963bc604f1abb320ebd94797ba290b3037ce8e044e970ba731', NULL, 1798443427640, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7ac9f4d94e76', '12fbe8ffb0f5c67edda7bc03f02f74b6d7a151e49d1b124baf726e843080b29a', NULL, 1798443427877, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a3dd8ba28a5c', '03df7781ea07ec1b81182cef84e5c631578711932cd461340c44e8ea4315e841', NULL, 1798443431905, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-108367d9ba71","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798443432024, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798443432024, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c3c929fb45f5', '867d393915af4fe6d21f3798008f127d970eaaa35da45b32354f5dc9f5259a88', NULL, 1798443432149, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798447035336,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f04cd2ce0fb8', '9b94535bf359a5ae23a195f6fda83eae116b8949c9a9acf7e2bf9cbe9c1405d5', NULL, 1798443435336, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443435348, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798443435348, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6675f9e5bcda', '0532603490118d96d52acf976e8887ed939f3c8b2c02b77be7bcc84176d4b6c3', NULL, 1798443435451, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-2fe34e4e745a', '07a046371f86ee44460eaf03b2cc8b8da454abed9cd5b2c086ce3a31fd2e545c', NULL, 1798443438548, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2043a155d53c', 'acc3cd754d3d0e6d7cc4f02fae1a28b0909f3c2b0d84280b669d93d12b71d7f1', NULL, 1798443438637, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-fba64260c250', '88579fb73dc8d5713b86c6184142a893ca456acd541616bb9a9859b2c99f02e0', NULL, 1798443442092, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1942088c6287', '9424db29d7c66474b21e0143c7cba8a480aaebb88409ba4c4b53cfff42fa62b1', NULL, 1798443442225, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443445367, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-8b64289c9ff2', 'b10e5c77a2d6ed87bf69c5ba742c51c3ad615b2e43148b92b2e062f1316c30f4', NULL, 1798443445380, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-359c61e6a45b', '62a975e2d525a55aefdc502f434af1f0490e8eeab052f668b1e411fc8cf039d4', NULL, 1798443445516, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c55a475f8f9f', '8930f41259b8e3eea3acded5d65a3a0bc95eae63443365e6c6fe0ed3f8dcce23', NULL, 1798443448539, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798443451538, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443451562, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798443451562, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8128c2bc4348', '11d5ae5046b96f412e61ce2ce7c8738c1096b0bccd0960c8f190373572700666', NULL, 1798443451725, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c189076ba0e3","incarnation":"5580569285615081489","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443454647, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3","incarnation":"54631637646856067"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-0e443b526649', '67d9ea39aa3873346f3e278a9cbd3865133aca251d9c9fe5544690367bde9361', NULL, 1798443454647, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-c189076ba0e3","incarnation":"8319144033692183738"}}', NULL, 4294967297, true, NULL, NULL, 'key-51cd0b45432d', 'ea57b61d63b83ff4f16916acfa672f3bc5b0e827d9eb18649f61d2e004b84c96', NULL, 1798443454804, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798443454804, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f2cf08865cb6', 'c6b99668780677b98b9c1cdaded6667f02e2ba6b00fb083f3ec79219c3cc056f', NULL, 1798443454860, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-cbad1f16c8d5', 'c4409c317a4126a705db0d9a950ff489249a74c21f9282ebe49f66dc9b6cf427', NULL, 1798443458475, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-353ebb20e39a', 'bcc208116333f49aed0337999a90533fa483abb14bde3ed1f203afa0723755bb', NULL, 1798443462073, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798443465162,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ca0cb7524dfa', 'c6ccb2ea54c1c2d6b48b98ad035d0f4a16157a6935a07bb5ad36e15ef3de910a', NULL, 1798443465162, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-ad591ee2da7f', '48f54e1df8c840a895a45710a4bfae722209ab371ccc647ffe346ccdf134ecd4', NULL, 1798443465168, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-c31f0f4c69cc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4c839538d6e8', '7e86e2eeaa51383895a5531ef13572de901c82d9787063833d05e3b4bc7a0fdb', NULL, 1798443465523, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 2c8d494f761c5531b0c404908108f0b9 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a2bea78fbefa', '7802b2f3c762326002c6f1893ab7da87a96cfa7c55a47a5d32ecb1f8889032d3', NULL, 1798443468334, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798443468000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798443468388, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-344619ae4b09', '66116cd1e9d3bee20a10d9418230b1e2353d0152bd6400c87870da87fe11808a', NULL, 1798445783264, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e6fbd4720fd3', 'c7794b90aff8484af83649828e286d35ce33847f5cc3003357b56d944ee92654', NULL, 1798445785709, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6585ea512a6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c3e7a982bdfd', 'f7a3cffbc5cf08452b596bde2e5e13f256ad90a62e7d1a98228cda4fcc6de71e', NULL, 1798445787442, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6585ea512a6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-69cd1477c70b', '100f9266e751b3c6ba3654c27fbaff3a0996edc2d864d0b1401e4b9205416d15', NULL, 1798445789705, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-347853bf01b7', '2933dc5d99d3e13794afc691e8dbe3100a9b076a15c756a98fb1168e2a2a17ac', NULL, 1798445793118, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-871d126495cc', '23ccd42e858f596f7a6aedaecec8700f0e37f92005b67b867b7c30365bdd8c73', NULL, 1798445795413, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ae02f6e22386","incarnation":"8595694426705727616","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445795573, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j","incarnation":"7184555852870331508"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-baed37fc45d9', 'd59662ed485c5065e4f4cc3884689dd5f6b52050dc2f3f15a559954d21679bd2', NULL, 1798445795573, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ae02f6e22386","incarnation":"8595694426705727616","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445795729, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr","incarnation":"3834300344468204138"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a19ee668e3b6', '3a53b93b3562ca6e5e2fa97a8447a79cb472df15e3a27c0fba8d5e5008339534', NULL, 1798445795729, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-dc81a9b29f5e', '62d1dc21342468db49c447769d3d1c07ecd7edce4bf494aff7d518ec39ed9a55', NULL, 1798445796205, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5f794ce25967', 'b013e1511747a7b4dc89aa9b66fe7da2fd5b757fae356179559c68ffe0b1cbf1', NULL, 1798445796431, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-660ebd0b87a0', '80add63834665968d33da016843b9231c7e810cba2a299d680a4507f8e672d9c', NULL, 1798445796785, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-40de69ed3a8f', '7f79e3764b8bcc953e3957ae13afaefadd4a0cb199b62577e84cd8d0007c08a4', NULL, 1798445799262, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-057ba65151b5","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798445799355, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798445799355, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e1922fa60387', 'b09b2340b292806d3186cae941168dc0125d13a635419512dd80723463e2840b', NULL, 1798445799431, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798449402173,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f2a4094afc5e', '772e23e4d348d31320fe492221c0ad78d8dd894703f03d347397e238e2fe0298', NULL, 1798445802173, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798445802199, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798445802199, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-af7bb503c3c5', '362b9a9f01da326d43e8036854603752f9f07781658e22b22cb66f0c2d1895c8', NULL, 1798445802291, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-f42ae6054549', '8fd28493c116bf27d23315d308cd059f6c09b327b62d6d1910c23fa43a3032ef', NULL, 1798445804765, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3fe092935f5e', '36ac801430d64dc52464316f4b7b44047abfff817606e55991357a827ac45471', NULL, 1798445804931, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-ffda9c75510a', 'f53f6a3e80257ed8d5625ab10f5def2e09bb698ee28cc79efe9e353582f7759f', NULL, 1798445808035, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-218d8dac74a2', '0242f269dcc3fd234d8506067e0b2e19d1882152deafce305cd61a0f1fe00f28', NULL, 1798445808149, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798445810588, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-b231bfa58d9b', '65789ffac8cbd1af4f81246cfc74fd95819087538ca3b043a3416314b0eb0c55', NULL, 1798445810594, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3041fded077e', '56303392a31cc8feb5679504338cb49f3c43ab64412a7275c775f3bcf4496f4c', NULL, 1798445810662, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-0816d057c80d', '5f53eab1c9d1bf131e414999bdbc5a8875d4d0edd57cb1d9cae996f286487c5e', NULL, 1798445812920, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798445815803, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445815849, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798445815849, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8fe35f720b8f', '74f08c087def2f7a5af8526124d22734571b116e68a30296b348e861af7add1a', NULL, 1798445815955, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":{"namespace":"conformance","execution_id":"dump-927bcbbde403","incarnation":"6273452060035139940","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445817825, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o","incarnation":"5706235882469280669"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-eaf56627280f', 'e5bdd0e3598ef81946ebc679bf2d1b3ed49f4858f376b9e90fa13d5cbf8f9466', NULL, 1798445817825, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-927bcbbde403","incarnation":"1807873420178018685"}}', NULL, 4294967297, true, NULL, NULL, 'key-80bd3c3bcd0f', 'ecf665c80e43750c09fd124c1bddd6d88ba05b5d0207f1cf423be85d58cfb0c4', NULL, 1798445818023, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798445818023, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-477a611f1920', '77ddd229f2b65ee6a24f4ba4d5d68c40cfe28527f6c56d446cf0c6b42e6a2eb9', NULL, 1798445818168, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5d341398138c', 'bde102338f2c17d5158aead1459f3f01c3844bf51eefcbac7f9f4dc00cf0cb40', NULL, 1798445821112, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-68edd54c3c1a', '3182dbb6329296216d5f3ae2a473acc0733fad88aa3de450e8d20dfbf7565815', NULL, 1798445823466, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798445825977,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-b68d338e7aa3', '676b0380a0b905ca13585841a0dcaaee94cb7da150352f145bb054f5bd51976c', NULL, 1798445825977, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-7eb61b904518', '9edcb249c97c29001e465bc6a9fb5cdc5bf3b5b5cee9f4a7ee97cdb4eddbdff8', NULL, 1798445825998, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-084db913a9c9', 'e08d0ad6bd92bf437cb5806fce00a0174ae055306e35b303368414d9b598f417', NULL, 1798445826311, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget ef4164fd6e2d508dfa558d1fc8fd852f 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-8ac5ad42661b', '77d01ed09424072e44231144d6490c118532af3f9ef306f6f124d9e9a7b5a7bc', NULL, 1798445829091, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798445829000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445829350, NULL);
 INSERT INTO event_store.firings VALUES
-	(3275320005697885959, 1, 1798443468000, NULL, 1798443468388, 'run', 'started', 'nightly~run-91eca25e8b81', NULL);
+	(8581589697950734598, 1, 1798445829000, NULL, 1798445829350, 'run', 'started', 'nightly~run-1704ad0dc9a9', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-23ed3493ff23', 1798443427264),
-	(6, 4294967297, 'claim', 'owner-31e7c0c264df', 1798443427446),
-	(8, 4294967297, 'claim', 'owner-a65bf2d7ce5a', 1798443431818),
-	(9, 4294967297, 'claim', 'owner-4c7a9acfdcd5', 1798443435227),
-	(10, 4294967297, 'claim', 'owner-1e99cf24dafa', 1798443438468),
-	(11, 4294967297, 'claim', 'owner-12bfe5828756', 1798443441975),
-	(12, 4294967297, 'claim', 'owner-f5d341b66f88', 1798443445351),
-	(13, 4294967297, 'claim', 'owner-2784dadc36cb', 1798443448447),
-	(17, 4294967297, 'claim', 'owner-7e1984cf9a83', 1798443454619),
-	(20, 4294967297, 'claim', 'owner-4da35ce35c93', 1798443457658),
-	(20, 4294967298, 'claim', 'owner-57a406536056', 1798443457948),
-	(21, 4294967297, 'claim', 'owner-9d60feaa7f7f', 1798443461861),
-	(22, 4294967297, 'claim', 'owner-61a328df7995', 1798443465057),
-	(23, 4294967297, 'claim', 'owner-c3ad99d30e1a', 1798443468273);
+	(5, 4294967297, 'claim', 'owner-10c8e40b6b46', 1798445795377),
+	(6, 4294967297, 'claim', 'owner-8cf032687677', 1798445795969),
+	(8, 4294967297, 'claim', 'owner-66718861e43b', 1798445799182),
+	(9, 4294967297, 'claim', 'owner-6a6d6c1e38d7', 1798445802101),
+	(10, 4294967297, 'claim', 'owner-34f61643d71e', 1798445804604),
+	(11, 4294967297, 'claim', 'owner-43c0bacdafe2', 1798445807951),
+	(12, 4294967297, 'claim', 'owner-f64997fd770c', 1798445810566),
+	(13, 4294967297, 'claim', 'owner-0c9c7686df23', 1798445812822),
+	(17, 4294967297, 'claim', 'owner-661f855efff1', 1798445817809),
+	(20, 4294967297, 'claim', 'owner-508ef87d4123', 1798445820553),
+	(20, 4294967298, 'claim', 'owner-536615459bd5', 1798445820742),
+	(21, 4294967297, 'claim', 'owner-267a38b36fb6', 1798445823317),
+	(22, 4294967297, 'claim', 'owner-bfb6de5887da', 1798445825884),
+	(23, 4294967297, 'claim', 'owner-8ce57f3f0b9d', 1798445828953);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-3979633c53ca', 7016839986850166854, 7016839986850166854, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 7016839986850166854, NULL, NULL, NULL, 0, NULL, 116, 1798443410121, 1798443410121, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-c46ea5cb1459', 6593662735541038510, 6593662735541038510, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798447012638, NULL, NULL, NULL, 6593662735541038510, NULL, NULL, NULL, 0, NULL, 100, 1798443412638, 1798443412638, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-c805b32b6b19', 2941218833227868682, 2941218833227868682, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a0368e3ba42f', NULL, NULL, NULL, NULL, NULL, 2941218833227868682, NULL, NULL, NULL, 0, NULL, 116, 1798443415968, 1798443415968, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-f721600df75a', 1316169345974084889, 1316169345974084889, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-a0368e3ba42f', NULL, NULL, NULL, NULL, NULL, 1316169345974084889, NULL, NULL, NULL, 0, NULL, 116, 1798443420126, 1798443420126, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg', 1800238602291008466, 1800238602291008466, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, 5, 1161838066990021147, 'open', 1161838066990021147, NULL, NULL, NULL, 0, NULL, 223, 1798443427359, 1798443427359, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye', 8073656269993053051, 8073656269993053051, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, 5, 1161838066990021147, 'done', 1161838066990021147, NULL, NULL, NULL, 0, NULL, 233, 1798443427338, 1798443427532, 1798443427532, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-32a4987279d0', 1161838066990021147, 1161838066990021147, 1, false, 4294967297, '37f295e28977ffaf04f67d461a0f64a324d0cd9fa60443e62361fd029eeca14e', NULL, 1798443487264, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 1161838066990021147, NULL, NULL, NULL, 0, NULL, 710, 1798443424174, 1798443427640, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-e195127121f3', 1957123786047294197, 1957123786047294197, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 1957123786047294197, NULL, NULL, NULL, 0, NULL, 347, 1798443427877, 1798443432024, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-dba921b1cf87', 6375506527600104558, 6375506527600104558, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 6375506527600104558, 1798443435348, 3, 1798444035348, 0, NULL, 284, 1798443432149, 1798443435348, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-e4921d04cc6e', 1766325282946839981, 1766325282946839981, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 1766325282946839981, NULL, NULL, NULL, 0, NULL, 120, 1798443435451, 1798443438548, 1798443438548, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-d7d4b29916c1', 5269193494467619647, 5269193494467619647, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 5269193494467619647, NULL, NULL, NULL, 0, NULL, 120, 1798443438637, 1798443442092, 1798443442092, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-984af53a6a72', 2892863904755666623, 2892863904755666623, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 2892863904755666623, 1798443445367, 2, NULL, 0, NULL, 190, 1798443442225, 1798443445380, 1798443445380, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-80e8bd72c93e', 9055008223394314068, 9055008223394314068, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 9055008223394314068, NULL, NULL, NULL, 0, NULL, 120, 1798443445516, 1798443448539, 1798443448539, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-7c2732b2b153', 6063031562990115788, 6063031562990115788, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 6063031562990115788, NULL, NULL, NULL, 0, NULL, 0, 1798443448639, 1798443451507, 1798443451491, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~3021745813596433268', 3021745813596433268, 3021745813596433268, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 3021745813596433268, NULL, NULL, NULL, 0, NULL, 175, 1798443451538, 1798443451562, 1798443451562, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 3360736838119384683, '', NULL),
-	(16, 'conformance', 'serial', 3360736838119384683, 3360736838119384683, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 3360736838119384683, NULL, NULL, NULL, 0, NULL, 104, 1798443451562, 1798443451562, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL),
-	(18, 'conformance', 'dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3', 54631637646856067, 54631637646856067, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, 17, 5580569285615081489, 'kept', 5580569285615081489, NULL, NULL, NULL, 0, NULL, 223, 1798443454647, 1798443454647, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-45fbbfcb41d7', 2465353819766503853, 2465353819766503853, 1, false, 4294967297, 'f8879f64b77d70411938cccee58b0049641ee2d290c3036768da958c75e60101', 'owner-9d60feaa7f7f', 1798443521861, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 2465353819766503853, NULL, NULL, NULL, 0, NULL, 132, 1798443458475, 1798443461861, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-c189076ba0e3~5580569285615081489', 5580569285615081489, 5580569285615081489, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 5580569285615081489, NULL, NULL, NULL, 0, NULL, 412, 1798443451725, 1798443454804, 1798443454804, 'continued', '17e01bfa9eb1f550487a17f3b68fadfe7533d59593f404f06f60dbed9089c87a', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-c189076ba0e3', 8319144033692183738, 5580569285615081489, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 5580569285615081489, NULL, NULL, NULL, 0, NULL, 116, 1798443454804, 1798443454804, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-18d600789794', 8517334452132519954, 8517334452132519954, 1, false, 4294967298, 'e6e83a76b36bb5c99211fa4e0e76beac631920f7d773ce682644ba441deb3268', 'owner-57a406536056', 1798443517948, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 8517334452132519954, NULL, NULL, NULL, 1, NULL, 116, 1798443454860, 1798443457658, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-1876decc383e', 2685547324412281311, 2685547324412281311, 1, false, 4294967297, 'b3b048727f53bc57cf1a163dfdf0ff1f5c36bc0d01b17bad0a7c80855b48e1df', NULL, 1798443528273, 'parked', 2, NULL, 2, '[{"id": "~budget 2c8d494f761c5531b0c404908108f0b9 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 2685547324412281311, NULL, NULL, NULL, 0, NULL, 248, 1798443465523, 1798443468334, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"2c8d494f761c5531b0c404908108f0b9","unit":"usd","amount":"10","name":"budget-386a7cad7823","key":"acme","chain":null,"then":"wait"}]'),
-	(25, 'dumped', 'nightly~run-91eca25e8b81', 5659947826489645490, 5659947826489645490, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5659947826489645490, NULL, NULL, NULL, 0, NULL, 1140, 1798443468388, 1798443468388, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-3cae166b679f', 6751185824180678695, 6751185824180678695, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798443465162, "delay_ms": null}}]', 1798443465162, false, 'conformance', '0', 'queue-c31f0f4c69cc', NULL, NULL, NULL, NULL, NULL, 6751185824180678695, NULL, NULL, NULL, 0, NULL, 215, 1798443462073, 1798443465162, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-507c42bbfca4', 1632495381017379819, 1632495381017379819, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 1632495381017379819, NULL, NULL, NULL, 0, NULL, 116, 1798445783264, 1798445783264, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-2a108cef7d68', 6491931374052309179, 6491931374052309179, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798449385709, NULL, NULL, NULL, 6491931374052309179, NULL, NULL, NULL, 0, NULL, 100, 1798445785709, 1798445785709, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-47b583d5a1f3', 5088296874376107080, 5088296874376107080, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6585ea512a6c', NULL, NULL, NULL, NULL, NULL, 5088296874376107080, NULL, NULL, NULL, 0, NULL, 116, 1798445787442, 1798445787442, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-5ad29651c32b', 6096542488827431660, 6096542488827431660, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6585ea512a6c', NULL, NULL, NULL, NULL, NULL, 6096542488827431660, NULL, NULL, NULL, 0, NULL, 116, 1798445789705, 1798445789705, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr', 3834300344468204138, 3834300344468204138, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, 5, 8595694426705727616, 'open', 8595694426705727616, NULL, NULL, NULL, 0, NULL, 223, 1798445795729, 1798445795729, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j', 7184555852870331508, 7184555852870331508, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, 5, 8595694426705727616, 'done', 8595694426705727616, NULL, NULL, NULL, 0, NULL, 233, 1798445795573, 1798445796205, 1798445796205, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-ae02f6e22386', 8595694426705727616, 8595694426705727616, 1, false, 4294967297, '988280477dfd244ae8341dcba31a9104675c2f32a773fe61a877305f81aefe8d', NULL, 1798445855377, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 8595694426705727616, NULL, NULL, NULL, 0, NULL, 710, 1798445793118, 1798445796431, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-2d9851ba1477', 5902926696966204888, 5902926696966204888, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 5902926696966204888, NULL, NULL, NULL, 0, NULL, 347, 1798445796785, 1798445799355, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-5819b18ae63a', 6362709019975315440, 6362709019975315440, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 6362709019975315440, 1798445802199, 3, 1798446402199, 0, NULL, 284, 1798445799431, 1798445802199, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-bc80cb378b3d', 4015339689902680331, 4015339689902680331, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 4015339689902680331, NULL, NULL, NULL, 0, NULL, 120, 1798445802291, 1798445804765, 1798445804765, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-52513826a845', 2180661586955072786, 2180661586955072786, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 2180661586955072786, NULL, NULL, NULL, 0, NULL, 120, 1798445804931, 1798445808035, 1798445808035, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-b93d51a7970c', 7121857487663654363, 7121857487663654363, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7121857487663654363, 1798445810588, 2, NULL, 0, NULL, 190, 1798445808149, 1798445810594, 1798445810594, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-0034792828b1', 1180123538319546452, 1180123538319546452, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 1180123538319546452, NULL, NULL, NULL, 0, NULL, 120, 1798445810662, 1798445812920, 1798445812920, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-952d5de03498', 8930623582803086899, 8930623582803086899, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 8930623582803086899, NULL, NULL, NULL, 0, NULL, 0, 1798445813074, 1798445815760, 1798445815731, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~3733010500222813075', 3733010500222813075, 3733010500222813075, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 3733010500222813075, NULL, NULL, NULL, 0, NULL, 175, 1798445815803, 1798445815849, 1798445815849, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 7731335560867751160, '', NULL),
+	(16, 'conformance', 'serial', 7731335560867751160, 7731335560867751160, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 7731335560867751160, NULL, NULL, NULL, 0, NULL, 104, 1798445815849, 1798445815849, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL),
+	(18, 'conformance', 'dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o', 5706235882469280669, 5706235882469280669, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, 17, 6273452060035139940, 'kept', 6273452060035139940, NULL, NULL, NULL, 0, NULL, 223, 1798445817825, 1798445817825, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-2a320b3cba39', 7139621583847318580, 7139621583847318580, 1, false, 4294967297, '19e560b7eb940b76adea6238f0969b9ee24345d719102d35e68abacd4762fefc', 'owner-267a38b36fb6', 1798445883317, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7139621583847318580, NULL, NULL, NULL, 0, NULL, 132, 1798445821112, 1798445823317, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-927bcbbde403~6273452060035139940', 6273452060035139940, 6273452060035139940, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 6273452060035139940, NULL, NULL, NULL, 0, NULL, 414, 1798445815955, 1798445818023, 1798445818023, 'continued', 'a244de248973e9ff7fcc4c270312cd99469be633165e5a218f4c7af96d4185a6', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-927bcbbde403', 1807873420178018685, 6273452060035139940, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 6273452060035139940, NULL, NULL, NULL, 0, NULL, 116, 1798445818023, 1798445818023, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-ba90afd82708', 1334988391793713402, 1334988391793713402, 1, false, 4294967298, 'e0707266d8dcfb4dcd8887eab6889dadb45c6f5bbf9ddb139952a9eacfca8a5c', 'owner-536615459bd5', 1798445880742, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 1334988391793713402, NULL, NULL, NULL, 1, NULL, 116, 1798445818168, 1798445820553, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-cb23c3cb985d', 7996329993703412794, 7996329993703412794, 1, false, 4294967297, 'cc1c37f29b05b73260afae57269b4fd1f763d56ae4488419e0ae95db5ae44f9e', NULL, 1798445888953, 'parked', 2, NULL, 2, '[{"id": "~budget ef4164fd6e2d508dfa558d1fc8fd852f 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7996329993703412794, NULL, NULL, NULL, 0, NULL, 248, 1798445826311, 1798445829091, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"ef4164fd6e2d508dfa558d1fc8fd852f","unit":"usd","amount":"10","name":"budget-dbcf78e51368","key":"acme","chain":null,"then":"wait"}]'),
+	(25, 'dumped', 'nightly~run-1704ad0dc9a9', 5271316764752329924, 5271316764752329924, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5271316764752329924, NULL, NULL, NULL, 0, NULL, 1140, 1798445829350, 1798445829350, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-aed68eb04104', 7166614870612889241, 7166614870612889241, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798445825977, "delay_ms": null}}]', 1798445825977, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7166614870612889241, NULL, NULL, NULL, 0, NULL, 215, 1798445823466, 1798445825977, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-f9a07ae40dde', 1, 'mail', 'other', '{"x":1}', NULL, 1798443427779, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-108367d9ba71', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798443432024, true, 3, 1798443432024, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-e4c3e88f6504', 1, 'mail', NULL, 'null', NULL, 1798443454760, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-751a57a10952', 1, 'mail', 'other', '{"x":1}', NULL, 1798445796644, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-057ba65151b5', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798445799355, true, 3, 1798445799355, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-da09a348aabe', 1, 'mail', NULL, 'null', NULL, 1798445817960, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-a0368e3ba42f', 'globex', 0, NULL);
+	(2, 'conformance/queue-6585ea512a6c', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-a0368e3ba42f', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
+	('conformance/queue-6585ea512a6c', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798443469690, NULL, 1000);
+	('dumped', 'somebody', 1, 1798445830930, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-a0368e3ba42f', '*', NULL, 0, NULL, NULL, NULL, 1798443415810);
+	(1, 'conformance', 'queue-6585ea512a6c', '*', NULL, 0, NULL, NULL, NULL, 1798445787327);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798443468698);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798445829966);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-3979633c53ca', '{"namespace" : "conformance", "execution" : "dump-3979633c53ca", "incarnation" : "7016839986850166854", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443410121, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-c805b32b6b19', '{"namespace" : "conformance", "execution" : "lanes-c805b32b6b19", "incarnation" : "2941218833227868682", "queue" : "queue-a0368e3ba42f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443415968, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-f721600df75a', '{"namespace" : "conformance", "execution" : "lanes-f721600df75a", "incarnation" : "1316169345974084889", "queue" : "queue-a0368e3ba42f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443420126, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-32a4987279d0', '{"namespace" : "conformance", "execution" : "dump-32a4987279d0", "incarnation" : "1161838066990021147", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443424174, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye', '{"namespace":"conformance","execution":"dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye","incarnation":"8073656269993053051","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443427338, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg', '{"namespace":"conformance","execution":"dump-32a4987279d0~c3yd6hudrkfpfldfrztruv6tcsg","incarnation":"1800238602291008466","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443427359, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-32a4987279d0', '{"namespace" : "conformance", "parent" : "dump-32a4987279d0", "parent_incarnation" : "1161838066990021147", "child_key" : "done", "child" : "dump-32a4987279d0~c3o6laxsdnxi5z6vtfdpabsjpye", "child_incarnation" : "8073656269993053051", "status" : "completed", "sequence" : 2}', NULL, 1798443427532, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-32a4987279d0', '{"namespace" : "conformance", "execution" : "dump-32a4987279d0", "incarnation" : "1161838066990021147", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798443427640, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-e195127121f3', '{"namespace" : "conformance", "execution" : "dump-e195127121f3", "incarnation" : "1957123786047294197", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443427877, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-e195127121f3', '{"namespace" : "conformance", "execution" : "dump-e195127121f3", "incarnation" : "1957123786047294197", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798443431905, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-e195127121f3', '{"namespace" : "conformance", "execution" : "dump-e195127121f3", "incarnation" : "1957123786047294197", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798443432024, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-dba921b1cf87', '{"namespace" : "conformance", "execution" : "dump-dba921b1cf87", "incarnation" : "6375506527600104558", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443432149, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-dba921b1cf87', '{"namespace" : "conformance", "execution" : "dump-dba921b1cf87", "incarnation" : "6375506527600104558", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798443435336, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-dba921b1cf87', '{"namespace":"conformance","execution":"dump-dba921b1cf87","incarnation":"6375506527600104558","park_seq":2,"wait_kinds":[]}', NULL, 1798443435348, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-dba921b1cf87', '{"namespace":"conformance","execution":"dump-dba921b1cf87","incarnation":"6375506527600104558","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798443435348, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-e4921d04cc6e', '{"namespace" : "conformance", "execution" : "dump-e4921d04cc6e", "incarnation" : "1766325282946839981", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443435451, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-d7d4b29916c1', '{"namespace" : "conformance", "execution" : "dump-d7d4b29916c1", "incarnation" : "5269193494467619647", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443438637, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-984af53a6a72', '{"namespace" : "conformance", "execution" : "dump-984af53a6a72", "incarnation" : "2892863904755666623", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443442225, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-984af53a6a72', '{"namespace":"conformance","execution":"dump-984af53a6a72","incarnation":"2892863904755666623","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798443445367, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-80e8bd72c93e', '{"namespace" : "conformance", "execution" : "dump-80e8bd72c93e", "incarnation" : "9055008223394314068", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443445516, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-7c2732b2b153', '{"namespace" : "conformance", "execution" : "dump-7c2732b2b153", "incarnation" : "6063031562990115788", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443448639, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"3021745813596433268","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443451538, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"3360736838119384683","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443451562, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3', '{"namespace" : "conformance", "execution" : "dump-c189076ba0e3", "incarnation" : "5580569285615081489", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443451725, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3', '{"namespace":"conformance","execution":"dump-c189076ba0e3~cxlgj2uzmhukp2lgvncq22koif3","incarnation":"54631637646856067","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443454647, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3', '{"namespace" : "conformance", "execution" : "dump-c189076ba0e3", "incarnation" : "5580569285615081489", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798443454760, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-c189076ba0e3', '{"namespace":"conformance","execution":"dump-c189076ba0e3","incarnation":"8319144033692183738","queue":"queue-c31f0f4c69cc","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798443454804, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-18d600789794', '{"namespace" : "conformance", "execution" : "dump-18d600789794", "incarnation" : "8517334452132519954", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443454860, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-18d600789794', '{"namespace" : "conformance", "execution" : "dump-18d600789794", "incarnation" : "8517334452132519954", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798443457815, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-45fbbfcb41d7', '{"namespace" : "conformance", "execution" : "dump-45fbbfcb41d7", "incarnation" : "2465353819766503853", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443458475, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-3cae166b679f', '{"namespace" : "conformance", "execution" : "dump-3cae166b679f", "incarnation" : "6751185824180678695", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443462073, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-3cae166b679f', '{"namespace" : "conformance", "execution" : "dump-3cae166b679f", "incarnation" : "6751185824180678695", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798443465162, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-1876decc383e', '{"namespace" : "conformance", "execution" : "dump-1876decc383e", "incarnation" : "2685547324412281311", "queue" : "queue-c31f0f4c69cc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798443465523, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-1876decc383e', '{"namespace":"conformance","execution":"dump-1876decc383e","incarnation":"2685547324412281311","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798443468334, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798443468360, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-91eca25e8b81', '{"namespace":"dumped","execution":"nightly~run-91eca25e8b81","incarnation":"5659947826489645490","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798443468388, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-3cae166b679f', '{"namespace":"conformance","execution":"dump-3cae166b679f","incarnation":"6751185824180678695","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798443468603, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-507c42bbfca4', '{"namespace" : "conformance", "execution" : "dump-507c42bbfca4", "incarnation" : "1632495381017379819", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445783264, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-47b583d5a1f3', '{"namespace" : "conformance", "execution" : "lanes-47b583d5a1f3", "incarnation" : "5088296874376107080", "queue" : "queue-6585ea512a6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445787442, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-5ad29651c32b', '{"namespace" : "conformance", "execution" : "lanes-5ad29651c32b", "incarnation" : "6096542488827431660", "queue" : "queue-6585ea512a6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445789705, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-ae02f6e22386', '{"namespace" : "conformance", "execution" : "dump-ae02f6e22386", "incarnation" : "8595694426705727616", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445793118, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j', '{"namespace":"conformance","execution":"dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j","incarnation":"7184555852870331508","queue":"queue-ab5125c21074","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445795573, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr', '{"namespace":"conformance","execution":"dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr","incarnation":"3834300344468204138","queue":"queue-ab5125c21074","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445795729, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-ae02f6e22386', '{"namespace" : "conformance", "parent" : "dump-ae02f6e22386", "parent_incarnation" : "8595694426705727616", "child_key" : "done", "child" : "dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j", "child_incarnation" : "7184555852870331508", "status" : "completed", "sequence" : 2}', NULL, 1798445796205, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-ae02f6e22386', '{"namespace" : "conformance", "execution" : "dump-ae02f6e22386", "incarnation" : "8595694426705727616", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798445796431, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-2d9851ba1477', '{"namespace" : "conformance", "execution" : "dump-2d9851ba1477", "incarnation" : "5902926696966204888", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445796785, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-2d9851ba1477', '{"namespace" : "conformance", "execution" : "dump-2d9851ba1477", "incarnation" : "5902926696966204888", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798445799262, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-2d9851ba1477', '{"namespace" : "conformance", "execution" : "dump-2d9851ba1477", "incarnation" : "5902926696966204888", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798445799355, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-5819b18ae63a', '{"namespace" : "conformance", "execution" : "dump-5819b18ae63a", "incarnation" : "6362709019975315440", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445799431, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-5819b18ae63a', '{"namespace" : "conformance", "execution" : "dump-5819b18ae63a", "incarnation" : "6362709019975315440", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798445802173, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-5819b18ae63a', '{"namespace":"conformance","execution":"dump-5819b18ae63a","incarnation":"6362709019975315440","park_seq":2,"wait_kinds":[]}', NULL, 1798445802199, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-5819b18ae63a', '{"namespace":"conformance","execution":"dump-5819b18ae63a","incarnation":"6362709019975315440","queue":"queue-ab5125c21074","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798445802199, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-bc80cb378b3d', '{"namespace" : "conformance", "execution" : "dump-bc80cb378b3d", "incarnation" : "4015339689902680331", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445802291, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-52513826a845', '{"namespace" : "conformance", "execution" : "dump-52513826a845", "incarnation" : "2180661586955072786", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445804931, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-b93d51a7970c', '{"namespace" : "conformance", "execution" : "dump-b93d51a7970c", "incarnation" : "7121857487663654363", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445808149, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-b93d51a7970c', '{"namespace":"conformance","execution":"dump-b93d51a7970c","incarnation":"7121857487663654363","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798445810588, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-0034792828b1', '{"namespace" : "conformance", "execution" : "dump-0034792828b1", "incarnation" : "1180123538319546452", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445810662, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-952d5de03498', '{"namespace" : "conformance", "execution" : "dump-952d5de03498", "incarnation" : "8930623582803086899", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445813074, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"3733010500222813075","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445815803, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"7731335560867751160","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445815849, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403', '{"namespace" : "conformance", "execution" : "dump-927bcbbde403", "incarnation" : "6273452060035139940", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445815955, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o', '{"namespace":"conformance","execution":"dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o","incarnation":"5706235882469280669","queue":"queue-ab5125c21074","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445817825, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403', '{"namespace" : "conformance", "execution" : "dump-927bcbbde403", "incarnation" : "6273452060035139940", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798445817960, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403', '{"namespace":"conformance","execution":"dump-927bcbbde403","incarnation":"1807873420178018685","queue":"queue-ab5125c21074","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798445818023, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-ba90afd82708', '{"namespace" : "conformance", "execution" : "dump-ba90afd82708", "incarnation" : "1334988391793713402", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445818168, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-ba90afd82708', '{"namespace" : "conformance", "execution" : "dump-ba90afd82708", "incarnation" : "1334988391793713402", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798445820667, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-2a320b3cba39', '{"namespace" : "conformance", "execution" : "dump-2a320b3cba39", "incarnation" : "7139621583847318580", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445821112, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-aed68eb04104', '{"namespace" : "conformance", "execution" : "dump-aed68eb04104", "incarnation" : "7166614870612889241", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445823466, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-aed68eb04104', '{"namespace" : "conformance", "execution" : "dump-aed68eb04104", "incarnation" : "7166614870612889241", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798445825977, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-cb23c3cb985d', '{"namespace" : "conformance", "execution" : "dump-cb23c3cb985d", "incarnation" : "7996329993703412794", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445826311, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-cb23c3cb985d', '{"namespace":"conformance","execution":"dump-cb23c3cb985d","incarnation":"7996329993703412794","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798445829091, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798445829195, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-1704ad0dc9a9', '{"namespace":"dumped","execution":"nightly~run-1704ad0dc9a9","incarnation":"5271316764752329924","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445829350, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-aed68eb04104', '{"namespace":"conformance","execution":"dump-aed68eb04104","incarnation":"7166614870612889241","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798445829679, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-a0368e3ba42f', 'conformance@0', 'owner-c143d678affe', 1798443419990, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798443458291, NULL, NULL);
+	('conformance', 'queue-6585ea512a6c', 'conformance@0', 'owner-690b3ac7c723', 1798445789533, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798445821015, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-a0368e3ba42f', true, 1798443424047, NULL, 0);
+	('conformance', 'queue-6585ea512a6c', true, 1798445792970, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-5802cb68a980', '', 1798443465369000, 1000000000000000, 0, 1798443465369, 2798443500000, '{}', 0);
+	('conformance', 'rate-248eda5c46de', '', 1798445826205000, 1000000000000000, 0, 1798445826205, 2798445840000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798443458110, 1798443458110);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798445820874, 1798445820874);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798443468603, NULL, '["head-behind: wake_at is 1 in the head, but 1798443465162 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798445829679, NULL, '["head-behind: wake_at is 1 in the head, but 1798445825977 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798443427319);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798445795449);
 INSERT INTO event_store.reservations VALUES
-	('conformance', '2c8d494f761c5531b0c404908108f0b9', 2685547324412281311, 4294967297, 0, '7.5');
+	('conformance', 'ef4164fd6e2d508dfa558d1fc8fd852f', 7996329993703412794, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798443468947);
+	(2, 'dumped', 'postgres', 1798445830388);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 3275320005697885959, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798443468360, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798443468421, NULL, 1, 'nightly~run-91eca25e8b81', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 8581589697950734598, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798445829195, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798445829426, NULL, 1, 'nightly~run-1704ad0dc9a9', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 3021745813596433268, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3021745813596433268"},"chain":"3021745813596433268","token":"0","status":"pending","created":true}', 1798443451538),
-	('conformance', 'serial', 'chain 3021745813596433268', 3021745813596433268, NULL, NULL, 1798443451562),
-	('conformance', 'serial', 'call replacement', 3360736838119384683, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3360736838119384683"},"chain":"3360736838119384683","token":"0","status":"pending","created":true}', 1798443451562);
+	('conformance', 'serial', 'call first', 3733010500222813075, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3733010500222813075"},"chain":"3733010500222813075","token":"0","status":"pending","created":true}', 1798445815803),
+	('conformance', 'serial', 'chain 3733010500222813075', 3733010500222813075, NULL, NULL, 1798445815849),
+	('conformance', 'serial', 'call replacement', 7731335560867751160, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"7731335560867751160"},"chain":"7731335560867751160","token":"0","status":"pending","created":true}', 1798445815849);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,workflow-policies}', 7724255608903207944, 1, '2026-12-28 07:36:48.011458+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,shards,workflow-policies}', 7724265776536208597, 1, '2026-12-28 08:16:19.452833+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798443360000, 'started', 0, 3, 0),
-	(60000, 'conformance', '', 1798443360000, 'started', 0, 3, 0),
-	(60000, '', '', 1798443360000, 'started', 0, 3, 0),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798443000000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798443000000, 'started', 0, 23, 0),
-	(60000, 'conformance', 'conformance', 1798443420000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798443420000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798443420000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798443000000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798443000000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798443420000, 'completed', 100, 1, 194),
-	(60000, 'conformance', '', 1798443420000, 'completed', 0, 4, 9166),
-	(60000, '', '', 1798443420000, 'completed', 0, 4, 9166),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 100, 1, 194),
-	(1800000, 'conformance', '', 1798443000000, 'completed', 0, 4, 9166),
-	(1800000, '', '', 1798443000000, 'completed', 0, 4, 9166),
-	(60000, 'conformance', 'conformance', 1798443420000, 'completed', 2000, 1, 2852),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 2000, 1, 2852),
-	(60000, 'conformance', 'conformance', 1798443420000, 'completed', 3000, 2, 6120),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'completed', 3000, 2, 6120),
-	(60000, 'conformance', 'conformance', 1798443420000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798443420000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798443420000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798443000000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798443000000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798443000000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798443420000, 'started', 0, 19, 0),
-	(60000, 'conformance', '', 1798443420000, 'started', 0, 19, 0),
-	(60000, '', '', 1798443420000, 'started', 0, 20, 0),
-	(60000, 'dumped', 'conformance', 1798443420000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798443420000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798443000000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798443000000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798443420000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798443420000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798443420000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798443000000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798443000000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798443000000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798445760000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798445760000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798445760000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798444800000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798444800000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798444800000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798445760000, 'completed', 2000, 3, 7389),
+	(60000, 'conformance', '', 1798445760000, 'completed', 0, 4, 8021),
+	(60000, '', '', 1798445760000, 'completed', 0, 4, 8021),
+	(1800000, 'conformance', 'conformance', 1798444800000, 'completed', 2000, 3, 7389),
+	(1800000, 'conformance', '', 1798444800000, 'completed', 0, 4, 8021),
+	(1800000, '', '', 1798444800000, 'completed', 0, 4, 8021),
+	(60000, 'conformance', 'conformance', 1798445760000, 'completed', 600, 1, 632),
+	(1800000, 'conformance', 'conformance', 1798444800000, 'completed', 600, 1, 632),
+	(60000, 'conformance', 'conformance', 1798445760000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798445760000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798445760000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798444800000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798444800000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798444800000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798445760000, 'started', 0, 19, 0),
+	(60000, 'conformance', '', 1798445760000, 'started', 0, 19, 0),
+	(60000, '', '', 1798445760000, 'started', 0, 19, 0),
+	(1800000, 'conformance', 'conformance', 1798444800000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798444800000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798444800000, 'started', 0, 23, 0),
+	(60000, 'conformance', 'conformance', 1798445820000, 'started', 0, 3, 0),
+	(60000, 'conformance', '', 1798445820000, 'started', 0, 3, 0),
+	(60000, '', '', 1798445820000, 'started', 0, 4, 0),
+	(60000, 'dumped', 'conformance', 1798445820000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798445820000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798444800000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798444800000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798445820000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798445820000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798445820000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798444800000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798444800000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798444800000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798443468658, '{"conformance": 9, "dumped": 1, "": 10}', '6f37b01045e65586');
+	(true, 1798445829851, '{"conformance": 9, "dumped": 1, "": 10}', 'b42276e84b342c5c');
 INSERT INTO event_store.troubles VALUES
-	(11, 5269193494467619647, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798443442092, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 2180661586955072786, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798445808035, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-a0368e3ba42f', 'conformance', '0', 1798443419998),
-	('dumped', 'q', 'conformance', '0', 1798443458298);
+	('conformance', 'queue-6585ea512a6c', 'conformance', '0', 1798445789535),
+	('dumped', 'q', 'conformance', '0', 1798445821019);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-28 07:36:48.534071+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-28 07:36:48.568674+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-28 07:36:48.586591+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-28 07:36:48.591152+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-28 07:36:48.606803+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-28 07:36:48.618593+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-28 07:36:48.62089+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-28 07:36:48.622621+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-28 07:36:48.63047+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-28 07:36:48.649929+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-28 07:36:48.667001+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-28 07:36:48.67755+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-28 07:36:48.696675+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-28 07:36:48.702456+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-28 07:36:48.730929+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-28 07:36:48.75106+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-28 07:36:48.762011+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-28 07:36:48.77962+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-28 07:36:48.834196+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-28 07:36:48.846856+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-28 07:36:48.862246+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-28 07:36:48.906321+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-28 07:36:48.926913+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-28 07:36:48.947552+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-28 07:36:48.977711+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-28 07:36:48.987326+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-28 07:36:49.010528+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-28 07:36:49.027052+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-28 07:36:49.051143+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-28 07:36:49.072607+00'),
-	('event_store', 31, '0031_budgets', 'b5b4d05d51406284201f29eb8a3196bcbd9f8139950f6faceeb08095fcfe0caa', '2026-12-28 07:36:49.107018+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-28 07:36:49.126701+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-28 07:36:49.158618+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-28 07:36:49.174912+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-28 07:36:49.182502+00'),
-	('event_store', 33, '0033_erasure', '76db2c4e535ac07471c9c37451870a582de37b80e2ebbd2596c1bcb663ea0a90', '2026-12-28 07:36:49.195041+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-28 07:36:49.206632+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-28 07:36:49.245032+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-28 08:16:20.152483+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-28 08:16:20.191+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-28 08:16:20.222236+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-28 08:16:20.249677+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-28 08:16:20.254581+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-28 08:16:20.300433+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-28 08:16:20.320788+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-28 08:16:20.355483+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-28 08:16:20.380272+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-28 08:16:20.424222+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-28 08:16:20.457492+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-28 08:16:20.486908+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-28 08:16:20.531798+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-28 08:16:20.546988+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-28 08:16:20.594154+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-28 08:16:20.618765+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-28 08:16:20.623904+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-28 08:16:20.660391+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-28 08:16:20.728425+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-28 08:16:20.737807+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-28 08:16:20.779609+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-28 08:16:20.860379+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-28 08:16:20.904583+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-28 08:16:20.926141+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-28 08:16:21.259724+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-28 08:16:21.672462+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-28 08:16:21.703937+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-28 08:16:21.815044+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-28 08:16:21.938821+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-28 08:16:22.024532+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-28 08:16:22.094223+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-28 08:16:22.110209+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-28 08:16:22.190753+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-28 08:16:22.22253+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-28 08:16:22.256787+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-28 08:16:22.298236+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-28 08:16:22.326151+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-28 08:16:22.403126+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4063,7 +4090,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('8822779727964727');
+	('03412666219742744');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4073,8 +4100,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798443468825, 0, NULL, 0, NULL, 1798443468825),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798443468819, 0, 'claim', 1798443469834, NULL, 1798443468819);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798445830080, 0, NULL, 0, NULL, 1798445830080),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798445830078, 0, 'claim', 1798445831105, NULL, 1798445830078);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);

@@ -2,8 +2,6 @@
 
 ALTER TABLE heads ADD COLUMN budgets text;
 
-CREATE INDEX heads_budgeted ON heads (root) WHERE budgets IS NOT NULL;
-
 CREATE TABLE budgets (
     namespace    text COLLATE "C" NOT NULL,
     id           text COLLATE "C" NOT NULL,
