@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import shutil
 import sys
 import tempfile
 from pathlib import Path
@@ -26,7 +25,7 @@ def run_round(name: str, folder: Path) -> bool:
 
 
 def main(names: list[str]) -> None:
-    """Run the rounds. Keep their logs if one fails."""
+    """Run the rounds. Their logs stay, because they also explain the long waits of a round that passes."""
     if not set(names) <= ROUNDS.keys():
         sys.exit(f"choose among the rounds {', '.join(ROUNDS)}")
     folder = Path(tempfile.mkdtemp(prefix="loom-shards-"))
@@ -34,7 +33,6 @@ def main(names: list[str]) -> None:
     logging.basicConfig(filename=folder / "workers.log", level=logging.INFO, format="%(asctime)s %(message)s")
     if failed := [name for name in names if not run_round(name, folder / name)]:
         sys.exit(f"failed: {', '.join(failed)}")
-    shutil.rmtree(folder)
     print(f"passed: {', '.join(names)}")
 
 
