@@ -51,7 +51,7 @@ def iterate_changes():
     """Yield each call with each of its fields changed."""
     for call in KEYED:
         for field in fields(call):
-            if field.name not in {*WHO, "types"}:
+            if field.name not in {*WHO, "types", "is_cleanup"}:
                 old = getattr(call, field.name)
                 other: Any = OTHERS.get(field.name) or (f"{old}x" if isinstance(old, str) else Sequence(77))
                 yield pytest.param(call, replace(call, **{field.name: other}), id=f"{type(call).__name__}.{field.name}")
@@ -80,6 +80,11 @@ def test_types_are_not_part_of_the_digest():
 
     assert digest_of(replace(start, types=types)) == digest_of(start)
     assert digest_of(replace(append, events=(replace(WRITTEN[0], types=types),))) == digest_of(append)
+
+
+def test_the_mark_of_a_cleanup_is_not_part_of_the_digest():
+    """I3: the next worker sets it when it repeats the start of a child, if a deploy has added a budget."""
+    assert digest_of(replace(KEYED[1], is_cleanup=True)) == digest_of(KEYED[1])
 
 
 def test_calls_with_the_same_fields_have_different_digests():
